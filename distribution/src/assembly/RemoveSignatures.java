@@ -10,8 +10,8 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * Removes the signatures from all jars under a directory. The JVM would verify each entry at every startup, which takes
- * 1 s for the largest jar, and the result is never used. The build runs this source file directly.
+ * Removes the signatures from all jars under a directory. The JVM verifies each entry of a signed jar at every startup.
+ * Verification takes 1 s for the largest jar, and nothing uses its result. The build runs this source file directly.
  */
 final class RemoveSignatures {
     public static void main(String[] arguments) throws IOException {

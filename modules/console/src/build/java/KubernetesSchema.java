@@ -13,15 +13,19 @@ import java.util.zip.ZipFile;
 
 /**
  * Extracts the field names and types of Kubernetes objects from the protobuf descriptors of the Kubernetes Java client.
- * The build runs this program, and the console's {@code data/kubernetes.js} reads its output.
+ * The build runs this program, and the console's {@code data/kubernetes.js} reads the program's output.
  *
- * <p>The output is a JSON object that maps a message name, such as {@code core.v1.Pod}, to its fields by number. A
- * field is {@code [name, type]}, followed by {@code "list"} or {@code "map"} if it is repeated.
+ * <p>The output is a JSON object whose keys are message names, such as {@code core.v1.Pod}. Each value maps field
+ * numbers to fields. A field is {@code [name, type]}. A repeated field has a third element, {@code "list"} or
+ * {@code "map"}.
  */
 final class KubernetesSchema {
     private final Map<String, String> messages = new TreeMap<>();
 
-    /** Takes the client's jar, which must also be on the class path, and the output file. */
+    /**
+     * Takes two arguments: the jar of the Kubernetes client, and the output file. The jar must also be on the class
+     * path.
+     */
     void main(String[] arguments) throws IOException, ReflectiveOperationException {
         for (String className : descriptorClasses(arguments[0])) {
             FileDescriptor file = (FileDescriptor)
@@ -50,7 +54,10 @@ final class KubernetesSchema {
         }
     }
 
-    /** Returns true for a built-in kind. The API server stores the kinds of other packages as JSON. */
+    /**
+     * Returns true if the message is a built-in Kubernetes kind. Kinds outside {@code k8s.io.api} are excluded, because
+     * the API server stores them as JSON.
+     */
     private static boolean isObject(Descriptor message) {
         FieldDescriptor metadata = message.findFieldByName("metadata");
         return message.getFullName().startsWith("k8s.io.api.")

@@ -4,7 +4,8 @@ module dev.quoin.log.kafka {
     requires dev.quoin.api;
     requires kafka.clients;
     requires org.slf4j;
-    // Kafka's client has no descriptor, so these name the JDK modules that it needs, including those for Kerberos.
+    // The Kafka client has no module descriptor, so the following lines require the JDK modules that the client needs,
+    // including those for Kerberos.
     requires java.management;
     requires java.naming;
     requires java.security.jgss;

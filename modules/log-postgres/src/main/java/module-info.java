@@ -4,7 +4,7 @@ module dev.quoin.log.postgres {
     requires dev.quoin.api;
     requires java.sql;
     requires org.postgresql.jdbc;
-    // The driver has no descriptor, so these name the other JDK modules that it needs.
+    // The driver has no module descriptor, so the following lines require the other JDK modules that the driver needs.
     requires java.management;
     requires java.naming;
     requires java.security.jgss;

@@ -132,7 +132,10 @@ public final class Bench implements Callable<Integer> {
         return findings.phases().stream().mapToLong(PhaseRow::errors).sum() == 0 ? 0 : FAILED;
     }
 
-    /** Warns before measuring, so that the user does not wait for unreliable results. */
+    /**
+     * Prints a warning if the machine is busy. Called before measuring, so that the user does not wait for a run whose
+     * results are unreliable.
+     */
     private void warnIfBusy() {
         CommandLine command = Objects.requireNonNull(spec).commandLine();
         Caveats.busy(machine).ifPresent(warning -> command.getErr().println("bench: " + warning));

@@ -25,7 +25,7 @@ final class CommandText {
         return String.join(" ", shown);
     }
 
-    /** {@code etcd=/some/where} in a list of servers becomes {@code etcd=PATH}. */
+    /** Replaces the paths in a server list with a placeholder: {@code etcd=/some/where} becomes {@code etcd=PATH}. */
     private static String withoutPaths(String argument) {
         return argument.replaceAll("=[^,=]*/[^,]*", "=PATH");
     }

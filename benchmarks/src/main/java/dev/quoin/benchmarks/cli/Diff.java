@@ -12,7 +12,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** Compares two earlier runs, with their noise. */
+/** Compares two earlier runs, taking their measurement noise into account. */
 @Command(
         name = "diff",
         mixinStandardHelpOptions = true,

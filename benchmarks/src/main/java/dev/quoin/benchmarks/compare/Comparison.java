@@ -19,7 +19,7 @@ public final class Comparison {
         this.servers = List.copyOf(servers);
     }
 
-    /** Runs all rounds on servers that are started once. */
+    /** Starts each server once and runs all rounds without restarting the servers. */
     public void alternate(GrpcConnector connector, Measurements measurements) throws IOException {
         for (Workload workload : plan.workloads()) {
             if (workload.measuresMaintenance()) {
@@ -29,7 +29,7 @@ public final class Comparison {
         new InterleavedComparison(plan, connector, measurements).run(servers);
     }
 
-    /** Runs all rounds, each on new servers. */
+    /** Runs all rounds, starting new servers for each round. */
     public void run(GrpcConnector connector, Measurements measurements) throws IOException {
         measurements.progress(0, servers.getFirst().label(), "warming up the load generator, not measured");
         new ServerRound(plan.generatorWarmUp(), servers.getFirst(), 0, connector, Measurements.silent()).run();

@@ -14,7 +14,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs the load against an externally started server. Apart from the keys it writes, it leaves the server unchanged.
+ * Runs the load against an externally started server. The run changes nothing on the server except the keys that it
+ * writes.
  */
 public final class EndpointRun {
     private static final Duration FILL_LIMIT = Duration.ofHours(1);
@@ -24,7 +25,10 @@ public final class EndpointRun {
     private final @Nullable ProcessUsage account;
     private @Nullable LoadShape filled;
 
-    /** Creates a run. {@code account} is null unless the server's process is local and known. */
+    /**
+     * Creates a run. {@code account} reports the resource usage of the server's process. Pass null for {@code account}
+     * if the process is remote or unknown.
+     */
     public EndpointRun(Plan plan, InetSocketAddress address, @Nullable ProcessUsage account) {
         for (Workload workload : List.of(Workload.COMPACTION, Workload.SNAPSHOT)) {
             if (plan.workloads().contains(workload)) {

@@ -13,8 +13,8 @@ import java.util.List;
 
 /**
  * Keeps all servers running and directs the load at each in turn. The measurements are then only seconds apart, which
- * reveals small differences on a machine whose speed drifts. A measurement ends when the server is idle again, so
- * deferred work is charged to it.
+ * reveals small differences on a machine whose speed drifts. A measurement ends only when the server is idle again, so
+ * it includes any work that the server deferred.
  */
 final class InterleavedComparison {
     private static final Duration SAMPLE_INTERVAL = Duration.ofMillis(50);

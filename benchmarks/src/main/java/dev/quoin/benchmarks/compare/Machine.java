@@ -20,7 +20,7 @@ public final class Machine {
     private static final Path LOAD_AVERAGE = Path.of("/proc/loadavg");
     private static final Path MEMORY_INFO = Path.of("/proc/meminfo");
 
-    /** The approximate log size of 64 puts of 256 bytes. */
+    /** The number of bytes written before each sync: about the size that 64 puts of 256 bytes take in the log. */
     private static final int SYNCED_BYTES = 16 << 10;
 
     private static final int SYNCS = 201;
@@ -28,7 +28,7 @@ public final class Machine {
 
     private Machine() {}
 
-    /** Returns the details by name, in display order. The path is the parent of the data directories. */
+    /** Returns the machine details by name, in display order. {@code folder} is the parent of the data directories. */
     public static Map<String, String> facts(Path folder) throws IOException {
         if (!Files.isDirectory(folder)) {
             throw new NoSuchFileException(folder.toString(), null, "no such directory");
@@ -46,7 +46,10 @@ public final class Machine {
         return facts;
     }
 
-    /** Returns the median time of a write and sync. A durable server cannot commit a batch of this size any faster. */
+    /**
+     * Returns the median time to write and sync {@code SYNCED_BYTES}. A server that syncs its writes cannot commit a
+     * batch of that size any faster.
+     */
     private static long syncMicros(Path folder) throws IOException {
         Path file = Files.createTempFile(folder, "sync", ".tmp");
         long[] nanos = new long[SYNCS];

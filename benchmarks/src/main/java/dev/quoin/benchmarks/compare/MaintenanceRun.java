@@ -76,7 +76,10 @@ final class MaintenanceRun {
                         .formatted(workload, during.seconds(), during.p99Micros() / before.p99Micros()));
     }
 
-    /** Writes the revisions to compact, plus one per key, because compaction keeps each key's latest version. */
+    /**
+     * Writes the revisions that the compaction will remove, and returns the number of puts. Compaction keeps the latest
+     * version of each key, so this method adds one extra put per key.
+     */
     private long supersede(LoadGenerator load) throws IOException {
         long puts = plan.superseded() + plan.shape().keys();
         measurements.progress(round, label, "superseding " + plan.superseded() + " revisions");

@@ -12,7 +12,10 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Measures one phase by reading the resource usage of the server and the load generator before and after it. */
+/**
+ * Measures one phase. Reads the resource usage of both the server and the load generator, once before the phase and
+ * once after it.
+ */
 final class PhaseMeter {
     private static final double NANOS_PER_MICRO = 1e3;
 
@@ -75,8 +78,8 @@ final class PhaseMeter {
 
     private static List<CurvePoint> curve(PhaseResult result) {
         List<CurvePoint> points = new ArrayList<>();
-        // Each step shrinks the distance to 100% by a constant factor, so the points are evenly spaced on a logarithmic
-        // axis.
+        // Each step shrinks the distance to the 100th percentile by a constant factor, so the points are evenly spaced
+        // on a logarithmic axis.
         for (double rest = 100; rest > 0.001 && result.requests() > 0; rest /= 1.5) {
             points.add(new CurvePoint(100 - rest, result.micros(100 - rest)));
         }

@@ -13,7 +13,8 @@ import java.io.IOException;
 import java.time.Duration;
 
 /**
- * Measures one server in one round: starts it empty, runs every workload, measures it idle, then stops and deletes it.
+ * Measures one server in one round. Starts the server with no data, runs every workload, and measures the idle server.
+ * Then stops the server and deletes its data.
  */
 final class ServerRound {
     private static final Duration COLD_LIMIT = Duration.ofMinutes(2);

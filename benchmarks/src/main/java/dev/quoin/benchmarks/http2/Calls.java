@@ -9,7 +9,10 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 
-/** The calls on one connection: those with an open stream, and those queued by the server's concurrent stream limit. */
+/**
+ * The calls on one connection. A call either has an open stream or waits in a queue. Calls are queued when the
+ * connection has reached the server's limit on concurrent streams.
+ */
 final class Calls {
     private final IntObjectHashMap<GrpcCall> open = new IntObjectHashMap<>();
     private final Deque<GrpcCall> queued = new ArrayDeque<>();

@@ -34,8 +34,8 @@ public abstract class GrpcCall {
     }
 
     /**
-     * Called on the event loop when the call completes. {@link #received} stays valid until the call is restarted,
-     * which this method may do.
+     * Called on the event loop when the call completes. The implementation may restart the call. The value of
+     * {@link #received} stays valid until the call is restarted.
      */
     protected abstract void onComplete(GrpcStatus status);
 
@@ -103,7 +103,8 @@ public abstract class GrpcCall {
     }
 
     /**
-     * Counts received bytes. Returns the size of the window update to send, or 0 if it is still below {@code grantAt}.
+     * Counts received bytes. Returns the size of the window update to send, or 0 if fewer than {@code grantAt} bytes
+     * have arrived since the last update.
      */
     final int markReceived(int bytes, int padding, int grantAt) {
         received += bytes;

@@ -14,8 +14,8 @@ import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One HTTP/2 connection and its calls, confined to one event loop. Frames written during a read are flushed when the
- * read completes. After calling {@link #start} at any other time, call {@link #flush}.
+ * One HTTP/2 connection and its calls, confined to one event loop. Frames written during a channel read are flushed
+ * when the read completes. If you call {@link #start} outside a channel read, call {@link #flush} afterward.
  */
 public final class GrpcConnection extends ByteToMessageDecoder {
     /** The receive window per stream. Auto-tuning gRPC clients reach about this size on a fast network. */

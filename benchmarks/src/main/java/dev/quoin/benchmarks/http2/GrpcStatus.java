@@ -19,7 +19,7 @@ public record GrpcStatus(int code, String message) {
         return new GrpcStatus(UNAVAILABLE, message);
     }
 
-    /** Returns the status for a call that the server ended in violation of the gRPC protocol. */
+    /** Returns the status to report when the server ends a call in a way that violates the gRPC protocol. */
     static GrpcStatus unknown(String message) {
         return new GrpcStatus(UNKNOWN, message);
     }

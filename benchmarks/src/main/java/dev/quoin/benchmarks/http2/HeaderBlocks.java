@@ -8,7 +8,8 @@ final class HeaderBlocks {
     private HeaderBlocks() {}
 
     /**
-     * Returns true if every byte references a table entry. Such a block does not change the table, so it can be reused.
+     * Returns true if every byte of the block is a reference to an HPACK table entry. Such a block does not change the
+     * table, so the block can be reused.
      */
     static boolean isReferencesOnly(byte[] block) {
         for (byte b : block) {

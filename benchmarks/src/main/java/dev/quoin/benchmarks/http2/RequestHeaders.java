@@ -12,8 +12,9 @@ import java.util.EnumMap;
 import java.util.Map;
 
 /**
- * The header blocks of one connection's requests. The first request of a method fills HPACK's dynamic table; from then
- * on a block is a few references into it, and is the same for every request until the table changes.
+ * The header blocks of one connection's requests. The first request for a method adds its headers to HPACK's dynamic
+ * table. Later blocks for that method consist only of references to the table, and are identical until the table
+ * changes.
  */
 final class RequestHeaders {
     private final DefaultHttp2HeadersEncoder encoder = new DefaultHttp2HeadersEncoder();

@@ -10,7 +10,7 @@ import io.netty.util.AsciiString;
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
 
-/** Forwards the HTTP/2 frames that matter to a gRPC client to the connection. */
+/** Passes received HTTP/2 frames to the connection, ignoring the frames that a gRPC client does not need. */
 final class ResponseFrames extends Http2FrameAdapter {
     private static final AsciiString STATUS = AsciiString.cached("grpc-status");
     private static final AsciiString MESSAGE = AsciiString.cached("grpc-message");
@@ -63,7 +63,10 @@ final class ResponseFrames extends Http2FrameAdapter {
         return new GrpcStatus(Integer.parseInt(code.toString()), message == null ? "" : decoded(message.toString()));
     }
 
-    /** Decodes gRPC's percent-encoding. Unlike form encoding, it does not treat a plus sign as a space. */
+    /**
+     * Decodes a percent-encoded gRPC status message. A plus sign is kept as is, although form decoding would turn it
+     * into a space.
+     */
     private static String decoded(String message) {
         return URLDecoder.decode(message.replace("+", "%2B"), StandardCharsets.UTF_8);
     }

@@ -10,8 +10,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Adds a cache to Netty's HPACK decoder. Nearly every response repeats one of two blocks that only reference table
- * entries. A cached result stays valid until a block arrives that may change the table.
+ * Adds a cache to Netty's HPACK decoder. Nearly all responses use the same two header blocks, and both blocks contain
+ * only references to HPACK table entries. Cached results stay valid until the decoder receives a block that may change
+ * the table.
  */
 final class ResponseHeadersDecoder implements Http2HeadersDecoder {
     private static final int MAX_KNOWN = 4;

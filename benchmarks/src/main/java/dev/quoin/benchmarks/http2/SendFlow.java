@@ -23,7 +23,10 @@ final class SendFlow {
         return openStreams < maxStreams;
     }
 
-    /** Applies the server's settings and returns the change in the window size of open streams. */
+    /**
+     * Applies the server's settings. Returns the change in the initial window size, which also applies to the window of
+     * every open stream.
+     */
     int apply(Http2Settings settings) {
         Integer frame = settings.maxFrameSize();
         Long streams = settings.maxConcurrentStreams();

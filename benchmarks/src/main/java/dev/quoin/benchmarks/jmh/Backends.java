@@ -12,8 +12,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Finds the storage backends on the class path. JMH forks without a module path, so this class reads the service
- * providers from the module descriptors itself.
+ * Finds the storage backends on the class path. JMH starts its forked JVMs without a module path, so this class has to
+ * read the module descriptors to find the service providers.
  */
 public final class Backends {
     private Backends() {}

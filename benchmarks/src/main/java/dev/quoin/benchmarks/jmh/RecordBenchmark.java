@@ -54,7 +54,7 @@ public class RecordBenchmark {
         direct = ByteBuffer.allocateDirect(stored.length).put(stored).flip();
     }
 
-    /** The core's encoder. */
+    /** Encodes with the core's encoder. */
     @Benchmark
     public byte[] encodeOwn() {
         return KvRecord.encode(key, CREATED, MODIFIED, VERSION, value, 0, value.length, 0);
@@ -73,19 +73,22 @@ public class RecordBenchmark {
                 .toByteArray();
     }
 
-    /** The core's reader, on an array. */
+    /** Reads with the core's reader from a byte array. */
     @Benchmark
     public long readOwnHeap() {
         return record.read(heap).modRevision();
     }
 
-    /** Reads with the core's reader from off-heap memory, as native engines return it. */
+    /**
+     * Reads a record from off-heap memory, using the core's reader. Native storage engines return their records in
+     * off-heap memory.
+     */
     @Benchmark
     public long readOwnDirect() {
         return record.read(direct).modRevision();
     }
 
-    /** Protobuf's parser. */
+    /** Reads with protobuf's parser. */
     @Benchmark
     public long readProtobuf() throws InvalidProtocolBufferException {
         return KeyValue.parseFrom(stored).getModRevision();

@@ -1,4 +1,4 @@
-/** Micro-benchmarks, run by {@code benchmarks/jmh}: the parts below a request, each alone. */
+/** Micro-benchmarks that measure the individual steps of request processing in isolation. Run them with {@code benchmarks/jmh}. */
 @NullMarked
 package dev.quoin.benchmarks.jmh;
 

@@ -24,12 +24,15 @@ interface Layout {
     long list(ReadView view, int keys, long revision);
 
     /**
-     * Removes versions superseded up to revision {@code upTo}, processing at most {@code rows} log rows starting at
-     * revision {@code from}. Returns the revision at which to resume.
+     * Removes the versions that were superseded at or before revision {@code upTo}. Starts at revision {@code from} and
+     * processes at most {@code rows} log rows. Returns the revision at which to resume.
      */
     long compact(WriteTxn txn, long from, long upTo, int rows);
 
-    /** Stores each key's latest version in a separate table, so a get is one lookup and a current list is one scan. */
+    /**
+     * Stores the latest version of each key apart from the older versions, so a get is one lookup and a list at the
+     * current revision is one scan.
+     */
     final class HeadAndHistory implements Layout {
         private static final Table HEAD = TABLES.get(0);
         private static final Table HISTORY = TABLES.get(1);
@@ -76,7 +79,8 @@ interface Layout {
     }
 
     /**
-     * Stores all versions in one table, newest first. It writes less, but a current list must skip superseded versions.
+     * Stores all versions in one table, newest first. This layout writes less than {@code HeadAndHistory}, but a list
+     * at the current revision must skip superseded versions.
      */
     final class OneTable implements Layout {
         private static final Table VERSIONS = TABLES.get(0);

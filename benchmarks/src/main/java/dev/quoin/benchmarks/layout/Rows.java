@@ -51,7 +51,11 @@ final class Rows {
         return ByteBuffer.allocate(Long.BYTES).putLong(previous).array();
     }
 
-    /** Walks the log. Each row names the version that it superseded; deletes that version and its log row. */
+    /**
+     * Compacts by walking the log. Each log row records a write and names the older version that the write superseded.
+     * This method deletes the older version, together with that version's own log row. Returns the revision at which to
+     * resume.
+     */
     static long walk(WriteTxn txn, long from, long upTo, int rows, Table versions) {
         long next = from;
         try (Cursor log = txn.cursor(Layout.LOG, logKey(from, EMPTY), logKey(upTo + 1, EMPTY))) {

@@ -31,9 +31,9 @@ final class Budget {
     }
 
     /**
-     * Returns the time from which a request's latency is measured. With a rate limit, this is its scheduled time, even
-     * if the client was still busy. That avoids coordinated omission: otherwise a server stall would affect only one
-     * request per client.
+     * Returns the time from which a request's latency is measured. With a rate limit, this is the request's scheduled
+     * time, even if the client was still busy then. Using the scheduled time avoids coordinated omission, in which a
+     * server stall shows up in the latency of only one request per client.
      */
     long due(long number, long now) {
         return rate == 0 ? now : beginNanos + number * SECOND / rate;

@@ -4,7 +4,9 @@ import java.util.SplittableRandom;
 
 /** Chooses the key of each request. */
 interface KeyOrder {
-    /** The first of the keys that a request touches. */
+    /**
+     * Returns the number of the first key that a request touches. The request touches {@code span} consecutive keys.
+     */
     long next(long requestNumber, long span, SplittableRandom random);
 
     /** Returns an order that chooses keys uniformly at random. */
@@ -12,7 +14,10 @@ interface KeyOrder {
         return (number, span, random) -> random.nextLong(keys - span + 1);
     }
 
-    /** All keys once, in order; the last request repeats some when the span does not divide the number of keys. */
+    /**
+     * Returns an order that visits all keys sequentially. If the number of keys is not a multiple of the span, the last
+     * request repeats some keys.
+     */
     static KeyOrder sequential(long keys) {
         return (number, span, random) -> Math.min(number * span, keys - span);
     }

@@ -9,7 +9,7 @@ public final class KeySpace {
     /** The length of every key. */
     public static final int KEY_BYTES = 16;
 
-    /** The first number that is reserved for placeholders in request templates. */
+    /** Key numbers from this value upward are reserved for placeholders in request templates. */
     static final int MARK = 900_000_000;
 
     static final byte[] PREFIX = "/bench/".getBytes(StandardCharsets.US_ASCII);

@@ -7,9 +7,9 @@ import java.util.List;
 import java.util.stream.LongStream;
 
 /**
- * Models a kube-apiserver that serves reads from its watch cache. The load consists mostly of guarded updates, plus
- * gets after update conflicts, occasional paged or full lists, leases for events, and one watch per resource kind. It
- * has its own size settings.
+ * Models a kube-apiserver that serves reads from its watch cache. Most requests are guarded updates. The load also
+ * includes a get after an update conflict, occasional paged or full lists, leases for Kubernetes events, and one watch
+ * per resource kind. This workload overrides the size settings from the command line.
  */
 final class Kubernetes {
     private static final int CONNECTIONS = 4;

@@ -93,7 +93,10 @@ final class LeaseKeeper extends GrpcCall implements Client {
         }
     }
 
-    /** The lease was granted, or a call failed. */
+    /**
+     * Starts the keep-alive stream after the lease is granted. If the grant fails or the stream ends, records a failure
+     * and stops this client.
+     */
     @Override
     protected void onComplete(GrpcStatus status) {
         long now = System.nanoTime();

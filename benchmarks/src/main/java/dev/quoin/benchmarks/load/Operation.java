@@ -6,11 +6,11 @@ import org.jspecify.annotations.Nullable;
 /**
  * One kind of request.
  *
- * @param weight its frequency relative to the workload's other operations
- * @param span the number of consecutive keys it touches, starting at the chosen key
- * @param minResponseBytes the minimum size of a correct response in bytes; a get that finds nothing is cheap and must
- *     not count
- * @param fallback the fallback operation if the server does not implement the method, or null
+ * @param weight the frequency of this operation relative to the workload's other operations
+ * @param span the number of consecutive keys that a request touches, starting at the chosen key
+ * @param minResponseBytes the minimum size of a correct response, in bytes. A get that finds no key is cheap for the
+ *     server, so its short response must not count as a success.
+ * @param fallback the operation to use if the server does not implement the method, or null if there is no fallback
  */
 record Operation(
         EtcdMethods method,

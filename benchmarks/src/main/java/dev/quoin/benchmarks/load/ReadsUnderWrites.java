@@ -5,7 +5,8 @@ import java.util.List;
 
 /**
  * Measures linearizable gets of one key while other clients put large values at full speed. One client in 9 is a
- * reader, and each client has its own connection if there are enough. The workload has its own size settings.
+ * reader, and each client has its own connection if there are enough connections. This workload overrides the size
+ * settings from the command line.
  */
 final class ReadsUnderWrites {
     private static final int WRITERS = 64;

@@ -10,8 +10,8 @@ import java.util.List;
 import java.util.SplittableRandom;
 
 /**
- * An encoded request in which only keys and values change. It is encoded once with placeholders, which each request
- * then overwrites.
+ * A template for requests that differ only in their keys and values. The template is encoded once, with placeholders
+ * for the keys and values. Each request then overwrites the placeholders.
  */
 public final class RequestTemplate {
     /** The placeholder byte for values. It occurs in neither keys nor protobuf tags. */
@@ -74,7 +74,7 @@ public final class RequestTemplate {
         return frame.clone();
     }
 
-    /** Writes a time and a number over the beginning of the first value. */
+    /** Overwrites the start of the request's first value with a timestamp and the writer's number. */
     void stamp(byte[] target, long nanos, int number) {
         ByteBuffer.wrap(target, values.getFirst(), WatchedWriter.STAMP_BYTES)
                 .putLong(nanos)

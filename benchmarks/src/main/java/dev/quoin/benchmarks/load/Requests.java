@@ -41,7 +41,7 @@ final class Requests {
         return operation(EtcdMethods.KV_RANGE, request, weight, 1, minResponseSize(1));
     }
 
-    /** A call that does nothing. */
+    /** Returns a health check, which does no work on the server. */
     Operation health() {
         return operation(EtcdMethods.HEALTH_CHECK, HealthCheckRequest.getDefaultInstance(), 1, 1, 0);
     }
@@ -64,7 +64,7 @@ final class Requests {
         return operation(EtcdMethods.KV_RANGE, request, weight, of, minResponseSize(limit));
     }
 
-    /** A lease that outlives the run. */
+    /** Returns an operation that grants a lease whose TTL is longer than the run. */
     Operation grant(int weight) {
         LeaseGrantRequest request =
                 LeaseGrantRequest.newBuilder().setTTL(LEASE_SECONDS).build();

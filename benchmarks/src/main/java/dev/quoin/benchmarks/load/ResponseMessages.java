@@ -9,10 +9,13 @@ final class ResponseMessages {
     private static final int LENGTH_AT = 1;
 
     private final Reader reader;
-    /** The first part of an incomplete message. */
+    /** The bytes received so far of a message that is still incomplete. */
     private final ByteBuf begun = Unpooled.buffer();
 
-    /** Consumes one message, which spans the reader index to {@code end}. Unread bytes are skipped. */
+    /**
+     * Reads one message, which extends from the buffer's reader index to {@code end}. Any bytes of the message that are
+     * left unread are skipped.
+     */
     @FunctionalInterface
     interface Reader {
         void read(ByteBuf in, int end);

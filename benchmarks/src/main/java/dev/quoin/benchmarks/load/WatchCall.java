@@ -11,7 +11,8 @@ import io.netty.buffer.ByteBuf;
 import java.util.List;
 
 /**
- * The watches of one connection, sharing one stream as in client libraries. Confined to the connection's event loop.
+ * A call that carries all watches of one connection on a single stream, as etcd's client libraries do. Confined to the
+ * connection's event loop.
  */
 final class WatchCall extends GrpcCall implements WatchResponseParser.Listener {
     private static final byte[] PROGRESS = Frames.of(List.of(WatchRequest.newBuilder()

@@ -3,8 +3,8 @@ package dev.quoin.benchmarks.load;
 import io.netty.buffer.ByteBuf;
 
 /**
- * Parses only the needed fields of a watch response. With generated protobuf classes, an event would cost the load
- * generator more than it costs the server.
+ * Parses only the needed fields of a watch response. With generated protobuf classes, the load generator would spend
+ * more CPU time on each event than the server does.
  */
 final class WatchResponseParser {
     private static final int CREATED = 3;

@@ -36,7 +36,7 @@ public enum Workload {
     LEASE_GRANT("lease-grant", false, "grant of a lease"),
     /** Lease keep-alives. */
     LEASE_KEEP_ALIVE("lease-keep-alive", false, "keep-alive of a lease, on a stream for each client"),
-    /** Calls that need no data. */
+    /** Health checks, which measure the cost of a call that does no work. */
     EMPTY("empty", false, "health check, which tells what a call costs that does nothing"),
     /** Puts of existing keys while a snapshot is taken. */
     SNAPSHOT("snapshot", true, "put over existing keys, before and during a snapshot"),
@@ -53,7 +53,10 @@ public enum Workload {
             "a kube-apiserver's requests on 4 connections: guarded updates of 10 KiB, gets, pages, streams, leases, "
                     + "beside watches with the values before");
 
-    /** The client limit for large or slow requests. With 1,000 of them in flight, the run would only measure memory. */
+    /**
+     * The maximum number of clients for large or slow requests. With 1,000 such requests in flight, the run would only
+     * measure memory.
+     */
     private static final int FEW_CLIENTS = 8;
 
     private final String text;

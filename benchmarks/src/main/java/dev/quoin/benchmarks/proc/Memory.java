@@ -3,11 +3,11 @@ package dev.quoin.benchmarks.proc;
 import java.util.List;
 
 /**
- * Memory of a process, in bytes.
+ * The memory usage of a process, in bytes.
  *
- * @param resident pages in memory, shared ones counted in full (RSS)
- * @param proportional pages in memory, shared ones divided among those who share them (PSS)
- * @param peakResident the largest resident size since the start, or since {@link ProcessUsage#resetPeak}
+ * @param resident the resident set size (RSS), which counts shared pages in full
+ * @param proportional the proportional set size (PSS), which divides each shared page among the processes that share it
+ * @param peakResident the largest resident size since the process started, or since {@link ProcessUsage#resetPeak}
  */
 public record Memory(long resident, long proportional, long peakResident) {
     /** Zero usage. */

@@ -3,20 +3,24 @@ package dev.quoin.benchmarks.proc;
 /**
  * A line of {@code /proc/PID/stat} or {@code /proc/PID/task/TID/stat}.
  *
- * @param name of the process or thread, at most 15 bytes
- * @param ticks CPU used so far in user and kernel mode; that of a process includes its threads, also those that have
- *     ended
+ * @param name the name of the process or thread, at most 15 bytes
+ * @param ticks the CPU time used so far in user and kernel mode; for a process, this includes all of its threads, even
+ *     those that have exited
  */
 public record ProcStat(String name, long ticks) {
     /** The kernel reports CPU time in 10 ms ticks on every architecture that the JVM supports. */
     private static final long NANOS_PER_TICK = 10_000_000;
 
     /**
-     * The first field after the name is field 3. User time is field 14 and system time is field 15 (proc_pid_stat(5)).
+     * The index of the user time among the fields that follow the process name. In the numbering of proc_pid_stat(5),
+     * the first field after the name is field 3, the user time is field 14, and the system time is field 15.
      */
     private static final int USER_TIME = 14 - 3;
 
-    /** Reads a line. The name may itself contain spaces and brackets, so it ends at the last bracket. */
+    /**
+     * Parses a line. The name is enclosed in parentheses and may itself contain spaces and parentheses, so it ends at
+     * the last closing parenthesis.
+     */
     public static ProcStat parse(String line) {
         int open = line.indexOf('(');
         int close = line.lastIndexOf(')');
@@ -31,7 +35,7 @@ public record ProcStat(String name, long ticks) {
         return new ProcStat(line.substring(open + 1, close), ticks);
     }
 
-    /** CPU used so far. */
+    /** Returns the CPU time used so far, in nanoseconds. */
     public long nanos() {
         return ticks * NANOS_PER_TICK;
     }

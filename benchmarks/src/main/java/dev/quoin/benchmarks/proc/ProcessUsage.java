@@ -32,7 +32,7 @@ public final class ProcessUsage {
         this.withChildren = withChildren;
     }
 
-    /** CPU used so far, user and kernel mode, by all threads. */
+    /** Returns the CPU time that all threads have used so far, in user and kernel mode. */
     public long cpuNanos() throws IOException {
         long sum = 0;
         for (Path process : processes()) {
@@ -52,7 +52,10 @@ public final class ProcessUsage {
         return sum;
     }
 
-    /** Resets the peak in {@link #memory} to the current resident size (proc_pid_clear_refs(5)). */
+    /**
+     * Resets the peak resident size that {@link #memory} reports. The new peak is the current resident size. See
+     * proc_pid_clear_refs(5).
+     */
     public void resetPeak() throws IOException {
         for (Path process : processes()) {
             Files.writeString(process.resolve("clear_refs"), "5\n", StandardOpenOption.WRITE);
@@ -86,8 +89,8 @@ public final class ProcessUsage {
     }
 
     /**
-     * Returns a thread's CPU time from the scheduler statistics, or in 10 ms steps if the kernel was built without
-     * them.
+     * Returns a thread's CPU time from the scheduler statistics. If the kernel was built without those statistics, the
+     * result has a resolution of only 10 ms.
      */
     private static long exactNanos(Path task) throws IOException {
         Path schedule = task.resolve("schedstat");

@@ -13,9 +13,12 @@ public final class Processors {
     private static final Path ALL = Path.of("/proc/stat");
     private static final Path SELF = Path.of("/proc/self/stat");
 
-    /** The index of the idle time in the first line. The I/O wait time follows it (proc_stat(5)). */
+    /**
+     * The index of the idle time in the first line of {@code /proc/stat}. The next field is the I/O wait time
+     * (proc_stat(5)).
+     */
     private static final int IDLE = 4;
-    /** The index of the last field to sum. Later fields are already included in earlier ones. */
+    /** The index of the last field to sum. The times in the later fields are already counted in the earlier fields. */
     private static final int STEAL = 8;
 
     private Processors() {}
@@ -27,7 +30,7 @@ public final class Processors {
      * @param idle the ticks spent idle or waiting for I/O
      */
     record Ticks(long all, long idle) {
-        /** Reads the line about all processors. */
+        /** Parses the first line of {@code /proc/stat}, which holds the totals for all processors. */
         static Ticks parse(String line) {
             String[] words = line.trim().split("\\s+");
             long all = 0;
@@ -37,7 +40,10 @@ public final class Processors {
             return new Ticks(all, Long.parseLong(words[IDLE]) + Long.parseLong(words[IDLE + 1]));
         }
 
-        /** Returns the CPU usage since {@code before} in percent, excluding {@code own} ticks. */
+        /**
+         * Returns the CPU usage since {@code before}, in percent. {@code own} is the number of ticks that this process
+         * used; the result excludes them.
+         */
         long busySince(Ticks before, long own) {
             long passed = all - before.all;
             long used = passed - (idle - before.idle) - own;

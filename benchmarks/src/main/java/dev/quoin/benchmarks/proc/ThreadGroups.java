@@ -6,7 +6,10 @@ import java.util.regex.Pattern;
 
 /** Groups threads whose names differ only in a number. */
 public final class ThreadGroups {
-    /** Matches a trailing number or a remnant of one, because the kernel truncates names to 15 bytes. */
+    /**
+     * Matches the number at the end of a thread name. The number may be cut off, because the kernel truncates names to
+     * 15 bytes.
+     */
     private static final Pattern NUMBER_AT_END = Pattern.compile("([-_#:. ]*\\d+)*[-_#:. ]*$");
 
     private ThreadGroups() {}

@@ -12,6 +12,6 @@ import java.util.List;
  * @param threads the share of each thread group
  */
 public record CpuProfile(String title, long samples, List<Share> frames, List<Share> layers, List<Share> threads) {
-    /** A part of the samples, in percent. */
+    /** The percentage of the samples that belongs to one method, layer or thread group. */
     public record Share(String name, double percent) {}
 }

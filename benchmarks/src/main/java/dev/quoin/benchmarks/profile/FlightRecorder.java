@@ -13,7 +13,7 @@ import java.util.stream.Collectors;
  * and native code is charged to the calling method. The JVM's internal threads are not included.
  */
 public final class FlightRecorder {
-    /** CPU-time sampling came with JDK 25, on Linux. */
+    /** The JFR event for CPU-time sampling, which requires JDK 25 or later and Linux. */
     static final String SAMPLE = "jdk.CPUTimeSample";
 
     private static final String NAME = "quoin-bench";
@@ -38,7 +38,7 @@ public final class FlightRecorder {
         return Files.exists(executable) && executable.toRealPath().endsWith("java");
     }
 
-    /** Records while a load runs. */
+    /** Runs the load and returns the JVM's CPU profile for that period. */
     public CpuProfile during(String title, Load load) throws IOException {
         if (!isJvm(pid)) {
             throw new IOException("process " + pid + " is not a JVM owned by this user");

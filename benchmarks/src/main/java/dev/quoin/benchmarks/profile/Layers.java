@@ -4,7 +4,7 @@ import java.util.List;
 
 /** Maps a class to a layer by its package. The first matching rule applies. */
 final class Layers {
-    /** The layer whose time is charged to its caller. */
+    /** The layer of JDK classes. Time spent in this layer is charged to the calling layer. */
     static final String PLATFORM = "JDK";
 
     private static final String CORE = "dev.quoin.core.";

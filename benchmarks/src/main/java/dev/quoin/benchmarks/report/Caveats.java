@@ -7,7 +7,10 @@ import java.util.regex.Pattern;
 
 /** Warnings about results that are not reliable enough to compare. */
 public final class Caveats {
-    /** The name of the machine detail that holds the CPU usage before the run, such as {@code 3 %}. */
+    /**
+     * The key under which the map of machine details stores the CPU usage before the run. The value looks like {@code 3
+     * %}.
+     */
     public static final String BUSY = "processors busy before the run";
 
     /** The label for a ratio that is based on a single round. */

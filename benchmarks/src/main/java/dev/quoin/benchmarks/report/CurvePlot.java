@@ -4,7 +4,8 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * Latency against percentile, both axes logarithmic: the right end shows the slowest requests. A line for each round.
+ * Plots latency against percentile, with one line per round. Both axes are logarithmic, and the right end shows the
+ * slowest requests.
  */
 final class CurvePlot {
     private static final int WIDTH = 420;

@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 
-/** Computes each Quoin server's CPU and p99 latency relative to the best etcd result for that metric. */
+/** Computes each Quoin server's CPU usage and p99 latency as ratios to the best etcd result for the same metric. */
 record EtcdRatios(Collection<String> etcds, Collection<String> quoins) {
     private static final List<Metric> METRICS = List.of(Metric.SERVER_CPU, Metric.P99);
 

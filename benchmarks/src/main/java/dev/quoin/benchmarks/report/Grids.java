@@ -43,7 +43,9 @@ final class Grids {
         return new Grid(title, header, rows);
     }
 
-    /** Returns the metrics to show. Background throughput is included only if a server has it. */
+    /**
+     * Returns the metrics to show. Background throughput is included only if it was measured for at least one server.
+     */
     private List<Metric> metrics(String title) {
         return Arrays.stream(Metric.values())
                 .filter(metric -> metric != Metric.BESIDE
@@ -111,7 +113,10 @@ final class Grids {
         return median.map(m -> String.format(Locale.ROOT, format, m.value())).orElse("");
     }
 
-    /** Returns the server's CPU per request by thread group, if it has more than one group. */
+    /**
+     * Returns a table that breaks down the server's CPU time per request by thread group. Returns empty if the server
+     * has fewer than two thread groups.
+     */
     Optional<Grid> threads(String title, String server) {
         List<PhaseRow> rows = summary.rows(title, server);
         if (rows.isEmpty() || rows.getFirst().cpuByThread().size() < 2) {
@@ -125,7 +130,7 @@ final class Grids {
                 server + ", " + title + ": by thread, first round", List.of("thread", "CPU µs/request"), cells));
     }
 
-    /** A profile's hottest methods, its layers and its threads. */
+    /** Returns the tables for a profile: its layers, its hottest methods and its threads. */
     static List<Grid> profile(CpuProfile profile) {
         return List.of(
                 shares(profile.title() + ": layers", "layer", profile.layers()),

@@ -11,8 +11,9 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Summarizes several runs of the same servers in one table per metric. Each table has a row per run and workload, a
- * column per server, and the ratios to the best etcd result in that row.
+ * Summarizes several runs of the same servers in one table per metric. Each table has a column for each server, and a
+ * row for each combination of run and workload. A row also shows each Quoin result as a ratio to the best etcd result
+ * in that row.
  */
 public final class Overview {
     private static final double MIB = 1 << 20;
@@ -52,7 +53,8 @@ public final class Overview {
     }
 
     /**
-     * Returns an SVG plot of all ratios to the best etcd result, or empty unless both etcd and Quoin were measured.
+     * Returns an SVG plot that shows each Quoin result as a ratio to the best etcd result. Returns empty if the reports
+     * have no etcd server or no Quoin server.
      *
      * @param reports the reports by run name
      */

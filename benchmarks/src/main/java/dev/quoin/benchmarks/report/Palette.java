@@ -4,7 +4,7 @@ import java.util.List;
 
 /** Assigns each server the same color in every plot, from the colorblind-safe palette of Okabe and Ito. */
 final class Palette {
-    /** The background color of the area that is better than the baseline. */
+    /** The background color for the part of a plot where results are better than the baseline. */
     static final String BETTER = "#009e7318";
 
     private static final String BASELINE = "#8a8f98";

@@ -3,9 +3,9 @@ package dev.quoin.benchmarks.report;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The measurements of one server in one round that belong to no phase.
+ * The measurements of one server in one round. Measurements of a single phase are in {@link PhaseRow} instead.
  *
- * @param startMillis the time from starting the empty server to its first response to a linearizable read
+ * @param startMillis the time between starting the empty server and receiving its first response to a linearizable read
  * @param restartMillis the startup time after the load, with all data; null if the server was not restarted
  * @param idleCpuPercent the idle CPU usage after the load, in percent of one core; null if it was not measured
  * @param residentBytes memory after the load, with shared pages counted in full (RSS)

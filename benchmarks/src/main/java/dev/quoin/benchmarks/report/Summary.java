@@ -20,14 +20,14 @@ final class Summary {
         this.report = report;
     }
 
-    /** Workload and phase, in the order in which they were run. */
+    /** Returns the titles of the phases (workload name and phase name), in the order in which the phases ran. */
     List<String> titles() {
         Set<String> titles = new LinkedHashSet<>();
         report.phases().forEach(row -> titles.add(row.title()));
         return new ArrayList<>(titles);
     }
 
-    /** The servers that have rows. */
+    /** Returns the labels of the servers in the report. */
     List<String> servers() {
         return report.servers().stream().map(ServerInfo::label).toList();
     }
@@ -73,8 +73,8 @@ final class Summary {
     }
 
     /**
-     * Returns the median ratio to the baseline in the same round. Empty for the baseline itself, or if no round has
-     * both values.
+     * Returns the median of the server's per-round ratios to the baseline. Returns empty if the server is the baseline,
+     * or if no round has a value for both the server and the baseline.
      */
     Optional<Median> ratio(String title, String server, Metric metric) {
         if (server.equals(report.baseline())) {

@@ -2,7 +2,7 @@ package dev.quoin.benchmarks.report;
 
 import java.util.Locale;
 
-/** Writes one SVG picture. Lengths in pixels, the origin at the upper left. */
+/** Writes one SVG image. Lengths are in pixels, and the origin is at the upper left. */
 final class Svg {
     private final StringBuilder out = new StringBuilder();
 
@@ -48,13 +48,16 @@ final class Svg {
         return this;
     }
 
-    /** A line through points that are given as {@code x,y x,y}. */
+    /** Draws a line through points that are given as {@code x,y x,y}. */
     Svg path(String points, String color) {
         add("<polyline points=\"%s\" fill=\"none\" stroke=\"%s\" stroke-width=\"1.5\"/>", points, color);
         return this;
     }
 
-    /** Text that begins, centres or ends at a point: {@code start}, {@code middle}, {@code end}. */
+    /**
+     * Draws text at a point. {@code anchor} aligns the text with the point, and is {@code start}, {@code middle} or
+     * {@code end}.
+     */
     Svg text(double x, double y, String anchor, String content) {
         add("<text x=\"%.1f\" y=\"%.1f\" text-anchor=\"%s\">%s</text>", x, y, anchor, escape(content));
         return this;

@@ -6,8 +6,9 @@ import java.util.Locale;
 import java.util.Optional;
 
 /**
- * Compares two runs, such as those of two commits. A difference counts only if the ranges of their rounds do not
- * overlap; anything less may be noise.
+ * Compares two runs, such as the runs of two commits. Within a run, the values of a metric in the individual rounds
+ * span a range. A difference between the runs counts only if their ranges do not overlap, because a smaller difference
+ * may be noise.
  */
 public final class TwoRuns {
     private static final List<Metric> METRICS = List.of(Metric.RATE, Metric.P99, Metric.SERVER_CPU);
@@ -16,7 +17,7 @@ public final class TwoRuns {
 
     private TwoRuns() {}
 
-    /** Returns a table for each workload in both runs, matching servers by label. */
+    /** Returns a table for each workload that appears in both runs. Servers are matched by label. */
     public static String compare(Report before, Report after) {
         Summary old = new Summary(before);
         Summary newer = new Summary(after);
@@ -45,7 +46,10 @@ public final class TwoRuns {
         return rows;
     }
 
-    /** Returns one row. {@code single} means that one run has only one round, so its noise is unknown. */
+    /**
+     * Returns one table row. {@code single} is true if either run has only one round, in which case the noise is
+     * unknown.
+     */
     private static List<String> row(String server, Metric metric, Median before, Median after, boolean single) {
         boolean differs = before.max() < after.min() || after.max() < before.min();
         return List.of(

@@ -54,8 +54,8 @@ record Certificate(Path certificate, Path key) {
     }
 
     /**
-     * Returns the flags that make a member present this certificate and trust peers that do. Clients need no
-     * certificate.
+     * Returns the flags that make a member present this certificate and trust peers that present the same one. Clients
+     * need no certificate.
      */
     List<String> flags() {
         return List.of(

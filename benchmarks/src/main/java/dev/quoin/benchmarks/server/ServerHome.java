@@ -15,8 +15,8 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The directory and addresses of one cluster, which persist across restarts within a round. Closing deletes the
- * directory.
+ * The directory and addresses of one cluster. They stay the same when the cluster restarts within a round. Closing this
+ * object deletes the directory.
  */
 public final class ServerHome implements AutoCloseable {
     private static final String NAME = "bench";
@@ -43,8 +43,8 @@ public final class ServerHome implements AutoCloseable {
     }
 
     /**
-     * Returns an address with a free port below the ephemeral range, so that no outgoing connection takes it during a
-     * restart.
+     * Returns an address with a free port. The port is below the ephemeral range, so that no outgoing connection can
+     * take it while the server restarts.
      */
     private InetSocketAddress freeAddress() throws IOException {
         InetAddress loopback = InetAddress.getByAddress(new byte[] {127, 0, 0, 1});

@@ -71,7 +71,7 @@ final class GrpcPeer implements AutoCloseable {
         return (InetSocketAddress) listener.localAddress();
     }
 
-    /** Answers with a message and status 0, as gRPC servers do. */
+    /** Responds with one message and status 0 (OK), as a gRPC server does. */
     static void ok(ChannelHandlerContext stream, int messageBytes) {
         stream.write(new DefaultHttp2HeadersFrame(
                 new DefaultHttp2Headers().status("200").add("content-type", "application/grpc")));
@@ -80,7 +80,7 @@ final class GrpcPeer implements AutoCloseable {
         stream.writeAndFlush(new DefaultHttp2HeadersFrame(new DefaultHttp2Headers().add("grpc-status", "0"), true));
     }
 
-    /** Answers with an error only. */
+    /** Responds with an error status and no response message. */
     static void error(ChannelHandlerContext stream, int code, String message) {
         stream.writeAndFlush(new DefaultHttp2HeadersFrame(
                 new DefaultHttp2Headers()

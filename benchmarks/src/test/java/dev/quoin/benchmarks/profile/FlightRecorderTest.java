@@ -24,8 +24,8 @@ class FlightRecorderTest {
     }
 
     /**
-     * Uses about 1 s of CPU. It calls no methods, because the profiler could attribute the samples to an inlined
-     * callee.
+     * Uses about 1 s of CPU time. The loop calls no methods. If it did, the profiler could attribute the samples to an
+     * inlined callee instead of this method.
      */
     private void burn() {
         for (long i = 0; i < 1_000_000_000L; i++) {

@@ -82,7 +82,7 @@ class ReportTest {
     void htmlIsWellFormedAndSelfContained() throws Exception {
         String page = HtmlReport.of(report);
         assertThat(page).contains("&lt;rocksdb&gt;").doesNotContain("src=", "href=", "url(");
-        // Apart from two tags that HTML never closes, it is XML.
+        // The page is well-formed XML, except for the doctype and the unclosed meta tags.
         String xml = page.replace("<!doctype html>", "").replaceAll("(<meta [^>]*)>", "$1/>");
         Document document =
                 DocumentBuilderFactory.newInstance().newDocumentBuilder().parse(new InputSource(new StringReader(xml)));

@@ -25,7 +25,7 @@ class SummaryTest {
 
     @Test
     void ratiosAreTakenWithinEachRound() {
-        // 10/40 and 12/24: not the ratio of the medians, which would be 11/32.
+        // The per-round ratios are 10/40 and 12/24. The result is their median, not the ratio of the medians (11/32).
         assertThat(summary.ratio("put, warm", "rocksdb", Metric.SERVER_CPU)).contains(new Median(0.375, 0.25, 0.5));
         assertThat(summary.ratio("put, warm", "etcd", Metric.SERVER_CPU)).isEmpty();
     }

@@ -12,7 +12,7 @@ class ServerHomeTest {
     @TempDir
     Path directory;
 
-    /** Servers have a different working directory than the benchmark. */
+    /** The path must be absolute, because the servers run in a different working directory than the benchmark. */
     @Test
     void passesAbsoluteDirectoryToServers() throws IOException {
         Path relative = Path.of("").toAbsolutePath().relativize(directory.toAbsolutePath());

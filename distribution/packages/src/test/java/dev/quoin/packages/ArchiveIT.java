@@ -19,7 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 /**
  * Tests that the unpacked archive runs on a minimal system and can assemble smaller distributions.
  *
- * <p>{@code -Dquoin.starts=10} measures more starts.
+ * <p>To measure the startup time over more starts, pass for example {@code -Dquoin.starts=10}.
  */
 class ArchiveIT {
     private static final int STARTS = Integer.getInteger("quoin.starts", 3);
@@ -55,14 +55,17 @@ class ArchiveIT {
                 .contains(".tar.gz: OK", ".cdx.json: OK");
     }
 
-    /** Listing a plugin loads it, which fails if the bundled Java lacks a module that the plugin requires. */
+    /**
+     * Listing the plugins loads each of them. A plugin fails to load if it requires a module that the bundled Java
+     * runtime lacks.
+     */
     @Test
     void bundledJavaLoadsEveryPlugin() throws Exception {
         assertThat(plugins(home))
                 .contains("\"name\":\"postgres\"", "\"name\":\"kafka\"", "\"name\":\"grpcjava\"", "\"name\":\"v2\"");
     }
 
-    /** The archive contains the files that build a container image from it. */
+    /** The archive contains the files that are needed to build a container image from the archive. */
     @Test
     void includesDeploymentFiles() throws Exception {
         Path root = folder.resolve("image");
@@ -73,7 +76,10 @@ class ArchiveIT {
         assertThat(home.resolve("deploy/kubernetes/chart/Chart.yaml")).isRegularFile();
     }
 
-    /** The header of a native file names its processor, in two bytes. */
+    /**
+     * Compares the architecture of each native library with the bundled JVM's. Two bytes in the ELF header identify the
+     * architecture.
+     */
     @Test
     void nativeLibrariesMatchArchitecture() throws Exception {
         try (Stream<Path> files = Files.walk(home)) {
@@ -146,13 +152,14 @@ class ArchiveIT {
     @Test
     void aDistributionWithoutGrpcServesJson() throws Exception {
         Path json = assemble("json", "backend-lmdb,consensus-raft,transport-http", "--without-cache");
-        // Check this first, because the node stores its data next to the distribution.
+        // Check the size before starting the node, because the node stores its data next to the distribution.
         assertThat(size(json)).isLessThan(70 * MEGABYTE);
         assertThat(plugins(json))
                 .contains("\"name\":\"lmdb\"", "\"name\":\"http\"")
                 .doesNotContain("\"name\":\"rocksdb\"", "\"name\":\"grpc\"", "\"name\":\"tls\"");
         assertThat(json.resolve("conf/quoin.yaml")).content().contains("\n#backend: lmdb\n", "\n#transport: http\n");
-        // If possible, run unprivileged in a chroot without Java, from a read-only path that contains a space.
+        // If possible, run the node as an unprivileged user in a chroot that has no Java installed. The distribution's
+        // path there is read-only and contains a space.
         try (Served node = Served.start(Shell.isRoot() ? emptyRoot("root", json) : node(json))) {
             assertThat(node.ask("/v3/kv/put", "{\"key\":\"YQ==\",\"value\":\"MQ==\"}"))
                     .contains("\"revision\":\"2\"");

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Tests the launcher's errors if the bundled Java cannot run. */
+/** Tests the errors that the launcher reports when the bundled Java runtime cannot run. */
 class CheckSystemTest {
     private static final String MISSING = "/lib/ld-of-nobody.so";
     private static final String PRESENT = "/bin/sh";

@@ -16,7 +16,10 @@ final class Shell {
 
     private Shell() {}
 
-    /** Returns this machine's package with the given suffix. Skips the test if an offline build created none. */
+    /**
+     * Returns the package that was built for this machine and has the given file name suffix. Skips the test if there
+     * is no such package, for example after an offline build.
+     */
     static Path built(String ending) throws IOException {
         try (Stream<Path> files = Files.list(Path.of(System.getProperty("quoin.packages")))) {
             return files.filter(file -> file.toString().endsWith(ending) && isForThisMachine(file.toString()))

@@ -16,8 +16,9 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Authenticates requests against the most recently loaded tokens. A request only does a map lookup, and a host agent
- * reloads the file every second. While the file is invalid, the previous tokens stay in effect.
+ * Authenticates requests against the most recently loaded tokens, which takes only a map lookup. The host runs a
+ * background agent that reloads the token file every second. While the file is invalid, the previous tokens stay in
+ * effect.
  */
 final class Tokens implements Authenticator {
     private static final System.Logger LOG = System.getLogger(Tokens.class.getName());
@@ -63,7 +64,10 @@ final class Tokens implements Authenticator {
         reader.schedule(SECOND, this::readAgain);
     }
 
-    /** Provides no TLS. Combine this provider with one that does, as in {@code --auth=tls,tokens}. */
+    /**
+     * Returns empty, because this provider does not supply TLS. To use TLS, combine it with a provider that does, as in
+     * {@code --auth=tls,tokens}.
+     */
     @Override
     public Optional<TlsMaterial> tls(Listener listener) {
         return Optional.empty();

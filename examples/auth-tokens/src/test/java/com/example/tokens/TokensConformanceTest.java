@@ -11,7 +11,10 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 
-/** Runs the conformance kit, which checks accepted and rejected credentials and logins to a running node. */
+/**
+ * Runs the conformance kit, which checks that valid credentials are accepted, that invalid ones are rejected, and that
+ * users can log in to a running node.
+ */
 class TokensConformanceTest extends AuthProviderConformance implements LoginCases {
     private static final String TOKENS = "open-sesame alice\n\nswordfish bob\n";
 

@@ -20,14 +20,18 @@ import java.util.zip.CRC32C;
 import java.util.zip.CheckedOutputStream;
 
 /**
- * Stores a state on disk: the applied index, each table with its records, and a checksum of the whole. A new state is
- * written to a temporary file and renamed over the old one, so a crash leaves one or the other intact.
+ * Stores a state on disk. The file holds the applied index, each table with its records, and a checksum of all this
+ * data. A new state is written to a temporary file, which is then renamed over the old file. A crash therefore leaves
+ * either the old state or the new state intact.
  */
 final class StateFile {
     private final Path directory;
     private final Path file;
     private final Path draft;
-    /** A marker file that distinguishes a store whose state file was lost from a new store. */
+    /**
+     * A marker file that shows that the store has been used. Without it, a store that lost its state file would look
+     * like a new store.
+     */
     private final Path begun;
 
     StateFile(Path directory) {

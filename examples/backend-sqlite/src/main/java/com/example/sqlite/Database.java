@@ -11,7 +11,10 @@ import org.sqlite.SQLiteConfig;
 
 /** The database file and its schema: one SQL table for each of the node's tables, and one for the applied index. */
 record Database(Path file, List<Table> tables) {
-    /** The size above which the WAL is checkpointed, so that it can restart once no reader uses it. */
+    /**
+     * The WAL size that triggers a checkpoint. After a checkpoint, SQLite can overwrite the WAL from the beginning, as
+     * soon as no reader needs the WAL's contents.
+     */
     static final long LOG_LIMIT = 16 << 20;
 
     private static final int PATIENCE_MILLIS = 5_000;

@@ -9,8 +9,8 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 
 /**
- * A copy of the applied index in a separate file, which detects data loss. SQLite silently treats a corrupt WAL as a
- * shorter one, and a missing database as a new one.
+ * A copy of the applied index, kept in a separate file to detect data loss. SQLite itself does not report data loss. It
+ * silently ignores the corrupt end of a WAL, and it creates a new database if the database file is missing.
  */
 final class IndexMark implements AutoCloseable {
     static final String NAME = "mark";

@@ -7,8 +7,8 @@ import java.util.Deque;
 import java.util.List;
 
 /**
- * Manages the read connections, each of which is pinned to a snapshot. All views of one snapshot share its connections,
- * which are reused for a later snapshot after the last view closes.
+ * Manages the read connections, each of which is pinned to a snapshot. All views of a snapshot share that snapshot's
+ * connections. After the last of those views closes, the connections are reused for a later snapshot.
  */
 final class Moments implements AutoCloseable {
     private final Database database;

@@ -40,7 +40,7 @@ final class Reader implements AutoCloseable {
         return this;
     }
 
-    /** Releases the snapshot, so that the WAL can restart. */
+    /** Releases the snapshot, so that SQLite can reuse the WAL from its beginning. */
     synchronized void unpin() throws SQLException {
         if (!connection.getAutoCommit()) {
             connection.rollback();

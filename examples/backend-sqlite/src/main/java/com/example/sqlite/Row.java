@@ -8,8 +8,9 @@ import java.util.Arrays;
 import java.util.zip.CRC32C;
 
 /**
- * A record as stored in the database. SQLite has no checksums, so each row has two of its own: one of the value, and
- * one of the key, the next key and the value checksum. The next key makes a missing row detectable.
+ * A record as stored in the database. SQLite has no checksums, so each row stores two. The first checksum covers the
+ * value. The second covers the row's key, the key of the next row, and the first checksum. Because each row stores the
+ * key of the next row, a missing row can be detected.
  *
  * @param key the key, which is empty in the sentinel row that precedes all others
  * @param next the key of the next row, or null in the last row
@@ -48,8 +49,9 @@ record Row(byte[] key, byte[] next, int valueCheck) {
     }
 
     /**
-     * Fails if this row's successor is at or below the given key. A floor lookup of that key should then have found the
-     * successor, so that row is missing.
+     * Checks that the row for {@code key} has not been lost. Call this on the row that a floor lookup of {@code key}
+     * returned. If that row's {@code next} key is at or below {@code key}, the lookup should have found the next row
+     * instead. The next row must therefore be missing, and this method fails.
      */
     void requireNoneAt(byte[] key, Path file, String table) {
         if (next != null && Arrays.compareUnsigned(next, key) <= 0) {

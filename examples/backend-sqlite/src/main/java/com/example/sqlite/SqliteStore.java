@@ -125,7 +125,10 @@ final class SqliteStore implements BaseStore {
         }
     }
 
-    /** Checkpoints the WAL and moves new views to the database file, so that the WAL can restart once it is unused. */
+    /**
+     * Checkpoints the WAL and publishes a new snapshot, so that new views read from the database file. Once no view
+     * uses the WAL, SQLite can reuse it from its beginning.
+     */
     private void emptyLog(boolean truncate) throws SQLException {
         writer.setAutoCommit(true);
         try (Statement statement = writer.createStatement()) {
@@ -157,7 +160,10 @@ final class SqliteStore implements BaseStore {
         return size(file) + size(log);
     }
 
-    /** Returns the size of a file, or 0 on failure, since the WAL does not always exist. */
+    /**
+     * Returns the size of a file, or 0 if the size cannot be read. That is not an error, because the WAL file does not
+     * always exist.
+     */
     private static long size(Path path) {
         try {
             return Files.size(path);
@@ -212,7 +218,7 @@ final class SqliteStore implements BaseStore {
     public void reclaim() {
         try {
             while (!freeSomePages()) {
-                // The lock is released between rounds, so that writes can proceed.
+                // freeSomePages() releases the write lock when it returns, so that writes can proceed between batches.
                 Thread.onSpinWait();
             }
             synchronized (writing) {

@@ -10,8 +10,8 @@ import java.sql.SQLException;
 import java.util.Arrays;
 
 /**
- * Applies writes to one table in key order. A new row is buffered until its successor is known, so that each of several
- * consecutive new rows is written only once.
+ * Applies writes to one table in key order. Each row stores the key of the next row, so the writer buffers a new row
+ * until it knows the next key. The buffering avoids writing a row twice when several new rows are adjacent.
  */
 final class TableWriter implements Memtable.Visitor, AutoCloseable {
     private final Path file;

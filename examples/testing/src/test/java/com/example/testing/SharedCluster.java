@@ -7,8 +7,8 @@ import io.etcd.jetcd.ByteSequence;
 import io.etcd.jetcd.Client;
 
 /**
- * Provides one three-member cluster for all test classes, because starting it takes longer than most tests. Each test
- * uses its own keys.
+ * Provides one three-member cluster for all test classes, because starting a cluster takes longer than running most
+ * tests. Each test uses its own keys.
  */
 final class SharedCluster {
     private SharedCluster() {}

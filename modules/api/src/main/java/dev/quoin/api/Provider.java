@@ -15,18 +15,18 @@ import dev.quoin.api.config.ConfigSpec;
  */
 public interface Provider {
     /**
-     * Returns the name by which the configuration chooses this provider, matching {@code [a-z0-9-]+}. It never changes,
-     * because it may be recorded on disk.
+     * Returns the name that selects this provider in the configuration. The name matches {@code [a-z0-9-]+}. It never
+     * changes, because it may be recorded on disk.
      */
     String name();
 
-    /** Returns one line for {@code quoin plugins} and for {@code --help}. */
+    /** Returns a one-line description, which {@code quoin plugins} and {@code --help} show. */
     String description();
 
     /**
-     * Returns the keys that this provider understands. The flag of a key is the provider's name, a dash and the key's
-     * name, such as {@code --rocksdb-block-cache}; the flag of a bare key is the key's name. Called any number of
-     * times, always with the same result.
+     * Returns the configuration keys that this provider understands. A key's flag consists of the provider's name, a
+     * dash and the key's name, as in {@code --rocksdb-block-cache}. If the key is declared as bare, its flag is the
+     * key's name alone. This method may be called any number of times, and always returns the same result.
      */
     ConfigSpec configSpec();
 }

@@ -80,7 +80,10 @@ final class ConsolePages implements Pages {
                         : Page.onlyAllowed("GET"));
     }
 
-    /** Responds with the browser's authentication method and user name, from its certificate or a provider's token. */
+    /**
+     * Responds with the browser's authentication method and user name. They come from the browser's client certificate
+     * or from an authentication provider's token.
+     */
     private static void who(PageRequest request, Consumer<Page> response) {
         var identity = request.client().identity().get();
         String name = URLEncoder.encode(identity.name(), StandardCharsets.UTF_8).replace("+", "%20");

@@ -14,7 +14,8 @@ public final class Main {
     private Main() {}
 
     public static void main(String[] words) {
-        // Output consists of byte strings, so write each character as one byte.
+        // Output consists of byte strings, in which each character stands for one byte. ISO-8859-1 writes those bytes
+        // unchanged.
         System.setOut(new PrintStream(
                 new BufferedOutputStream(new FileOutputStream(FileDescriptor.out)),
                 false,

@@ -3,9 +3,12 @@ package dev.quoin.embedded;
 import dev.quoin.api.config.ConfigException;
 import java.util.Map;
 
-/** Adds advice for embedding applications to common startup errors, whose messages are written for operators. */
+/**
+ * Appends advice to common startup error messages. The original messages are written for operators, while the advice is
+ * for developers who embed Quoin.
+ */
 final class Advice {
-    /** Maps a substring of the node's error message to the advice. */
+    /** Maps a substring of an error message to the advice for that error. */
     private static final Map<String, String> KNOWN = Map.of(
             "address already in use", "the port is taken: choose another port, or 0 for any free port",
             "is in use by another process", "give each server its own data directory",

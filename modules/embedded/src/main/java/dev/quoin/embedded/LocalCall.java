@@ -19,7 +19,10 @@ final class LocalCall extends InProcessCall {
         this.loop = loop;
     }
 
-    /** Returns a future for the response. On error, it fails with a {@link QuoinException} that has the error text. */
+    /**
+     * Returns a future for the response. If the call fails, the future fails with a {@link QuoinException} that
+     * contains the error text.
+     */
     CompletableFuture<byte[]> answer() {
         return answer;
     }

@@ -5,7 +5,10 @@ import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Logs a one-time warning with the JVM option to add if modules that use native code lack native access. */
+/**
+ * Warns once if any module that uses native code has not been granted native access. The warning gives the JVM option
+ * to add.
+ */
 final class NativeAccess {
     private static final Logger LOG = LoggerFactory.getLogger(NativeAccess.class);
 
@@ -23,7 +26,10 @@ final class NativeAccess {
 
     private NativeAccess() {}
 
-    /** Checks named modules only. For code on the class path, the JVM prints its own warning with the option. */
+    /**
+     * Logs the warning if needed. Only named modules are checked. For code on the class path, the JVM prints its own
+     * warning, and that warning already names the JVM option.
+     */
     static synchronized void check() {
         if (told) {
             return;
@@ -37,7 +43,10 @@ final class NativeAccess {
         }
     }
 
-    /** Returns the given modules that are present but lack native access, comma-separated for the JVM option. */
+    /**
+     * Returns the names in {@code users} whose modules are present but lack native access. The names are
+     * comma-separated, as the JVM option expects.
+     */
     static String missing(ModuleLayer layer, List<String> users) {
         return layer.modules().stream()
                 .filter(module -> users.contains(module.getName()) && !module.isNativeAccessEnabled())

@@ -33,15 +33,18 @@ public abstract class NodeBuilder<B extends NodeBuilder<B>> {
     abstract B self();
 
     /**
-     * Sets the storage backend. The default is {@code rocksdb}. Several names are assigned to the members round-robin.
-     * A backend must be on the class path or be added with {@link #plugin}.
+     * Sets the storage backend. The default is {@code rocksdb}. If several names are given, they are assigned to the
+     * members round-robin. A backend must be on the class path or be added with {@link #plugin}.
      */
     public B backend(String... names) {
         backends = List.of(names);
         return self();
     }
 
-    /** Adds a plugin, which need not be listed in {@code META-INF/services}. Select it with the usual flags. */
+    /**
+     * Adds a plugin, which need not be listed in {@code META-INF/services}. To use the plugin, select it with the usual
+     * flags.
+     */
     public B plugin(Provider provider) {
         plugins.add(provider);
         return self();
@@ -55,14 +58,18 @@ public abstract class NodeBuilder<B extends NodeBuilder<B>> {
 
     /**
      * Enables authentication and adds a user who can read and write all keys. The user {@code root} has all
-     * permissions. Pass an empty password for a user who authenticates with a certificate or a plugin's token.
+     * permissions. Pass an empty password if the user authenticates in another way: with a certificate, or with a token
+     * that a plugin verifies.
      */
     public B user(String name, String password) {
         users.put(name, password);
         return self();
     }
 
-    /** Stores the data in the given directory, where it persists. By default, data is deleted on close. */
+    /**
+     * Sets the data directory, whose contents are kept after close. By default, the data is stored in a temporary
+     * directory that is deleted on close.
+     */
     public B dataFolder(Path folder) {
         dataFolder = folder;
         return self();

@@ -9,7 +9,7 @@ import java.util.Set;
 
 /**
  * Allocates free local ports. Ports must be known before a node starts, because members advertise their URLs to peers
- * and clients. A port is not allocated twice in this process until it is released.
+ * and clients. Within this process, an allocated port is not handed out again until it is released.
  */
 final class Ports {
     private static final Set<Integer> GIVEN = new HashSet<>();

@@ -156,7 +156,10 @@ public final class QuoinCluster implements AutoCloseable {
         start();
     }
 
-    /** Runs a step on all members concurrently, because a member serves only after a majority is running. */
+    /**
+     * Runs a step on all members concurrently. Starting the members one at a time would block, because a start waits
+     * until the member serves clients, and that requires a running majority.
+     */
     private void forAll(Consumer<QuoinServer> step) {
         List<CompletableFuture<Void>> steps = members.stream()
                 .map(member -> CompletableFuture.runAsync(
@@ -275,7 +278,10 @@ public final class QuoinCluster implements AutoCloseable {
         return leader;
     }
 
-    /** Partitions the given members from the rest. They still reach each other, and clients reach all members. */
+    /**
+     * Partitions the given members from the rest of the cluster. The given members can still reach each other, and
+     * clients can still reach all members.
+     */
     public void isolate(QuoinServer... side) {
         List<QuoinServer> cut = List.of(side);
         List<QuoinServer> rest = new ArrayList<>(members);

@@ -147,7 +147,7 @@ public final class QuoinServer implements AutoCloseable {
     }
 
     private @Nullable EmbeddedNode takeOut() {
-        // Paused threads could not terminate.
+        // Resume the threads first, because they cannot terminate while they are paused.
         faults.resume();
         EmbeddedNode running = node;
         node = null;
@@ -160,7 +160,10 @@ public final class QuoinServer implements AutoCloseable {
         start();
     }
 
-    /** Handles a fatal error. The caller is one of the node's threads, so another thread must wait for them to end. */
+    /**
+     * Kills the node after a fatal error. The kill runs on a new thread, because it waits for the node's threads to end
+     * and the caller is one of those threads.
+     */
     private void failed() {
         failed = true;
         Thread.ofPlatform().name("quoin-end-" + plan.name()).daemon().start(this::kill);

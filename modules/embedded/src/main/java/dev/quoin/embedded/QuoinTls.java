@@ -5,12 +5,12 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The PEM files for a node's TLS listeners. They are reloaded when they change.
+ * The PEM files for a node's TLS listeners. The files are reloaded when they change.
  *
  * @param certificate the certificate presented to clients and peers, valid for {@code 127.0.0.1} and {@code localhost}
  * @param key the certificate's private key
- * @param authority the CA certificate that verifies peers, and clients if they must present a certificate
- * @param clientCertificates whether clients must present a certificate, whose common name is then the user name
+ * @param authority the CA certificate used to verify peer certificates and, if they are required, client certificates
+ * @param clientCertificates whether clients must present a certificate; if so, its common name is the user name
  */
 public record QuoinTls(Path certificate, Path key, Path authority, boolean clientCertificates) {
     /** Creates a configuration that does not require client certificates. */

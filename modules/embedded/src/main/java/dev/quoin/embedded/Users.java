@@ -16,7 +16,10 @@ import dev.quoin.protocol.rpc.AuthUserAddRequest;
 import dev.quoin.protocol.rpc.AuthUserGrantRoleRequest;
 import java.util.Map;
 
-/** Enables authentication in a new cluster. It creates {@code root}, and users who can read and write all keys. */
+/**
+ * Enables authentication in a new cluster. Creates {@code root} and the configured users, who can read and write all
+ * keys.
+ */
 final class Users {
     private static final String ROOT = "root";
     private static final String ALL_KEYS = "all-keys";
@@ -30,10 +33,10 @@ final class Users {
     }
 
     /**
-     * Creates the users and enables authentication, unless it is already enabled.
+     * Creates the users and enables authentication. Does nothing if authentication is already enabled.
      *
-     * @param passwords the passwords by user name; empty for a user who authenticates with a certificate or a
-     *     provider's token
+     * @param passwords the passwords by user name; a password is empty if the user authenticates with a certificate or
+     *     with a token that a plugin verifies
      */
     static void create(ApiHandler api, Map<String, String> passwords) {
         try (LocalCalls calls = new LocalCalls(api)) {

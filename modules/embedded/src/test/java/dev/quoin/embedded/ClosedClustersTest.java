@@ -88,8 +88,8 @@ class ClosedClustersTest {
     }
 
     /**
-     * Waits until all members are garbage collected. Every part of a node references its member through the fault
-     * injector, so a leak of any part is detected.
+     * Waits until all members are garbage collected. Every component of a node references its member through the fault
+     * injector, so any leaked component keeps the member reachable and is detected.
      */
     private void awaitCollection() {
         while (members.stream().anyMatch(member -> member.get() != null)) {

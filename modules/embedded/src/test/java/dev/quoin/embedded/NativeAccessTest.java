@@ -22,7 +22,10 @@ class NativeAccessTest {
         assertThat(NativeAccess.missing(ModuleLayer.boot(), users)).isEqualTo("java.xml");
     }
 
-    /** A backend reports denied native access as a load failure, which must not produce advice to switch backends. */
+    /**
+     * If native access is denied, a backend reports only that it failed to load its library. The error must then
+     * suggest the JVM option instead of suggesting a different backend.
+     */
     @Test
     void suggestsJvmOptionIfNativeAccessIsDenied() {
         QuoinServer.Builder refused =

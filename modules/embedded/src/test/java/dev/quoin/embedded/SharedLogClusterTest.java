@@ -36,7 +36,10 @@ class SharedLogClusterTest {
         }
     }
 
-    /** A shared log needs no vote or quorum among the members, so a single member can continue. */
+    /**
+     * With a shared log, the members need no election or quorum, so a single remaining member can keep serving
+     * requests.
+     */
     @Test
     void oneOfThreeMembersStaysAvailable() throws Exception {
         try (QuoinCluster cluster = onLog("one-left").start()) {

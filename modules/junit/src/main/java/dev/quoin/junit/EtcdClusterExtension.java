@@ -27,7 +27,7 @@ import org.junit.jupiter.api.extension.ParameterResolver;
 
 /**
  * A JUnit extension that runs a cluster in the test's process. Its name and accessors match those of jetcd's extension,
- * so a test that uses jetcd's only needs to change the import.
+ * so a test can switch from jetcd's extension to this one by changing the import.
  *
  * <pre>{@code
  * @RegisterExtension
@@ -57,7 +57,7 @@ public final class EtcdClusterExtension
     private final boolean forTheRun;
     private final boolean debug;
     private @Nullable QuoinCluster cluster;
-    /** The number of test classes, including nested ones, that enclose the current test and use the cluster. */
+    /** The number of test classes that use the cluster and enclose the current test. Nested classes count too. */
     private int classes;
 
     /** Creates an extension with a single-member cluster per test class, for use with {@code @ExtendWith}. */
@@ -266,8 +266,9 @@ public final class EtcdClusterExtension
         }
 
         /**
-         * Exists for tests written for jetcd, which mount a host directory to keep the data across a restart. Without
-         * containers the data is always in a host directory, so it survives a restart with either value.
+         * Has no effect, and exists only for compatibility with jetcd. Tests written for jetcd mount a host directory
+         * into the container to keep the data across a restart. This extension uses no containers, so the data is
+         * always in a host directory and always survives a restart.
          */
         public Builder withMountDirectory(boolean mountDirectory) {
             return this;
@@ -279,7 +280,7 @@ public final class EtcdClusterExtension
             return this;
         }
 
-        /** Sets the storage backend. Several names are assigned to the members round-robin. */
+        /** Sets the storage backend. If several names are given, they are assigned to the members round-robin. */
         public Builder withBackend(String... names) {
             backends = List.of(names);
             return this;

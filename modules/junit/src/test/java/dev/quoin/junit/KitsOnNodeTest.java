@@ -22,7 +22,10 @@ import java.util.Optional;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Runs the conformance tests that start a node, which the modules of the built-in plugins cannot run themselves. */
+/**
+ * Runs the conformance tests that need a running node. The modules of the built-in plugins cannot run these tests
+ * themselves.
+ */
 class KitsOnNodeTest {
     @Nested
     class OfABackend implements NodeTests {

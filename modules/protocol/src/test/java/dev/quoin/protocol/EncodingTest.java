@@ -21,7 +21,10 @@ import dev.quoin.protocol.rpc.WatchCreateRequest;
 import java.util.HexFormat;
 import org.junit.jupiter.api.Test;
 
-/** Checks encoding details that matter for etcd's messages against bytes derived from the protobuf encoding rules. */
+/**
+ * Tests the encoding details that matter for etcd's messages. The expected bytes are derived from the protobuf encoding
+ * rules.
+ */
 class EncodingTest {
     @Test
     void writesFieldsInFieldNumberOrder() {

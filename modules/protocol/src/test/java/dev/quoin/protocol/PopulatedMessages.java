@@ -41,7 +41,8 @@ public final class PopulatedMessages {
     private static Object value(Message.Builder builder, FieldDescriptor field, int depth, int salt) {
         int number = field.getNumber();
         return switch (field.getJavaType()) {
-            // Negative values are the largest as unsigned numbers, and have the longest encoding.
+            // Use negative values, because they are the largest when read as unsigned numbers, and have the longest
+            // encoding.
             case INT -> -number * salt;
             case LONG -> -1_000_000_007L * number * salt;
             case BOOLEAN -> true;

@@ -42,7 +42,7 @@ public final class Schema {
         return FILES;
     }
 
-    /** Returns all top-level message types, which excludes only map entries. */
+    /** Returns all top-level message types. Nested types are left out, but the only nested types are map entries. */
     public static Stream<Descriptor> messages() {
         return FILES.stream().flatMap(file -> file.getMessageTypes().stream());
     }

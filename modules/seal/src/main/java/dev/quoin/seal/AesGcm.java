@@ -25,7 +25,7 @@ final class AesGcm {
     /** Number of bytes that encryption adds to the plaintext. */
     static final int ADDED_BYTES = NONCE_BYTES + TAG_BYTES;
 
-    /** Seeded by the operating system and rarely used. */
+    /** The source of the random part of the nonces. It is seeded by the operating system and is rarely called. */
     private static final SecureRandom RANDOM = new SecureRandom();
 
     private final SecretKeySpec key;

@@ -26,7 +26,10 @@ public final class KeySealing implements Sealing {
         return new KeySealing(keys, true);
     }
 
-    /** Returns an instance that decrypts existing data but leaves new data in plaintext, to disable encryption. */
+    /**
+     * Returns an instance that decrypts existing data but leaves new data in plaintext. It is used to turn encryption
+     * off.
+     */
     public static KeySealing off(MasterKeys keys) {
         return new KeySealing(keys, false);
     }

@@ -13,7 +13,7 @@ import java.util.concurrent.TimeUnit;
 
 /** Reads the master keys from a file or from the output of a command. */
 public final class KeySource {
-    /** Larger input cannot be a key file. */
+    /** The maximum size of a key file. Larger input is assumed not to be a key file. */
     private static final int MAX_BYTES = 64 << 10;
 
     private static final long TIMEOUT_SECONDS = 60;
@@ -69,7 +69,10 @@ public final class KeySource {
         }
     }
 
-    /** Reads a stream asynchronously. Times out, because a child of the command may keep the stream open. */
+    /**
+     * Reads a stream asynchronously. The read has a timeout, because a child process of the command may keep the stream
+     * open.
+     */
     private static CompletableFuture<String> read(InputStream stream) {
         return CompletableFuture.supplyAsync(() -> {
                     try (stream) {

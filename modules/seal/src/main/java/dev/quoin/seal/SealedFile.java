@@ -17,7 +17,7 @@ public final class SealedFile implements DiskFile {
     static final int BLOCK_BYTES = 64 << 10;
     static final String OWNER = "a file";
 
-    /** Added to the number of the final block, so that truncation is detected. */
+    /** The flag that is added to the block number of the final block, so that a reader can detect a truncated file. */
     static final long LAST = 1L << 62;
 
     private static final int SEALED_BYTES = BLOCK_BYTES + AesGcm.ADDED_BYTES;

@@ -64,7 +64,10 @@ public final class Main {
         NodeProcess.run(settings, plugins);
     }
 
-    /** Returns true if invoked as {@code etcd}. Scripts expect {@code etcd --help} to list every flag. */
+    /**
+     * Returns true if the program was invoked as {@code etcd}. The help then lists every flag, because scripts expect
+     * that of {@code etcd --help}.
+     */
     private static boolean asEtcd() {
         return System.getProperty("quoin.called", "").equals("etcd");
     }

@@ -11,7 +11,8 @@ import java.util.Map;
 import java.util.UUID;
 
 /**
- * Bootstraps a new cluster. The JVM records one process, which is the first member in the returned list.
+ * Bootstraps a new cluster. Only one member's JVM is recorded for the AOT cache; that member comes first in the
+ * returned list.
  *
  * @param flags the flags that select plugins
  */
@@ -42,7 +43,10 @@ record ClusterBootstrap(Workspace work, List<String> flags) {
         }
     }
 
-    /** Starts the recorded member second, so that it sees one peer up and one down, and is contacted by the last. */
+    /**
+     * Starts three members, one after another. The recorded member starts second, so it finds one peer up and one peer
+     * down. The third member then starts and contacts the recorded member.
+     */
     private List<Member> three(List<Integer> ports) throws IOException {
         String token = UUID.randomUUID().toString();
         Child early = start(founder(1, ports, token), UNRECORDED);
@@ -70,13 +74,17 @@ record ClusterBootstrap(Workspace work, List<String> flags) {
                 "--initial-cluster=m0=%s,m1=%s,m2=%s"
                         .formatted(ports.stream().map(Member::url).toArray()),
                 "--initial-cluster-token=" + token,
-                // Favor the recorded member in the election: only the first leader sets the cluster version.
+                // Favor the recorded member in the election, because only the first leader runs the code that sets the
+                // cluster version.
                 "--election-timeout=" + (index == 0 ? 1000 : 20_000),
-                // Members are removed sooner after startup than this check allows.
+                // The training removes members so soon after startup that the strict check would reject the removal.
                 "--strict-reconfig-check=false");
     }
 
-    /** Returns the recorded member's environment. Its GC log shows when it releases memory. */
+    /**
+     * Returns the environment variables for the recorded member. They enable the GC log, so that the training can see
+     * when the member releases memory.
+     */
     private static Map<String, String> recorded() {
         Map<String, String> given = System.getenv();
         String options = given.getOrDefault("QUOIN_JAVA_OPTS", given.getOrDefault("JAVA_OPTS", ""));

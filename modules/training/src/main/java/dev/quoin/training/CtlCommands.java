@@ -5,7 +5,7 @@ import java.util.stream.Stream;
 
 /**
  * The main class of quoinctl during AOT training. It runs common commands in one process, because the JVM cannot merge
- * the recordings of several.
+ * the recordings of several processes.
  */
 public final class CtlCommands {
     private static final List<String> COMMANDS = List.of(

@@ -32,13 +32,16 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 /**
- * Makes sequential gRPC calls on one connection. It uses Netty's HTTP/2 client, which is in every distribution that
- * serves gRPC, whereas grpc-java ships only with quoinctl.
+ * Makes sequential gRPC calls on one connection. This class uses Netty's HTTP/2 client instead of grpc-java. Every
+ * distribution that serves gRPC contains Netty's client, but grpc-java ships only with quoinctl.
  */
 final class GrpcClient implements AutoCloseable {
     private static final EventLoopGroup LOOP = new MultiThreadIoEventLoopGroup(1, NioIoHandler.newFactory());
 
-    /** Forces Huffman-coded headers, which most clients send. Netty uses that coding only for 512 bytes or more. */
+    /**
+     * The user agent header. Most clients send Huffman-coded headers, so the training should send one too. The value is
+     * long because Netty uses Huffman coding only for values of 512 bytes or more.
+     */
     private static final String AGENT = "training".repeat(64);
 
     private final Member member;

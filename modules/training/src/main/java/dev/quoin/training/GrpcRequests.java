@@ -35,7 +35,10 @@ final class GrpcRequests {
             .addFailure(RequestOp.newBuilder().setRequestRange(GET))
             .build();
 
-    /** The lease outlives the training run, because an expiry would interrupt the node's idle period. */
+    /**
+     * Requests a lease that outlives the training run. If the lease expired during the run, the expiry would interrupt
+     * the node's idle period.
+     */
     private static final LeaseGrantRequest GRANT =
             LeaseGrantRequest.newBuilder().setTTL(3600).build();
 

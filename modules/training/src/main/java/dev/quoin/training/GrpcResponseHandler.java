@@ -46,7 +46,7 @@ final class GrpcResponseHandler extends SimpleChannelInboundHandler<Http2DataFra
                         >= received.asReadOnlyByteBuffer().slice().getInt(1);
     }
 
-    /** Closes a broken connection without Netty's stack trace; the next call reports it. */
+    /** Closes a broken connection so that Netty does not log a stack trace. The next call reports the failure. */
     static final class CloseOnError extends ChannelInboundHandlerAdapter {
         @Override
         public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {

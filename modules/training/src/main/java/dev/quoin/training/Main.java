@@ -14,7 +14,10 @@ public final class Main {
     private static final int FAILED = 1;
     private static final int INTERRUPTED = 130;
 
-    /** The overall timeout. Thousands of slow requests could each stay within their own timeout. */
+    /**
+     * The timeout for the whole training run. Per-request timeouts are not enough, because thousands of slow requests
+     * could each finish just in time.
+     */
     private static final long LIMIT_MINUTES = 30;
 
     private Main() {}
@@ -41,7 +44,10 @@ public final class Main {
         }
     }
 
-    /** Cleans up and exits. The first caller sets the exit code, because an interrupt also makes the training fail. */
+    /**
+     * Cleans up and exits. Only the first caller sets the exit code. If the run is interrupted, the resulting errors
+     * are therefore not reported as a training failure.
+     */
     private static synchronized void end(Workspace work, int code, String reason) {
         try {
             work.close();

@@ -4,7 +4,10 @@ import java.io.IOException;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** A node that is serving clients. It picks its own client port, so no request can reach another program. */
+/**
+ * A node that is serving clients. The node binds a free client port itself, so training requests cannot reach another
+ * program by mistake.
+ */
 record Member(Child child, int port) {
     static final String HOST = "127.0.0.1";
 

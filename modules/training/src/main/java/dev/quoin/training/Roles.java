@@ -13,7 +13,7 @@ import java.util.List;
 
 /**
  * Transfers leadership and removes members through etcd's API. On a busy machine, a request may time out and still take
- * effect, so completion is determined from the cluster's state.
+ * effect. This class therefore checks the cluster's state to find out whether a change is complete.
  */
 record Roles(List<Member> members) {
     /** Bounds the retries, because an engine that does not support a change rejects every attempt immediately. */

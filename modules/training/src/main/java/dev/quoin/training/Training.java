@@ -5,9 +5,9 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * Runs the training workload. The recorded node bootstraps a three-member cluster and is in turn the leader, a follower
- * and the only member. One process must take every role, because the JVM cannot merge recordings. Protocols that the
- * node does not serve are skipped.
+ * Runs the training workload. The recorded node bootstraps a three-member cluster. It then acts as the leader, as a
+ * follower, and finally as the only member. One process must take every role, because the JVM cannot merge recordings.
+ * The workload skips any protocol that the node does not serve.
  *
  * @param flags the flags that select plugins
  * @param transports the names of the selected client transports
@@ -17,8 +17,8 @@ record Training(Workspace work, List<String> flags, String transports) {
     private static final int ROUNDS = 400;
 
     /**
-     * The maximum wait for an idle node to release memory. That happens 4 to 6 seconds after the workload ends, or
-     * never if the node got little CPU time.
+     * The maximum time to wait for an idle node to release memory. A node normally releases memory 4 to 6 seconds after
+     * the workload ends. A node that got little CPU time never does.
      */
     private static final Duration QUIET = Duration.ofSeconds(8);
 
@@ -26,7 +26,7 @@ record Training(Workspace work, List<String> flags, String transports) {
         ClusterBootstrap founding = new ClusterBootstrap(work, flags);
         List<Member> members = peers ? founding.three() : founding.one();
         Member recorded = members.getFirst();
-        // The training client's HTTP/2 library is in that directory.
+        // The training client needs the HTTP/2 library in plugins/grpc.
         if (transports.contains("grpc") && work.has("plugins/grpc")) {
             askOverGrpc(members);
         }
@@ -69,7 +69,8 @@ record Training(Workspace work, List<String> flags, String transports) {
 
     private void cacheQuoinctl(Member node) {
         boolean responds = transports.contains("grpc");
-        // Failed calls load fewer classes, so keep an existing cache that was made with successful calls.
+        // If the node does not serve gRPC, quoinctl's calls fail, and quoinctl loads fewer classes. In that case, do
+        // not replace an existing cache that was made with successful calls.
         if (!work.has("lib/ctl") || (!responds && work.has("plugins/grpc") && work.has("lib/aot/quoinctl.aot"))) {
             return;
         }

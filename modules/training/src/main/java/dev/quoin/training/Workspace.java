@@ -11,15 +11,24 @@ import java.util.UUID;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Owns the processes and temporary files of a training run, so that any thread can remove them with one call. */
+/**
+ * Owns the processes and temporary files of a training run. Any thread can stop the processes and delete the files with
+ * one call.
+ */
 final class Workspace implements AutoCloseable {
     static final Map<String, String> RECORD = Map.of("QUOIN_MAKE_CACHE", "record");
     static final Map<String, String> CREATE = Map.of("QUOIN_MAKE_CACHE", "create");
 
-    /** Variables to remove, because they could point to real data, a real cluster or a service manager. */
+    /**
+     * Matches the environment variables that child processes do not inherit. These variables could point to real data,
+     * a real cluster or a service manager.
+     */
     private static final Pattern SETTINGS = Pattern.compile("(ETCD|QUOIN)(CTL)?_.*|NOTIFY_SOCKET");
 
-    /** Variables to keep, because they determine which cache a node looks for and whether it is compatible. */
+    /**
+     * Matches the environment variables that child processes still inherit. These variables determine which AOT cache a
+     * node looks for, and whether that cache is compatible.
+     */
     private static final Pattern KEPT =
             Pattern.compile("(ETCD|QUOIN)_(BACKEND|CONSENSUS|LOG|(PEER_)?TRANSPORT|AUTH|PLUGIN_DIR|MEMORY|JAVA_OPTS)");
 
@@ -65,7 +74,10 @@ final class Workspace implements AutoCloseable {
         return child;
     }
 
-    /** Reports a failed step that leaves a cache incomplete. It is silent after close, when every step fails. */
+    /**
+     * Reports a failed step that leaves a cache incomplete. Prints nothing after the workspace is closed, because every
+     * step fails from then on.
+     */
     synchronized void warn(String consequence, IOException cause) {
         if (!closed) {
             System.err.println(cause.getMessage());

@@ -1,4 +1,4 @@
-/** Drives the training runs for the AOT caches externally, so that the server needs no training code. */
+/** Drives the training runs for the AOT caches from a separate process, so that the server needs no training code. */
 @NullMarked
 package dev.quoin.training;
 

@@ -5,8 +5,8 @@ import dev.quoin.api.config.ConfigValues;
 
 /**
  * The extension point for authentication: supplies listener certificates and maps credentials to identities. A provider
- * does not authorize requests; the core does, using replicated rules. {@code docs/spi/transports.md} has the rules that
- * concern more than one method.
+ * does not authorize requests; the core does, using replicated rules. For the parts of this contract that span several
+ * methods, see {@code docs/spi/transports.md}.
  */
 public interface AuthProvider extends Provider {
     /**

@@ -30,12 +30,13 @@ public interface Authenticator extends AutoCloseable {
      * for each connection that presented a certificate, and accepts no data from the connection until the result is
      * known.
      *
-     * <p>Thread: any, concurrently. Blocks: never. An implementation that needs DNS lookups completes the stage later,
-     * on its own thread, within 10 s.
+     * <p>Thread: any, concurrently. Blocks: never. An implementation that needs DNS lookups completes the returned
+     * stage later, on its own thread, within 10 s.
      *
      * @param chain the remote certificate chain, leaf first; never empty
      * @param remote the remote address; this method is not called for Unix domain sockets
-     * @return a one-line reason for rejecting the connection, or empty to admit it. The stage never fails.
+     * @return a stage that never fails. Its result is empty if the connection is admitted, and a one-line reason if the
+     *     connection is rejected.
      */
     default CompletionStage<Optional<String>> admit(
             Listener listener, List<X509Certificate> chain, InetAddress remote) {
@@ -43,7 +44,7 @@ public interface Authenticator extends AutoCloseable {
     }
 
     /**
-     * Stops the threads and discards the keys.
+     * Stops the authenticator's threads and discards its private keys.
      *
      * <p>Thread: any, once, after the transports have closed. Blocks: until the threads have ended.
      */

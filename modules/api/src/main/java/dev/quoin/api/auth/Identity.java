@@ -4,14 +4,14 @@ package dev.quoin.api.auth;
  * The caller's identity, as derived from the connection and the request.
  *
  * @param name the user name; empty for {@link #anonymous}
- * @param method the authentication method: {@link #CERTIFICATE} for the connection's certificate, and any other value,
- *     such as {@link #TOKEN}, for the request's token. A request with a token is never attributed to the certificate's
- *     user.
+ * @param method the authentication method. {@link #CERTIFICATE} means that the connection's certificate identified the
+ *     user. Any other value, such as {@link #TOKEN}, means that the request's token identified the user. If a request
+ *     has a token, the certificate never determines the user.
  */
 public record Identity(String name, String method) {
-    /** The method for a user identified by the connection's certificate. */
+    /** The authentication method of a user who was identified by the connection's certificate. */
     public static final String CERTIFICATE = "certificate";
-    /** The usual method for a user identified by the request's token. */
+    /** The usual authentication method of a user who was identified by the request's token. */
     public static final String TOKEN = "token";
 
     private static final Identity ANONYMOUS = new Identity("", "none");

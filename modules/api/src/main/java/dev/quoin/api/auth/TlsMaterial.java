@@ -6,15 +6,17 @@ import java.util.List;
 import javax.net.ssl.X509ExtendedTrustManager;
 
 /**
- * The TLS material of a listener and of a member that dials one. Immutable: a change creates a new instance.
+ * The TLS material of one listener. A member uses the material to accept connections on that listener, and to dial the
+ * corresponding listener of another member. Immutable: a change creates a new instance.
  *
  * @param own the key presented on incoming connections
  * @param dialling the key presented when this member dials another; often the same as {@code own}
  * @param certificates the client certificate policy
- * @param clients verifies client certificates. Its {@code checkClientTrusted} is called during the handshake, must not
- *     block, and gives a one-line reason for a rejection.
- * @param servers verifies dialed servers, including the host name, in the {@code checkServerTrusted} overload that
- *     takes the connection; the rules for {@code clients} apply
+ * @param clients the trust manager that verifies client certificates. Its {@code checkClientTrusted} method is called
+ *     during the handshake. That method must not block, and gives a one-line reason if it rejects a certificate.
+ * @param servers the trust manager that verifies the certificate and host name of a dialed server. The check happens in
+ *     the {@code checkServerTrusted} overload that has a connection parameter. The rules for {@code clients} also apply
+ *     here.
  * @param rules the TLS versions and cipher suites
  * @param version incremented whenever this listener's material changes. TLS sessions MUST NOT be resumed across
  *     versions.

@@ -3,13 +3,13 @@ package dev.quoin.api.auth;
 import java.util.List;
 
 /**
- * The TLS versions and cipher suites of a listener, or of a member that dials one.
+ * The TLS versions and cipher suites that are allowed on a listener or on outgoing connections.
  *
  * @param least the minimum TLS version
  * @param most the maximum TLS version
- * @param cipherSuites the TLS 1.2 cipher suites, by their IANA and JDK names; TLS 1.3 suites are not configurable.
- *     Empty selects the transport's defaults. A transport skips unsupported suites, and refuses to start if none
- *     remain.
+ * @param cipherSuites the IANA names of the TLS 1.2 cipher suites. The JDK uses the same names. TLS 1.3 suites are not
+ *     configurable. An empty list selects the transport's defaults. A transport skips the suites that it does not
+ *     support, and refuses to start if it supports none of the listed suites.
  */
 public record TlsRules(TlsVersion least, TlsVersion most, List<String> cipherSuites) {
     /** TLS 1.2 and later, with the cipher suites that the transport chooses. */

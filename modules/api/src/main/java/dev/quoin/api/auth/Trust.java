@@ -18,8 +18,8 @@ public final class Trust {
     private Trust() {}
 
     /**
-     * Returns a trust manager for the given CAs. Their own validity periods are not checked, so the caller must omit
-     * expired CAs.
+     * Returns a trust manager for the given CAs. It does not check the validity periods of the CA certificates
+     * themselves, so the caller must omit expired CAs.
      *
      * <p>Thread: any. Blocks: no.
      *

@@ -9,19 +9,19 @@ import org.jspecify.annotations.Nullable;
 /**
  * One configuration key.
  *
- * @param name lower-case words joined by dashes; the flag is {@code --name}, the YAML key {@code name}, the variable
- *     {@code NAME} with underscores after the prefix
+ * @param name lower-case words joined by dashes. The flag is {@code --name}, and the YAML key is {@code name}. The
+ *     environment variable is a prefix followed by {@code NAME}, with underscores in place of dashes.
  * @param type the type of the value
- * @param defaultText the default in the form a user would write it, or {@code null} when the key has no value unless
- *     given
+ * @param defaultText the default as a user would write it, or {@code null} if the key has no default
  * @param description one sentence for {@code --help}
  * @param choices the words allowed for {@link ConfigType#CHOICE}, else empty
  * @param range the bounds of a number, a size or a duration; unbounded for all other types
- * @param secret true when the value must not be logged or printed
- * @param bare true when the flag of a provider's key is the name alone, without the provider's name before it, because
- *     users know the flag by that name from etcd. Setting a bare key selects the authentication or pages provider that
- *     declares it.
- * @param share the share of the node's memory that is the default of a size, or {@code null} when the default is fixed
+ * @param secret true if the value must not be logged or printed
+ * @param bare true if the flag is the key's name alone, without the provider's name as a prefix. This is for flags that
+ *     users know from etcd. If an authentication provider or a pages provider declares a bare key, setting that key
+ *     selects the provider.
+ * @param share for a size, the share of the node's memory from which the default is derived; {@code null} if the
+ *     default is fixed
  */
 public record ConfigKey(
         String name,
@@ -36,7 +36,10 @@ public record ConfigKey(
     private static final Set<ConfigType> RANGED =
             EnumSet.of(ConfigType.INTEGER, ConfigType.BYTES, ConfigType.DECIMAL, ConfigType.DURATION);
 
-    /** Checks that the name is well formed, that the type has a range, and that the default is a value of the key. */
+    /**
+     * Validates the key. The name must be well formed, and the default must be a valid value. If the key has a range or
+     * a memory share, its type must support that.
+     */
     public ConfigKey {
         if (!isWellFormed(name)) {
             throw new IllegalArgumentException("bad configuration key name: " + name);
@@ -67,9 +70,9 @@ public record ConfigKey(
     }
 
     /**
-     * Returns this key with the default derived from its share of the node's memory.
+     * Returns a version of this key whose default is computed from the key's share of the node's memory.
      *
-     * @param sizes the size of each part, in bytes
+     * @param sizes returns the size of each {@link MemoryPart}, in bytes
      */
     ConfigKey sized(ToLongFunction<MemoryPart> sizes) {
         if (share == null) {
@@ -99,7 +102,7 @@ public record ConfigKey(
     /**
      * Parses a value of this key.
      *
-     * @param flag the name of the flag for messages, without dashes
+     * @param flag the flag name to use in error messages, without the leading dashes
      * @throws ConfigException naming the flag, the text and the expected value
      */
     public Object read(String flag, String text) {
@@ -109,7 +112,7 @@ public record ConfigKey(
     }
 
     /**
-     * Returns the flag of this key, without dashes.
+     * Returns the flag name of this key, without the leading dashes.
      *
      * @param provider the name of the provider that declares the key
      */

@@ -4,10 +4,11 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The bounds of a number, a size or a duration, both inclusive, in the notation in which a user writes the value.
+ * The bounds of a number, a size or a duration. Both bounds are inclusive, and are written as a user would write the
+ * value.
  *
- * @param least the smallest value, or {@code null} when there is none
- * @param most the greatest value, or {@code null} when there is none
+ * @param least the smallest value, or {@code null} if there is no lower bound
+ * @param most the greatest value, or {@code null} if there is no upper bound
  */
 public record ConfigRange(@Nullable String least, @Nullable String most) {
     private static final ConfigRange ANY = new ConfigRange(null, null);

@@ -10,9 +10,9 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The configuration keys of one provider or of the node itself, in the order in which {@code --help} shows them. Flags,
- * {@code QUOIN_} and {@code ETCD_} variables, YAML keys and {@code --help} are all derived from the spec; keys are
- * declared nowhere else.
+ * The configuration keys of one provider or of the node itself, in the order in which {@code --help} shows them. The
+ * spec is the only place where keys are declared. It determines the flags, the {@code QUOIN_} and {@code ETCD_}
+ * environment variables, the YAML keys and the {@code --help} text.
  *
  * <p>Immutable and thread-safe.
  */
@@ -40,7 +40,7 @@ public final class ConfigSpec {
         return keys.values();
     }
 
-    /** Returns the key with a name. */
+    /** Returns the key with the given name, if there is one. */
     public Optional<ConfigKey> key(String name) {
         return Optional.ofNullable(keys.get(name));
     }
@@ -56,9 +56,10 @@ public final class ConfigSpec {
     }
 
     /**
-     * Parses strings like the other {@code read}, for keys whose flags have different names.
+     * Parses strings into typed values like the one-argument {@code read}, but error messages refer to a key by its
+     * flag name.
      *
-     * @param flags maps a key to the flag name, without dashes, that error messages use
+     * @param flags maps a key's name to its flag name, without the leading dashes
      */
     public ConfigValues read(Map<String, String> texts, UnaryOperator<String> flags) {
         Map<String, Object> values = new LinkedHashMap<>();
@@ -77,9 +78,10 @@ public final class ConfigSpec {
     }
 
     /**
-     * Returns a copy in which each key that declares a memory share has its default derived from the node's memory.
+     * Returns a copy of this spec with defaults that fit the node's memory. Only the keys that declare a memory share
+     * get a new default.
      *
-     * @param sizes the size of each part of the memory, in bytes
+     * @param sizes returns the size of each {@link MemoryPart}, in bytes
      */
     public ConfigSpec sized(ToLongFunction<MemoryPart> sizes) {
         Map<String, ConfigKey> sized = new LinkedHashMap<>();
@@ -122,9 +124,9 @@ public final class ConfigSpec {
         }
 
         /**
-         * Adds a size whose default is a share of the node's memory.
+         * Adds a key for a size in bytes, whose default is a share of the node's memory.
          *
-         * @param defaultText the default if the node has no memory budget, or the standard budget
+         * @param defaultText the default that applies if the node has the standard memory budget or no budget at all
          */
         public Builder size(String name, MemoryShare share, String defaultText, String description, ConfigRange range) {
             return add(new ConfigKey(
@@ -132,9 +134,9 @@ public final class ConfigSpec {
         }
 
         /**
-         * Adds a size whose default is a share of the node's memory.
+         * Adds a key for a size in bytes, whose default is a share of the node's memory.
          *
-         * @param defaultText the default if the node has no memory budget, or the standard budget
+         * @param defaultText the default that applies if the node has the standard memory budget or no budget at all
          */
         public Builder size(
                 String name,
@@ -157,7 +159,10 @@ public final class ConfigSpec {
                     name, ConfigType.CHOICE, defaultText, description, choices, ConfigRange.any(), false, false));
         }
 
-        /** Adds a key whose flag is its name alone, because users know it by that name. */
+        /**
+         * Adds a key whose flag is not prefixed with the provider's name. Use this for flags that users already know
+         * from etcd.
+         */
         public Builder bare(String name, ConfigType type, @Nullable String defaultText, String description) {
             return add(new ConfigKey(name, type, defaultText, description, List.of(), ConfigRange.any(), false, true));
         }
@@ -165,7 +170,7 @@ public final class ConfigSpec {
         /**
          * Adds a key.
          *
-         * @throws IllegalArgumentException when a key has the same name
+         * @throws IllegalArgumentException if a key with the same name was already added
          */
         public Builder add(ConfigKey key) {
             if (keys.putIfAbsent(key.name(), key) != null) {

@@ -91,7 +91,10 @@ public enum ConfigType {
 
     private static final long ROUGH = 16;
 
-    /** Formats a byte count as a user would write it, rounding down by less than 1/16. */
+    /**
+     * Formats a byte count as a user would write it, such as {@code 64MiB}. The result may be rounded down, by less
+     * than 1/16 of the count.
+     */
     public static String bytes(long bytes) {
         int unit = 0;
         long number = bytes;

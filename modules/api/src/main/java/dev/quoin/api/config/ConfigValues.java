@@ -36,15 +36,15 @@ public final class ConfigValues {
     }
 
     /**
-     * Returns the value of a text or a choice.
+     * Returns the value of a {@link ConfigType#TEXT} or {@link ConfigType#CHOICE} key.
      *
-     * @throws ConfigException naming the key, when it was not given and has no default
+     * @throws ConfigException naming the key, if the key was not set and has no default
      */
     public String text(String key) {
         return get(key, String.class);
     }
 
-    /** Returns the value of a text, if there is one. */
+    /** Returns the value of a {@link ConfigType#TEXT} key, or empty if the key was not set and has no default. */
     public Optional<String> optionalText(String key) {
         declared(key);
         return Optional.ofNullable((String) values.get(key));

@@ -3,9 +3,9 @@ package dev.quoin.api.config;
 import java.time.Duration;
 
 /**
- * Parses durations in Go's notation, which etcd's flags use: a sequence of decimal numbers, each with a unit. Startup
- * parses dozens of them, so this class avoids regular expressions and {@link java.math.BigDecimal}, which take 30 ms to
- * initialize.
+ * Parses durations in Go's notation, which etcd's flags use. A duration is a sequence of decimal numbers, each with a
+ * unit. A node parses dozens of durations at startup. This class therefore avoids regular expressions and
+ * {@link java.math.BigDecimal}, which take 30 ms to initialize.
  */
 final class GoDuration {
     private final String text;

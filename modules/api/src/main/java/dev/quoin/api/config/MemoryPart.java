@@ -8,6 +8,6 @@ public enum MemoryPart {
     STORE,
     /** Off-heap memory for messages in flight. */
     MESSAGES,
-    /** Off-heap memory for large responses until they are sent. */
+    /** Off-heap memory that holds large responses until they are sent. */
     ANSWERS
 }

@@ -1,11 +1,12 @@
 package dev.quoin.api.config;
 
 /**
- * A key's default, expressed as a share of one part of the node's memory.
+ * Describes how to compute a key's default as a share of the node's memory.
  *
- * @param part the memory part
- * @param divisor the default is the part's size divided by this value
- * @param grows true if a large budget can raise the default above the declared one; otherwise it can only shrink
+ * @param part the part of the node's memory from which the share is taken, such as the heap
+ * @param divisor the number by which the part's size is divided to compute the default
+ * @param grows true if the computed default may exceed the key's declared default, which can happen with a large memory
+ *     budget; false if the declared default is the upper limit
  */
 public record MemoryShare(MemoryPart part, int divisor, boolean grows) {
     /** Checks the divisor. */

@@ -13,11 +13,12 @@ public enum ConsensusCapability {
     GOING_ON_ALONE,
     /** {@link ConsensusProvider#openLog} opens a log for inspection. */
     LOG_VIEW,
-    /** {@link ConsensusProvider#createLog} creates a log that follows an imported state. */
+    /** {@link ConsensusProvider#createLog} creates a log that continues from an imported state. */
     LOG_SEED,
     /**
-     * An external service stores the log, so the member's directory holds no commands. If the disk requires encryption,
-     * such an engine must also encrypt the data that it sends to the service, or refuse to open.
+     * An external service stores the log, so the member's directory holds no commands. If the member is configured to
+     * encrypt its disk, an engine with this capability must also encrypt the data that it sends to the service. An
+     * engine that cannot encrypt that data must refuse to open.
      */
     LOG_ELSEWHERE
 }

@@ -8,14 +8,15 @@ import java.nio.file.Path;
 /**
  * The environment of a consensus engine.
  *
- * @param host clock, threads, timers, randomness and disk; the engine uses no others
+ * @param host the engine's only source of clocks, threads, timers, randomness and disk access
  * @param directory an existing directory for the engine's log
  * @param identity the cluster ID and member ID
  * @param bootstrap how to initialize an empty log or continue an existing one
  * @param stateMachine applies the committed entries
  * @param peers the peer transport. The engine starts it in {@link ConsensusNode#start} and closes it in
- *     {@link ConsensusNode#close}. An engine that sends no messages of its own also starts it, because it receives peer
- *     RPCs. The core, not the engine, maintains peer addresses with {@code setPeer} and {@code removePeer}.
+ *     {@link ConsensusNode#close}. Even an engine that sends no messages starts the transport, because the member also
+ *     receives peer RPCs through it. The core, not the engine, maintains peer addresses with {@code setPeer} and
+ *     {@code removePeer}.
  */
 public record ConsensusContext(
         Host host,

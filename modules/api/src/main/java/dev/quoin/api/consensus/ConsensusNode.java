@@ -26,10 +26,10 @@ public interface ConsensusNode extends AutoCloseable {
     void start();
 
     /**
-     * Proposes a command. A return value of true means only that the command was accepted, not that it will commit. The
-     * proposer recognizes its command when it is applied, by an ID in the command that only the proposer knows, and
-     * enforces its own deadline. A command may be lost silently, for example on a leader change. It is never applied
-     * twice for one call.
+     * Proposes a command. A return value of true means only that the command was accepted, not that it will commit. To
+     * learn the outcome, the proposer puts an ID that only it knows into the command, and looks for that ID in the
+     * applied commands. The proposer enforces its own deadline, because a command may be lost silently, for example on
+     * a leader change. One call never causes a command to be applied twice.
      *
      * <p>Blocks: no.
      *
@@ -42,28 +42,33 @@ public interface ConsensusNode extends AutoCloseable {
     boolean propose(byte[] command, Priority priority, DropListener onDropped);
 
     /**
-     * Requests a barrier after which a local read is linearizable: everything that was acknowledged on any member
-     * before this call has been applied on this one. Concurrent calls SHOULD share one round.
+     * Requests a barrier after which a local read is linearizable. The barrier covers every write that any member
+     * acknowledged before this call. When the barrier completes, this member has applied all of those writes.
+     * Concurrent calls SHOULD share one quorum round trip.
      *
      * <p>Blocks: no.
      *
-     * @param done receives an index that has been applied here and covers all writes acknowledged before; fails with
-     *     {@code NO_LEADER}, {@code LEADER_CHANGED} or {@code TIMEOUT} if there is no quorum for a long time, with
-     *     {@code OVERLOADED} if too many calls are pending, and with {@code STOPPED} after shutdown
+     * @param done receives an index that this member has applied. The index covers all writes that were acknowledged
+     *     before this call. If there is no quorum for a long time, the call fails with {@code NO_LEADER},
+     *     {@code LEADER_CHANGED} or {@code TIMEOUT}. It fails with {@code OVERLOADED} if too many calls are pending,
+     *     and with {@code STOPPED} after shutdown.
      */
     void readBarrier(Completion<Long> done);
 
     /**
-     * Requests the index that the state machine must have applied before a local read is linearizable. Unlike
-     * {@link #readBarrier}, this leaves waiting for the state machine to the caller. A read can therefore start without
-     * the engine's threads once its index is applied, and a leader that is busy applying can still renew leases.
+     * Requests a read index. A local read is linearizable once the state machine has applied that index.
+     *
+     * <p>{@link #readBarrier} waits for the state machine, but this method leaves the waiting to the caller. A read can
+     * therefore start as soon as its index is applied, without involving the engine's threads. Also, a leader can renew
+     * leases even while it is busy applying entries.
      *
      * <p>Blocks: no.
      *
-     * @param done receives the index once a quorum has confirmed, after this call, the leader that this member knows; 0
-     *     if there is nothing to wait for. The engine delivers the entry at that index to the state machine, or a
-     *     snapshot that covers it. Apart from 0, indexes never decrease from one call to a later one. Failures are the
-     *     same as for a barrier.
+     * @param done receives the index, or 0 if there is nothing to wait for. Before the engine calls {@code done}, a
+     *     quorum must confirm that this member's current leader is still the leader. The confirmation must happen after
+     *     this call. The state machine will receive either the entry at the index or a snapshot that covers that entry.
+     *     A later call never receives a lower index than an earlier call, unless it receives 0. The call fails in the
+     *     same ways as {@link #readBarrier}.
      */
     default void readIndex(Completion<Long> done) {
         readBarrier(new Completion<>() {
@@ -88,14 +93,15 @@ public interface ConsensusNode extends AutoCloseable {
     boolean isReadSafeNow();
 
     /**
-     * Changes the membership. Only the engine's deadline applies: if the outcome is not known within a few seconds, it
-     * fails with {@code TIMEOUT}, and may still take effect.
+     * Changes the membership. The caller cannot set a deadline. If the outcome is not known within a few seconds, the
+     * engine fails the call with {@code TIMEOUT}, but the change may still take effect.
      *
      * <p>Blocks: no.
      *
-     * @param done receives the new configuration once the change has been applied here; fails with {@code REJECTED} and
-     *     the state machine's message if the state machine vetoed it, with {@code CHANGE_PENDING} while another change
-     *     is in progress, and with {@code UNSUPPORTED} without {@link ConsensusCapability#MEMBER_CHANGES}
+     * @param done receives the new configuration once this member has applied the change; fails with {@code REJECTED}
+     *     and the state machine's message if the state machine vetoed the change, with {@code CHANGE_PENDING} while
+     *     another change is in progress, and with {@code UNSUPPORTED} if the engine lacks
+     *     {@link ConsensusCapability#MEMBER_CHANGES}
      */
     void change(MemberChange change, Completion<Membership> done);
 
@@ -104,9 +110,9 @@ public interface ConsensusNode extends AutoCloseable {
      *
      * <p>Blocks: no.
      *
-     * @param done is called once that member is the leader; fails with {@code BAD_TRANSFEREE} if it is not a voter or
-     *     does not take over within an election timeout (this member then remains the leader), and with
-     *     {@code UNSUPPORTED} without {@link ConsensusCapability#LEADER_TRANSFER}
+     * @param done is called once the target member is the leader; fails with {@code BAD_TRANSFEREE} if the target is
+     *     not a voter or does not take over within an election timeout (this member then remains the leader), and with
+     *     {@code UNSUPPORTED} if the engine lacks {@link ConsensusCapability#LEADER_TRANSFER}
      */
     void transferLeader(long memberId, Completion<Void> done);
 
@@ -119,15 +125,17 @@ public interface ConsensusNode extends AutoCloseable {
 
     /**
      * Allows the engine to discard entries up to an index, because the state machine has made their effects durable.
-     * The engine may retain any number of them for slow members. A smaller index than before has no effect.
+     * The engine may retain any number of those entries for slow members. A call has no effect if an earlier call
+     * passed a higher index.
      *
      * <p>Blocks: no.
      */
     void compact(long upTo);
 
     /**
-     * Returns approximately how many more bytes of commands fit on the log's volume. Some space is reserved for
-     * operations that free space. At 0, a node rejects commands that add data.
+     * Returns the approximate number of bytes that are still free for commands on the log's volume. Some space is
+     * reserved for operations that free space, and is not included in the result. If the result is 0, the node rejects
+     * commands that add data.
      *
      * <p>Blocks: no. It is cheap enough to be called several times a second.
      *

@@ -13,8 +13,8 @@ import java.util.Set;
 /** The extension point for consensus engines. */
 public interface ConsensusProvider extends Provider {
     /**
-     * Returns this engine's optional features. The conformance kit tests each of them, and checks that the others are
-     * rejected.
+     * Returns the optional features that this engine supports. The conformance kit tests each supported feature. The
+     * kit also checks that the engine rejects calls that need an unsupported feature.
      */
     Set<ConsensusCapability> capabilities();
 
@@ -25,27 +25,29 @@ public interface ConsensusProvider extends Provider {
      *
      * <p>Blocks: while the log is read.
      *
-     * @throws ClusterException {@code CORRUPT}, naming the location, if the log is damaged beyond its tail, belongs to
-     *     another member or cluster, or does not reach the state machine's applied index; {@code IO} when it cannot be
-     *     read; {@code UNSUPPORTED} for {@link Bootstrap#alone} without {@link ConsensusCapability#GOING_ON_ALONE}
-     * @throws ConfigException naming the key and the value, when a value cannot be used
+     * @throws ClusterException {@code CORRUPT} if the log is damaged anywhere other than at its tail, if it belongs to
+     *     another member or cluster, or if it ends before the state machine's applied index. The message names the
+     *     location. {@code IO} if the log cannot be read. {@code UNSUPPORTED} if {@link Bootstrap#alone} is set but the
+     *     engine lacks {@link ConsensusCapability#GOING_ON_ALONE}.
+     * @throws ConfigException naming the key and the value, if a value cannot be used
      */
     ConsensusNode open(ConfigValues config, ConsensusContext context);
 
     /**
-     * Opens a member whose log is a {@link SharedLog}. It is called in place of {@link #open(ConfigValues,
-     * ConsensusContext)} if the operator has selected a log with {@code --log}, and has the same rules.
+     * Opens a member whose log is a {@link SharedLog}. If the operator has selected a log with {@code --log}, the node
+     * calls this method instead of {@link #open(ConfigValues, ConsensusContext)}. The same rules apply to both methods.
      *
-     * @param log is closed by the engine in {@link ConsensusNode#close}, and by the caller if this method throws
-     * @throws ConfigException if the engine does not support shared logs, which is the default
+     * @param log the shared log. The engine closes it in {@link ConsensusNode#close}. If this method throws, the caller
+     *     closes it.
+     * @throws ConfigException if the engine does not support shared logs; the default implementation always throws it
      */
     default ConsensusNode open(ConfigValues config, ConsensusContext context, SharedLog log) {
         throw new ConfigException("--log would have no effect: the consensus engine " + name() + " has its own log");
     }
 
     /**
-     * Opens a log for inspection, regardless of its owner. The member may be running: this takes no lock and changes
-     * nothing.
+     * Opens a log for inspection, no matter which member it belongs to. That member may be running, because this method
+     * takes no lock and changes nothing.
      *
      * <p>Thread: any.
      *
@@ -54,14 +56,15 @@ public interface ConsensusProvider extends Provider {
      * @param directory the engine's log directory
      * @throws ClusterException {@code IO} when there is no log, or it cannot be read; a read error may be transient if
      *     the member is running
-     * @throws UnsupportedOperationException without {@link ConsensusCapability#LOG_VIEW}, which is the default
+     * @throws UnsupportedOperationException if the engine lacks {@link ConsensusCapability#LOG_VIEW}; the default
+     *     implementation always throws it
      */
     default LogReader openLog(Disk disk, Path directory) {
         throw new UnsupportedOperationException("the consensus engine " + name() + " does not support log inspection");
     }
 
     /**
-     * Creates the log of a member whose state was imported. {@link #open} then continues from there.
+     * Creates the log of a member whose state was imported. A later {@link #open} continues from that log.
      *
      * <p>Thread: any.
      *
@@ -71,7 +74,8 @@ public interface ConsensusProvider extends Provider {
      *
      * @param directory an existing, empty directory for the engine's log
      * @throws ClusterException {@code CORRUPT} when the seed's entries leave a gap; {@code IO} on a disk error
-     * @throws UnsupportedOperationException without {@link ConsensusCapability#LOG_SEED}, which is the default
+     * @throws UnsupportedOperationException if the engine lacks {@link ConsensusCapability#LOG_SEED}; the default
+     *     implementation always throws it
      */
     default void createLog(Disk disk, Path directory, MemberIdentity identity, LogSeed seed) {
         throw new UnsupportedOperationException(

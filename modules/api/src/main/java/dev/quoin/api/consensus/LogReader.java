@@ -20,21 +20,22 @@ public interface LogReader extends AutoCloseable {
     long term();
 
     /**
-     * Returns the member that got this member's vote in that term, or 0 for none, as in an engine without elections.
+     * Returns the ID of the member that this member voted for in {@link #term}. Returns 0 if it did not vote or the
+     * engine has no elections.
      */
     long vote();
 
     /**
-     * Visits the entries in index order, from the first that the log still holds to the last, or to the last before the
-     * damage. Overwritten entries are skipped. Commands are returned byte for byte as they were proposed.
+     * Visits all entries that the log still holds, in index order. If the log is damaged, the iteration stops before
+     * the damage. Overwritten entries are skipped. Each command has exactly the bytes that were proposed.
      *
-     * @throws ClusterException {@code CORRUPT} or {@code IO} for an entry that cannot be read any more
+     * @throws ClusterException {@code CORRUPT} or {@code IO} if an entry can no longer be read
      */
     void forEach(Consumer<LoggedEntry> visitor);
 
     /**
-     * Returns the corruption found in the log, if any, with its file and position. If the member is running, this may
-     * be a write in progress, which is no longer reported after the log is reopened.
+     * Returns the corruption found in the log, if any, with its file and position. If the member is running, a write in
+     * progress can look like corruption. In that case, a reader that is opened later no longer reports it.
      */
     Optional<ClusterException> damage();
 

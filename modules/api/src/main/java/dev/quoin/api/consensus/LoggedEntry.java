@@ -8,10 +8,10 @@ import java.util.List;
  * @param index the log index
  * @param term the term in which the entry was proposed; 0 in an engine without terms
  * @param kind the entry type
- * @param changes the membership changes, in order, each with its context; empty for a command and for the entry that
- *     leaves a joint configuration
- * @param data for a command, the proposed bytes, which are empty for a new leader's no-op entry; for membership
- *     changes, opaque engine-specific bytes. The array must not be modified.
+ * @param changes the membership changes, in order, each with its context. The list is empty if the entry is a command
+ *     or ends a joint configuration.
+ * @param data the proposed bytes if the entry is a command, or opaque engine-specific bytes if the entry changes the
+ *     membership. The array is empty for a new leader's no-op entry. It must not be modified.
  */
 public record LoggedEntry(long index, long term, Kind kind, List<MemberChange> changes, byte[] data) {
     /** The kinds of entries. */

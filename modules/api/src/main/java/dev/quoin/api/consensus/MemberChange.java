@@ -14,7 +14,7 @@ public record MemberChange(Kind kind, long memberId, byte[] context) {
         ADD_VOTER,
         /** Adds a member without a vote. */
         ADD_LEARNER,
-        /** Removes a member, which stops itself once it has applied this. */
+        /** Removes a member. The removed member stops itself once it has applied the change. */
         REMOVE,
         /** Changes the context only, for example the member's URLs. */
         UPDATE

@@ -3,14 +3,14 @@ package dev.quoin.api.consensus;
 import java.util.Set;
 
 /**
- * The configuration of the cluster. A joint change, from one set of voters to another, passes through a configuration
- * with both. An engine without joint changes leaves the last three fields empty.
+ * The configuration of the cluster. A joint change replaces one set of voters with another, by way of a configuration
+ * that contains both sets. An engine without joint changes leaves the last three fields empty.
  *
  * @param voters the members that vote; in a joint change, those of the new configuration
- * @param learners the members that only follow
+ * @param learners the members that replicate the log but do not vote
  * @param outgoingVoters in a joint change, the voters of the old configuration; otherwise empty
- * @param nextLearners in a joint change, outgoing voters that become learners at its end
- * @param autoLeave true when the leader ends the joint change by itself
+ * @param nextLearners in a joint change, the outgoing voters that become learners when the change ends
+ * @param autoLeave true if the leader ends the joint change automatically
  */
 public record Membership(
         Set<Long> voters, Set<Long> learners, Set<Long> outgoingVoters, Set<Long> nextLearners, boolean autoLeave) {
@@ -22,7 +22,7 @@ public record Membership(
         nextLearners = Set.copyOf(nextLearners);
     }
 
-    /** Returns the configuration before the first entry, which has no member. */
+    /** Returns the configuration without any members, which is in effect before the first entry. */
     public static Membership empty() {
         return new Membership(Set.of(), Set.of(), Set.of(), Set.of(), false);
     }

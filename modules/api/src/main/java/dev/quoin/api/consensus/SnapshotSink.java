@@ -4,10 +4,11 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 
 /**
- * Receives and installs a snapshot. A restart finds the old state until {@link #commit} returns, and the new one
- * afterwards.
+ * Receives and installs a snapshot. If the member restarts before {@link #commit} returns, it has the old state. If it
+ * restarts afterwards, it has the new state.
  *
- * <p>Thread: the engine's apply thread, which applies nothing meanwhile, unless {@link StateMachine#stagesSnapshots}.
+ * <p>Thread: the engine's apply thread, which applies no entries while the sink is open. If
+ * {@link StateMachine#stagesSnapshots} returns true, the threading rules of that method apply instead.
  *
  * <p>Blocks: every method may.
  */
@@ -20,8 +21,9 @@ public interface SnapshotSink {
     void write(ByteBuffer part) throws IOException;
 
     /**
-     * Checks that the snapshot is complete, and does all work that needs time or space, so that {@link #commit} only
-     * has to switch states. The old state stays in place. An engine need not call this before {@link #commit}.
+     * Checks that the snapshot is complete, and does all work that is slow or needs disk space. {@link #commit} then
+     * only has to switch to the new state. This method leaves the old state in place. An engine may skip it and call
+     * {@link #commit} directly.
      *
      * @throws IOException if the snapshot is damaged or a disk error occurs; the engine then calls {@link #abort}
      */

@@ -5,7 +5,7 @@ import java.nio.channels.ReadableByteChannel;
 /**
  * An outgoing snapshot, in a format that is independent of the storage backend.
  *
- * <p>Thread: one thread reads it, not necessarily the engine's; usually it belongs to the peer transport.
+ * <p>Thread: a single thread reads the source. It need not be an engine thread, and is usually a peer transport thread.
  *
  * <p>Blocks: a read may wait for the disk.
  *
@@ -16,16 +16,20 @@ public interface SnapshotSource extends ReadableByteChannel {
     SnapshotMeta meta();
 
     /**
-     * Returns the same snapshot as an etcd database file, for an etcd member. Called before the first read; the caller
-     * then reads and closes the returned source instead of this one.
+     * Returns the same snapshot as an etcd database file, to be sent to an etcd member. The caller calls this method
+     * before the first read. From then on, the caller reads and closes the returned source instead of the original
+     * source.
      *
-     * @throws UnsupportedOperationException if the state machine does not support that format
+     * @throws UnsupportedOperationException if the state machine does not support etcd's format
      */
     default SnapshotSource forEtcd() {
         throw new UnsupportedOperationException("the state machine cannot create snapshots in etcd's format");
     }
 
-    /** Returns the data that etcd expects, in addition to the log position, in the message that precedes the file. */
+    /**
+     * Returns the data for the message that announces this snapshot to an etcd member. That message precedes the
+     * database file. etcd expects the message to contain this data in addition to the log position.
+     */
     default byte[] announcement() {
         return new byte[0];
     }

@@ -5,20 +5,20 @@ import java.util.List;
 /**
  * The state that the log is applied to.
  *
- * <p>Thread: one agent of the engine, the apply thread, calls all methods but seven. The engine calls
- * {@link #appliedIndex} and {@link #membership} from {@link ConsensusProvider#open} on, before it applies anything;
- * {@link #leaderChanged}, {@link #progress}, {@link #stagesSnapshots}, {@link #contextForEtcd} and
- * {@link #commandForEtcd} have rules of their own.
+ * <p>Thread: the engine calls the methods on its apply thread, which is a single agent. There are two exceptions.
+ * First, the engine may call {@link #appliedIndex} and {@link #membership} as early as {@link ConsensusProvider#open},
+ * before it applies anything. Second, these methods document their own threading rules: {@link #leaderChanged},
+ * {@link #progress}, {@link #stagesSnapshots}, {@link #contextForEtcd} and {@link #commandForEtcd}.
  *
- * <p>Blocks: every method may, except {@link #leaderChanged}; the engine applies nothing meanwhile.
+ * <p>Blocks: every method may, except {@link #leaderChanged}. While a method blocks, the engine applies nothing.
  *
- * <p>Errors: a method that throws terminates the process, because the engine does not know which entries were applied.
- * {@link SnapshotSink} has errors of its own.
+ * <p>Errors: if a method throws, the process terminates, because the engine does not know which entries were applied.
+ * {@link SnapshotSink} documents its own error handling.
  */
 public interface StateMachine {
     /**
-     * Returns the index up to which all effects survived the last stop. The engine applies from the next entry on, so
-     * that each entry takes effect once.
+     * Returns the index of the last entry that the state reflects after the last shutdown or crash. The state also
+     * reflects all earlier entries. The engine starts applying at the next entry, so that each entry takes effect once.
      */
     long appliedIndex();
 
@@ -57,14 +57,15 @@ public interface StateMachine {
     String applyChange(long index, long term, MemberChange change, Membership after);
 
     /**
-     * Applies the configuration that ends a joint change, which has no member change of its own. It is stored like any
-     * other configuration. An engine without joint changes never calls this.
+     * Applies the configuration that ends a joint change. The entry that ends a joint change carries no
+     * {@link MemberChange}. The state machine stores this configuration like any other. An engine without joint changes
+     * never calls this method.
      */
     void applyMembership(long index, long term, Membership after);
 
     /**
-     * Returns the context of a change in the format that etcd members expect. The log may hold it in another format,
-     * which would crash them.
+     * Returns the context of a membership change in the format that etcd members expect. The log may hold the context
+     * in another format, which would crash an etcd member.
      *
      * <p>Thread: any. Blocks: no.
      */
@@ -73,8 +74,8 @@ public interface StateMachine {
     }
 
     /**
-     * Returns a command in the format that an etcd member expects. A command written by an older etcd version could
-     * otherwise crash a newer one.
+     * Returns a command in the format that an etcd member expects. Without this conversion, a command written by an
+     * older etcd version could crash a member that runs a newer version.
      *
      * <p>Thread: any. Blocks: no.
      *
@@ -86,8 +87,8 @@ public interface StateMachine {
     }
 
     /**
-     * Opens a snapshot of the state after the last applied entry. Another thread reads it while this one continues to
-     * apply entries.
+     * Opens a snapshot of the state after the last applied entry. Another thread reads the snapshot while the apply
+     * thread continues to apply entries.
      */
     SnapshotSource openSnapshot();
 
@@ -98,9 +99,12 @@ public interface StateMachine {
     SnapshotSink beginInstall(SnapshotMeta meta);
 
     /**
-     * Returns true if a sink can be filled alongside the current state while entries are applied. The engine may then
-     * call {@link #beginInstall} and all methods of the sink but {@link SnapshotSink#commit} on any thread, for one
-     * sink at a time, and needs no copy of the snapshot. An exception from these calls only rejects the snapshot.
+     * Returns true if the state machine can stage a snapshot, that is, store an incoming snapshot alongside the current
+     * state while it keeps applying entries. If so, the engine does not need to store its own copy of the snapshot.
+     *
+     * <p>With staging, the engine may use any thread to call {@link #beginInstall} and all sink methods except
+     * {@link SnapshotSink#commit}. Only one sink is open at a time. If one of these calls throws, the engine rejects
+     * the snapshot but does not terminate the process.
      *
      * <p>Thread: any. Blocks: no.
      */

@@ -26,11 +26,12 @@ public interface Agent extends AutoCloseable {
     boolean offer(Runnable task);
 
     /**
-     * Submits a task, but wakes the agent only if the task is urgent. Otherwise the task runs, in order, when something
-     * else wakes the agent. Intended for agents with timers, which also wake them.
+     * Submits a task, but wakes the agent only if the task is urgent. A task that is not urgent keeps its place in the
+     * queue, and runs when something else wakes the agent. Use this method for agents that a timer will wake anyway.
      *
-     * @param urgent evaluated on the caller's thread after the task is enqueued, so that the agent cannot start waiting
-     *     unnoticed; must not block
+     * @param urgent returns true if the task is urgent, and must not block. It is evaluated on the caller's thread
+     *     after the task is enqueued. If it were evaluated first, the agent could go to sleep before the task is
+     *     enqueued, and miss the task.
      * @return as for {@link #offer}
      */
     default boolean offerLazily(Runnable task, BooleanSupplier urgent) {
@@ -38,12 +39,13 @@ public interface Agent extends AutoCloseable {
     }
 
     /**
-     * Submits a task from another agent, which may have nothing more to do after its batch. The host may then run this
-     * agent's next batch on the caller's thread, instead of waking a thread. The caller's agent keeps running on
-     * another thread; its timers may be a few milliseconds late.
+     * Submits a task to this agent, and allows the host to run the task on the caller's thread. The caller is another
+     * agent, which may be about to go idle. After the calling agent finishes its current batch, the host may run this
+     * agent's next batch on the same thread instead of waking a second thread. The calling agent then continues on
+     * another thread, and the calling agent's timers may fire a few milliseconds late.
      *
-     * <p>The calling agent must never block, because the task may wait for the end of its batch. Neither agent may
-     * depend on which thread runs it.
+     * <p>The calling agent must never block, because the task might not start until the calling agent's batch ends.
+     * Neither agent may depend on which thread runs it.
      *
      * @return as for {@link #offer}
      */
@@ -62,7 +64,7 @@ public interface Agent extends AutoCloseable {
     boolean isCurrent();
 
     /**
-     * Runs the accepted tasks, cancels the timers and terminates.
+     * Runs the tasks that were already accepted, cancels the timers, and terminates the agent.
      *
      * <p>Blocks: until the agent has terminated, unless the agent itself calls this.
      */

@@ -27,7 +27,10 @@ public interface Disk {
     /** Returns true if the file or directory exists. */
     boolean exists(Path path);
 
-    /** Returns a directory's entries, sorted, as paths that start with the directory; empty if it does not exist. */
+    /**
+     * Returns the entries of a directory in sorted order. Each path has the directory as its prefix. Returns an empty
+     * list if the directory does not exist.
+     */
     List<Path> list(Path directory) throws IOException;
 
     /** Creates the directory and any missing parents. */
@@ -48,8 +51,8 @@ public interface Disk {
     }
 
     /**
-     * Waits briefly if a write failed because the directory's volume is full. The caller then retries the same write. A
-     * failed sync must not be retried, because it may have lost data.
+     * Waits briefly for free space if a write failed because the directory's volume is full. If this returns true, the
+     * caller retries the same write. A failed sync must not be retried, because it may have lost data.
      *
      * @return false if the write failed for another reason or no space will be freed; the failure is then final
      */
@@ -58,8 +61,9 @@ public interface Disk {
     }
 
     /**
-     * Returns the encryption policy for files on this disk that can hold commands or state. The writer encrypts, not
-     * the disk, because only the writer knows which chunks of a file are read and written as a unit.
+     * Returns the encryption policy of this disk. The policy applies to files that can hold commands or state. The disk
+     * does not encrypt anything itself. Each component encrypts the files that it writes, because only the component
+     * knows which chunks of a file are read and written as a unit.
      */
     default Sealing sealing() {
         return Sealing.NONE;

@@ -19,8 +19,8 @@ public interface Host {
     RandomGenerator random(String purpose);
 
     /**
-     * Returns a thread-safe, cryptographically secure generator for tokens and salts. A simulation's generator is
-     * reproducible and must not be used for anything else.
+     * Returns a thread-safe, cryptographically secure generator for tokens and salts. In a simulation, the generator is
+     * reproducible and therefore not secure, so its output must not be used outside the simulation.
      */
     RandomGenerator secrets();
 

@@ -23,8 +23,8 @@ public final class KnobSettings implements Knobs {
     private KnobSettings() {}
 
     /**
-     * Returns the knobs that the system property {@code quoin.tuning} sets. A component with a {@link Host} asks the
-     * host instead.
+     * Returns the knobs that the system property {@code quoin.tuning} sets. A component that has a {@link Host} gets
+     * its knobs from the host instead.
      *
      * @throws ConfigException naming the setting that cannot be parsed
      */
@@ -67,8 +67,8 @@ public final class KnobSettings implements Knobs {
     }
 
     /**
-     * Checks that every setting has been read. A misspelled name would otherwise look like an optimization with no
-     * benefit.
+     * Checks that every setting has been read by some component. Without this check, a misspelled knob name would
+     * change nothing, and a benchmark would wrongly show that the optimization has no benefit.
      *
      * @throws ConfigException naming a knob that no component has read so far
      */

@@ -3,7 +3,7 @@ package dev.quoin.api.host;
 /**
  * A metric label.
  *
- * @param name the label name, which is the same for all meters of one name
- * @param value the value that distinguishes those meters
+ * @param name the label name; all meters with the same metric name use the same label names
+ * @param value the label value, which distinguishes meters with the same metric name
  */
 public record Label(String name, String value) {}

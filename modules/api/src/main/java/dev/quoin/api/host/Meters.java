@@ -43,7 +43,10 @@ public interface Meters {
      */
     Histogram histogram(String name, String help, double[] bounds, Label... labels);
 
-    /** Returns upper bounds that grow by a factor. */
+    /**
+     * Returns {@code count} histogram bucket bounds. They start at {@code first}, and each is {@code factor} times the
+     * previous one.
+     */
     static double[] exponential(double first, double factor, int count) {
         double[] bounds = new double[count];
         double bound = first;
@@ -76,7 +79,7 @@ public interface Meters {
         /** Adds an observation. */
         void observe(double value);
 
-        /** Adds a duration, in seconds. */
+        /** Adds a duration that is given in nanoseconds. It is recorded in seconds. */
         default void observeNanos(long nanos) {
             observe(nanos / 1e9);
         }

@@ -3,7 +3,7 @@ package dev.quoin.api.host;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Encrypts and decrypts chunks of one file or store, with a key that is unique to it.
+ * Encrypts and decrypts the chunks of one file or store. Each file or store has its own key.
  *
  * <p>Thread: any thread may call any method.
  *
@@ -11,8 +11,8 @@ import org.jspecify.annotations.Nullable;
  */
 public interface Seal {
     /**
-     * Returns the header from which {@link Sealing#open} recreates this cipher. It is stored in plaintext alongside the
-     * encrypted data, and is useless without the master key.
+     * Returns the header that {@link Sealing#open} needs to recreate this cipher. The header is stored in plaintext
+     * alongside the encrypted data, and is useless without the master key.
      */
     byte[] header();
 

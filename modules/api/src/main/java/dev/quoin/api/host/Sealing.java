@@ -13,13 +13,16 @@ public interface Sealing {
     /** Disables encryption, and refuses to open encrypted files. */
     Sealing NONE = new NoSealing();
 
-    /** Returns true if new files must be encrypted. Existing files may be plaintext or encrypted either way. */
+    /**
+     * Returns true if new files must be encrypted. Whatever the result, an existing file may be either plaintext or
+     * encrypted.
+     */
     boolean isOn();
 
     /**
      * Creates the cipher for a new file.
      *
-     * @param owner the file's owner; no other owner can open it
+     * @param owner identifies the file's owner; {@link #open} succeeds only if it is given the same value
      * @throws IllegalStateException if encryption is disabled
      */
     Seal create(String owner);

@@ -11,7 +11,10 @@ import java.nio.file.StandardOpenOption;
 public final class Fsync {
     private Fsync() {}
 
-    /** Syncs a directory. Until then, a power loss can undo the creation, renaming or deletion of its files. */
+    /**
+     * Syncs a directory. Until a directory is synced, a power loss can undo the creation, renaming or deletion of its
+     * files.
+     */
     public static void directory(Path directory) throws IOException {
         try (FileChannel channel = FileChannel.open(directory, StandardOpenOption.READ)) {
             channel.force(true);

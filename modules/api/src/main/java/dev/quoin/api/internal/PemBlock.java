@@ -33,7 +33,8 @@ public record PemBlock(String label, boolean encrypted, byte[] bytes) {
                 blocks.add(new PemBlock(
                         matcher.group(1), encrypted, Base64.getDecoder().decode(base64)));
             } catch (IllegalArgumentException e) {
-                // The caller reports a missing key or certificate.
+                // Skip the invalid block. If the block was needed, the caller reports that a key or certificate is
+                // missing.
             }
         }
         return blocks;

@@ -17,7 +17,10 @@ public final class Pkcs8 {
 
     private Pkcs8() {}
 
-    /** Wraps a key in its native format, given the DER encoding of its algorithm identifier. */
+    /**
+     * Wraps an algorithm-specific private key in a PKCS #8 structure. {@code algorithm} is the DER-encoded algorithm
+     * identifier.
+     */
     public static byte[] of(byte[] algorithm, byte[] key) {
         return der(SEQUENCE, VERSION_0, algorithm, der(OCTET_STRING, key));
     }

@@ -4,39 +4,41 @@ import dev.quoin.api.peer.Completion;
 import java.util.List;
 
 /**
- * A log that is kept outside the cluster: all members append to it and read it. Records are opaque to the log. Each has
- * a position; the first is 1, and there are no gaps.
+ * A log that is kept outside the cluster: all members append to it and read it. Records are opaque to the log. Each
+ * record has a position. Positions start at 1 and have no gaps.
  *
- * <p>A record that has been acknowledged, or read by any member, is durable and keeps its position until it is trimmed.
- * An append that starts after another was acknowledged, or read by any member, gets higher positions. Concurrent
- * appends may be stored in any order.
+ * <p>A record is durable as soon as the log acknowledges it or any member reads it. A durable record keeps its position
+ * until it is trimmed. If an append starts after a record has been acknowledged or read, the appended records get
+ * higher positions than that record. Concurrent appends may be stored in any order.
  *
- * <p>Thread: any thread may call any method. Completions run on threads of the log, or on the caller's before the
- * method returns; they do not block.
+ * <p>Thread: any thread may call any method. Completions run on the log's threads, or on the caller's thread before the
+ * method returns. Completions do not block.
  *
  * <p>Blocks: only {@link #close} does.
  *
- * <p>Errors: {@link dev.quoin.api.peer.ClusterException} with one line that names the service and its error. It is
- * shown to the operator verbatim.
+ * <p>Errors: {@link dev.quoin.api.peer.ClusterException} with a one-line message that names the service and its error.
+ * The message is shown to the operator verbatim.
  */
 public interface SharedLog extends AutoCloseable {
-    /** The record size, in bytes, up to which a log accepts records. */
+    /** The maximum size of a record, in bytes. Every log accepts records up to this size. */
     int MAX_RECORD_BYTES = 16 << 20;
 
     /**
-     * Appends records, provided that the log still holds everything the caller has seen. The records are stored at most
-     * once and in order, but may be interleaved with those of other appends. If the call fails, some of them may have
-     * been stored. The caller may pipeline appends, and the log may batch them.
+     * Appends records to the log. The log rejects the append if it has lost a record that the caller has already read.
+     * The new records are stored at most once and in order, but may be interleaved with the records of other appends.
+     * If the call fails, some of the records may have been stored. The caller may pipeline appends, and the log may
+     * batch appends.
      *
-     * <p>Durability: the records survive the loss of any one machine of the service when this completes.
+     * <p>Durability: once the append completes, the records survive the loss of any one machine of the service.
      *
-     * @param known a position that the caller has read, or 0. A log that ends before it has lost records, and accepts
-     *     no new ones.
+     * @param known a position that the caller has read, or 0. If the log ends before this position, the log has lost
+     *     records, and it rejects the append.
      * @param records at least one, each non-empty; neither the list nor the arrays may be modified afterwards
-     * @param done receives the position of the last record; fails with {@code IO} if it is certain that nothing was
-     *     appended, with {@code TIMEOUT} if the outcome is unknown, with {@code CORRUPT} if the log ends before
-     *     {@code known} (nothing was appended), with {@code UNSUPPORTED} while the service is configured so that it may
-     *     lose acknowledged writes (nothing was appended), and with {@code STOPPED} after close
+     * @param done receives the position of the last record. The call fails with {@code IO} if it is certain that
+     *     nothing was appended, with {@code TIMEOUT} if the outcome is unknown, and with {@code STOPPED} after close.
+     *     It fails with {@code CORRUPT} if the log ends before {@code known}. It fails with {@code UNSUPPORTED} while
+     *     the service has a configuration that can lose acknowledged writes. {@code CORRUPT} and {@code UNSUPPORTED}
+     *     mean that nothing was appended.
      */
     void append(long known, List<byte[]> records, Completion<Long> done);
 
@@ -56,8 +58,9 @@ public interface SharedLog extends AutoCloseable {
      * Discards a prefix of the log. Position numbering continues, even if no record remains. The service may free the
      * space later.
      *
-     * @param upTo the last position to discard; has no effect if it is already trimmed
-     * @param done receives the position; fails like {@link #append}, and may then be retried
+     * @param upTo the last position to discard. The call has no effect if that position is already trimmed.
+     * @param done receives the position. The call fails in the same ways as {@link #append}, and a failed call may be
+     *     retried.
      */
     void trim(long upTo, Completion<Long> done);
 

@@ -6,9 +6,8 @@ import dev.quoin.api.peer.MemberIdentity;
 /**
  * The environment of a shared log.
  *
- * @param host clock, threads, timers, randomness and meters. A client library that brings threads of its own may use
- *     them.
- * @param identity the cluster and the member that the log is opened for, used as the client name in the service. The
- *     consensus engine checks that the log belongs to this cluster.
+ * @param host the clock, threads, timers, randomness and meters. The log's client library may also use its own threads.
+ * @param identity the cluster ID and member ID of the member that opens the log. The log uses them as its client name
+ *     when it connects to the service. The consensus engine checks that the log belongs to this cluster.
  */
 public record SharedLogContext(Host host, MemberIdentity identity) {}

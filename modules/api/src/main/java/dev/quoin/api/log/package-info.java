@@ -1,6 +1,6 @@
 /**
- * The contract of a log that is kept outside the cluster, by a database or a message broker, and that all members
- * append to and read. {@code docs/spi/shared-log.md} has the rules that concern more than one method, and
+ * The contract of a shared log. A database or message broker outside the cluster stores the log, and all members
+ * append to it and read it. {@code docs/spi/shared-log.md} lists the rules that span several methods, and
  * {@code dev.quoin.testkit.log} tests them all.
  */
 @NullMarked

@@ -9,8 +9,8 @@ public final class ClusterException extends RuntimeException {
         /** There is no leader. Nothing was done. */
         NO_LEADER,
         /**
-         * Leadership was lost or is being transferred. Only a drop notification guarantees that a command will not be
-         * applied.
+         * Leadership was lost or is being transferred. A proposed command may still be applied, unless the engine has
+         * reported it as dropped.
          */
         LEADER_CHANGED,
         /** A queue is full. Nothing was done. */
@@ -19,7 +19,7 @@ public final class ClusterException extends RuntimeException {
         REJECTED,
         /** Another membership change is in progress. Nothing was done. */
         CHANGE_PENDING,
-        /** The member is not a voter, or did not become the leader in time. */
+        /** The target of a leadership transfer is not a voter, or did not become the leader in time. */
         BAD_TRANSFEREE,
         /** The operation timed out. The outcome is unknown. */
         TIMEOUT,

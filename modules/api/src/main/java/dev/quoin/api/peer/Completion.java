@@ -3,7 +3,7 @@ package dev.quoin.api.peer;
 /**
  * Receives the result of an asynchronous call. Exactly one of the two methods is called, exactly once.
  *
- * <p>Thread: the method that takes the completion says which thread calls it.
+ * <p>Thread: each method that accepts a completion documents which thread calls the completion.
  *
  * <p>Blocks: it must not.
  *
@@ -13,6 +13,8 @@ public interface Completion<T> {
     /** Called if the call succeeded. */
     void done(T result);
 
-    /** Called if the call failed or its outcome is unknown. The reason distinguishes the two. */
+    /**
+     * Called if the call failed or its outcome is unknown. The reason in {@code cause} tells which of the two happened.
+     */
     void failed(ClusterException cause);
 }

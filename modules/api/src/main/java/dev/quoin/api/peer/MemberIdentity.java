@@ -1,9 +1,9 @@
 package dev.quoin.api.peer;
 
 /**
- * The identity of a member. The log records it, and refuses to be opened by another.
+ * The identity of a member. The member's log records this identity, and cannot be opened with a different one.
  *
- * @param clusterId the id of the cluster, which is not 0
- * @param memberId the id of the member, which is not 0
+ * @param clusterId the cluster ID, never 0
+ * @param memberId the member ID, never 0
  */
 public record MemberIdentity(long clusterId, long memberId) {}

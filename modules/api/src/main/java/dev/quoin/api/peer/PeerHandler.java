@@ -9,15 +9,16 @@ import java.nio.ByteBuffer;
  * <p>Thread: threads of the {@link PeerTransport}, several at once. Messages from one member on one lane arrive one at
  * a time and in order.
  *
- * <p>Blocks: it must not. Only {@link #snapshot} and its {@link SnapshotReceiver} may, because each snapshot has a
- * thread of its own.
+ * <p>Blocks: the methods must not block, with one exception. Each snapshot has its own thread, so {@link #snapshot} and
+ * the {@link SnapshotReceiver} that it returns may block.
  */
 public interface PeerHandler {
     /** Called when a complete, unmodified message arrives from a member. */
     void received(long from, byte[] message);
 
     /**
-     * Called for a message that is a slice of a larger buffer. An engine that parses it in place avoids a copy.
+     * Called for a message that is a slice of a larger buffer. An engine can avoid a copy by parsing the message in
+     * place.
      *
      * @param message valid only during this call
      */

@@ -8,11 +8,15 @@ import java.util.List;
 
 /**
  * Carries messages, snapshots and RPCs between members. Messages may be lost: the transport drops them rather than
- * wait, because the consensus engine retries. Messages to one member on one lane arrive in order, if at all.
+ * wait, because the consensus engine retries. Messages to one member on one {@link Lane} arrive in order, if at all.
  *
- * <p>A message to a member is sent only over a connection dialed to one of that member's own URLs. If a member of the
- * same cluster dials in and has been neither set nor removed here, the transport dials it back at its advertised URLs:
- * it may have joined while this member was down, and may even be the leader.
+ * <p>The transport sends messages to a member only over connections that the transport itself dialed to one of that
+ * member's URLs.
+ *
+ * <p>An incoming connection may come from a peer that belongs to the same cluster but is unknown to the transport. A
+ * peer is unknown if its ID was never passed to {@link #setPeer} or {@link #removePeer}. Such a peer may have joined
+ * while the local member was down, and may even be the leader. The transport therefore dials the peer back at the
+ * peer's advertised URLs.
  *
  * <p>Thread: any thread may call any method.
  *
@@ -20,25 +24,29 @@ import java.util.List;
  */
 public interface PeerTransport extends AutoCloseable {
     /**
-     * Listens on all URLs, and begins to dial and to deliver. Called once, by the consensus engine.
+     * Listens on all URLs, starts dialing peers, and starts delivering messages to the handler. Called once, by the
+     * consensus engine.
      *
-     * @throws TransportException naming the URL that could not be bound; nothing stays bound then
+     * @throws TransportException naming the URL that could not be bound; in that case, no URL stays bound
      */
     void start(PeerHandler handler);
 
     /**
      * Adds a member or updates its URLs. May be called before {@link #start}. The transport retries dialing with
-     * jittered, increasing backoff until it succeeds. If the URLs change, connections to the old ones are closed;
-     * otherwise the call has no effect.
+     * jittered, increasing backoff until it succeeds. If the member's URLs change, connections to the old URLs are
+     * closed. Repeating a call with the same URLs has no effect.
      */
     void setPeer(long memberId, List<URI> urls);
 
-    /** Removes a member and closes its connections. If it dials again, it is notified of its removal. */
+    /**
+     * Removes a member and closes the connections to it. If the removed member connects again, the transport replies
+     * that the member has been removed from the cluster.
+     */
     void removePeer(long memberId);
 
     /**
-     * Sends a message, or drops it if the lane is full or there is no connection. This is called for every entry, so
-     * the transport SHOULD leave copying to its own threads.
+     * Sends a message, or drops it if the lane is full or there is no connection. The engine calls this method for
+     * every entry, so the transport SHOULD copy the message on its own threads rather than on the caller's thread.
      *
      * @param message the parts of the message; not copied, so the caller must not modify them afterwards
      * @return false if the message was certainly dropped
@@ -46,10 +54,10 @@ public interface PeerTransport extends AutoCloseable {
     boolean send(long memberId, Lane lane, List<byte[]> message);
 
     /**
-     * Returns a member's peer protocol, as far as it is known. It can change at any time, if the member restarts as a
-     * different program.
+     * Returns a member's peer protocol, as far as it is known. The protocol can change at any time, for example if an
+     * etcd member restarts as a Quoin member.
      *
-     * <p>Blocks: no. It is called before every message.
+     * <p>Blocks: no. This method is called before every message.
      */
     default PeerLanguage language(long memberId) {
         return PeerLanguage.OWN;
@@ -70,18 +78,20 @@ public interface PeerTransport extends AutoCloseable {
     long activeNanos(long memberId);
 
     /**
-     * Sends a message and then a snapshot. The transport applies backpressure to the source, so that neither side
-     * buffers much of the snapshot.
+     * Sends a message and then a snapshot. The transport applies backpressure to the source, so that neither the sender
+     * nor the receiver buffers much of the snapshot.
      *
-     * @param source is read by a thread of the transport, which may block, and is always closed
-     * @param done is called by a thread of the transport: with success once the receiver has accepted the snapshot,
-     *     otherwise with {@code IO}; there is no timeout while the transfer makes progress
+     * @param source the snapshot's bytes. A transport thread reads them, and the reads may block. The transport always
+     *     closes the source.
+     * @param done called on a transport thread. It succeeds once the receiver has accepted the snapshot, and fails with
+     *     {@code IO} if the transfer fails. There is no timeout while the transfer makes progress.
      */
     void sendSnapshot(long memberId, byte[] message, ReadableByteChannel source, Completion<Void> done);
 
     /**
-     * Sends a message and then a snapshot in the given peer protocol; fails with {@code IO} if the member now uses
-     * another one. Otherwise like {@link #sendSnapshot(long, byte[], ReadableByteChannel, Completion)}.
+     * Sends a message and then a snapshot in the given peer protocol. Fails with {@code IO} if the member now uses
+     * another protocol. In all other respects, it behaves like {@link #sendSnapshot(long, byte[], ReadableByteChannel,
+     * Completion)}.
      */
     default void sendSnapshot(
             long memberId, PeerLanguage language, byte[] message, ReadableByteChannel source, Completion<Void> done) {
@@ -98,12 +108,12 @@ public interface PeerTransport extends AutoCloseable {
     }
 
     /**
-     * Sends an HTTP request to an etcd member, as its peers would. Allowed without {@link #start}. A transport that
-     * supports only its native protocol fails with {@code UNSUPPORTED}.
+     * Sends an HTTP request to an etcd member, as another etcd member would. May be called without calling
+     * {@link #start}. The call fails with {@code UNSUPPORTED} if the transport supports only its native protocol.
      *
      * @param peer the target URL, which need not be a member's URL yet
-     * @param done is called by a thread of the transport: with the response, whatever its status, or as for
-     *     {@link #call}
+     * @param done called on a transport thread. It receives the response, whatever the HTTP status. The request can
+     *     fail in the same ways as {@link #call}.
      */
     default void request(URI peer, PeerRequest request, Completion<PeerResponse> done) {
         done.failed(new ClusterException(
@@ -111,13 +121,14 @@ public interface PeerTransport extends AutoCloseable {
     }
 
     /**
-     * Sends a peer RPC that has one response. Allowed without {@link #start}.
+     * Sends a peer RPC that has one response. May be called without calling {@link #start}.
      *
      * @param peer the target URL, which need not be a member's URL yet
      * @param method the RPC name, matching {@code [a-z-]+}
      * @param request the request, no larger than the maximum message size
-     * @param done is called by a thread of the transport: with the response, with {@code TIMEOUT} after the transport's
-     *     timeout, with {@code IO} if the peer is unreachable, or with the reason and message of the peer's rejection
+     * @param done receives the response on a transport thread. The RPC fails with {@code TIMEOUT} after the transport's
+     *     timeout, and with {@code IO} if the peer is unreachable. If the peer rejects the RPC, the failure carries the
+     *     peer's reason and message.
      */
     void call(URI peer, String method, byte[] request, Completion<byte[]> done);
 
@@ -127,11 +138,13 @@ public interface PeerTransport extends AutoCloseable {
     @Override
     void close();
 
-    /** A message class with its own stream, so that one class cannot delay another. */
+    /**
+     * A category of messages. Each lane has its own stream, so that messages on one lane cannot delay those on another.
+     */
     enum Lane {
         /** Small and urgent messages: heartbeats, votes and all responses. */
         URGENT,
-        /** Entries. */
+        /** Messages that carry log entries. */
         BULK
     }
 }

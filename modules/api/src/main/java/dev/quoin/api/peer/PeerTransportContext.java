@@ -8,9 +8,9 @@ import java.util.List;
 /**
  * The environment of a peer transport.
  *
- * @param host randomness for jitter, and the clock
- * @param identity is sent with every connection; a connection of another cluster is refused. Both ids are 0 for a
- *     process that only sends RPCs, because it does not know the cluster yet.
+ * @param host the clock, and randomness for jitter
+ * @param identity the cluster ID and member ID. The transport sends them on every connection, and refuses connections
+ *     from another cluster. A process that only sends RPCs does not know the cluster yet, so it sets both IDs to 0.
  * @param listenUrls the URLs where other members connect
  * @param advertiseUrls the URLs that this member advertises to members that do not know it yet; empty for a process
  *     that only sends RPCs

@@ -6,20 +6,20 @@ import java.nio.ByteBuffer;
  * A cursor over the records of one table, within the bounds that it was opened with. A new cursor is not positioned on
  * a record.
  *
- * <p>The methods that move a cursor return true if it is positioned on a record afterwards. No move leaves the bounds,
- * whatever key is sought.
+ * <p>Each method that moves the cursor returns true if the cursor ends up on a record. The cursor never moves outside
+ * its bounds, even if the key passed to a seek is outside them.
  *
- * <p>Keys and values are buffers over memory that the engine owns. Allocating an array per record would cost five times
- * as much when most of a record is only copied into a response.
+ * <p>Keys and values are returned as buffers over memory that the engine owns. The caller usually just copies most of a
+ * record into a response. Allocating an array for each record would make this copying five times as expensive.
  *
- * <p>Thread: a cursor is used by the thread that uses its view, because both count as one object.
+ * <p>Thread: a cursor and its view count as one object, so only the thread that is using the view may use the cursor.
  *
  * <p>Blocks: a move may read from the disk.
  *
  * <p>Errors: every method but {@link #close} throws
  *
  * <ul>
- *   <li>{@link IllegalStateException} if it needs a record and the cursor is not positioned; the cursor can be
+ *   <li>{@link IllegalStateException} if the method needs a record and the cursor is not positioned; the cursor can be
  *       repositioned afterwards
  *   <li>{@link StorageException} of kind {@code CLOSED} after the cursor, its view or the store is closed
  *   <li>{@link StorageException} of kind {@code CORRUPT} or {@code IO} when a file is damaged or cannot be read
@@ -63,13 +63,16 @@ public interface Cursor extends AutoCloseable {
     ByteBuffer value();
 
     /**
-     * Advances through the following records and passes each value to {@code taker}, until it returns false or the
-     * records run out. The cursor must be positioned on a record, whose own value is not passed.
+     * Passes the values of the following records to {@code taker}, moving the cursor to each record in turn. Stops when
+     * {@code taker} returns false or no records are left. The cursor must already be positioned on a record, and
+     * {@code taker} does not receive the value of that record.
      *
-     * <p>This is cheaper than alternating {@link #next} and {@link #value}, because an engine can do their per-record
-     * overhead once. An exception from the taker propagates and leaves the cursor on the record whose value was passed.
+     * <p>This is cheaper than alternating {@link #next} and {@link #value}, because an engine can pay the overhead of
+     * those calls once instead of for every record. If {@code taker} throws, the exception propagates and the cursor
+     * stays on the record that {@code taker} was processing.
      *
-     * @return true if the cursor is positioned afterwards, on the record whose value was passed last
+     * @return true if the cursor is still positioned. The cursor is then on the last record that {@code taker}
+     *     received.
      */
     default boolean nextValues(ValueTaker taker) {
         while (next()) {

@@ -24,19 +24,20 @@ import org.jspecify.annotations.Nullable;
  */
 public interface ReadView extends AutoCloseable {
     /**
-     * Returns the value of a key, or null if it is absent. A key that no record can have (an empty one, or one of more
-     * than 65,535 bytes) has no value.
+     * Returns the value of a key, or null if the key is absent. Also returns null for an invalid key, that is, a key
+     * that is empty or longer than 65,535 bytes.
      *
-     * <p>The buffer begins at position 0, and its limit is the length of the value. It stays valid until the next
-     * {@code get} on this view, and no longer than the view. It refers directly to the engine's memory if possible, so
-     * the caller must not write to it.
+     * <p>The buffer begins at position 0, and its limit is the length of the value. The buffer stays valid until the
+     * next {@code get} on this view, or until the view is closed. If possible, the buffer refers directly to the
+     * engine's memory, so the caller must not write to the buffer.
      */
     @Nullable
     ByteBuffer get(Table table, byte[] key);
 
     /**
-     * Returns the value of a key as an array that stays valid, or null if it is absent. The array must not be modified.
-     * An engine whose reads allocate an array anyway SHOULD return that one.
+     * Returns the value of a key as an array, or null if the key is absent. The array stays valid indefinitely, and
+     * must not be modified. If an engine allocates an array for each read anyway, it SHOULD return that array without
+     * copying it.
      */
     default byte @Nullable [] getArray(Table table, byte[] key) {
         ByteBuffer value = get(table, key);
@@ -52,20 +53,21 @@ public interface ReadView extends AutoCloseable {
      * Opens a cursor over the keys from {@code from} (inclusive) to {@code to} (exclusive). A view may have several
      * cursors. An empty range yields an empty cursor.
      *
-     * @param from the lower bound, or null for none; not kept
-     * @param to the upper bound, or null for none; not kept
+     * @param from the lower bound, or null for none; the engine does not retain the array
+     * @param to the upper bound, or null for none; the engine does not retain the array
      */
     Cursor cursor(Table table, byte @Nullable [] from, byte @Nullable [] to);
 
     /**
-     * Opens a cursor as {@link #cursor} does, for one pass over a large range. It returns the same records.
+     * Opens a cursor for a single pass over a large range. The cursor returns the same records as one opened with
+     * {@link #cursor}.
      *
-     * <p>An engine with a cache of its own SHOULD keep the blocks that this cursor reads from the disk out of that
-     * cache, because they are unlikely to be read again soon. An engine without a cache need not distinguish the two
-     * methods.
+     * <p>If an engine has its own block cache, it SHOULD avoid caching the blocks that this cursor reads from disk,
+     * because they are unlikely to be read again soon. An engine without a cache may implement both methods in the same
+     * way.
      *
-     * @param from the lower bound, or null for none; not kept
-     * @param to the upper bound, or null for none; not kept
+     * @param from the lower bound, or null for none; the engine does not retain the array
+     * @param to the upper bound, or null for none; the engine does not retain the array
      */
     default Cursor sweep(Table table, byte @Nullable [] from, byte @Nullable [] to) {
         return cursor(table, from, to);

@@ -5,21 +5,21 @@ import java.nio.file.Path;
 /**
  * An ordered store with one writer and many readers.
  *
- * <p>Thread: any thread may call any method at any time, also while a transaction is open and while another thread is
- * in the same method. Only {@link #begin} is called by one thread at a time; that may be another thread for each
- * transaction.
+ * <p>Thread: any thread may call any method at any time, even while a transaction is open or another thread is in the
+ * same method. The exception is {@link #begin}, which is called by one thread at a time. Each transaction may be
+ * started by a different thread.
  *
  * <p>Durability: a commit need not survive a crash, because the consensus log is replayed from {@link #durableIndex}.
- * However, the recovered state is always the state after some complete commit, with the index of that commit: never a
- * part of a commit, and never a commit without those before it.
+ * However, the store always recovers the exact state after some complete commit, together with that commit's index. The
+ * recovered state never contains a partial commit. If it contains a commit, it also contains all earlier commits.
  *
- * <p>Errors: every method throws {@link StorageException}, of kind {@code CLOSED} after {@link #close}. The caller may
- * continue after a read error. It may also continue after a sync that failed with kind {@code FULL}, and retry the sync
- * later. After any other commit or sync error the caller must close the store; previously synced commits are present
- * when it is reopened.
+ * <p>Errors: every method reports failures as {@link StorageException}. After {@link #close}, the kind is
+ * {@code CLOSED}. The caller may continue after a read error. If a sync fails with kind {@code FULL}, the caller may
+ * continue and retry the sync later. After any other commit or sync error, the caller must close the store. When the
+ * store is reopened, it contains all commits that were synced before the error.
  *
- * <p>An engine is not part of the simulated world: it takes clocks, threads and files from the JDK, and not from a
- * {@link dev.quoin.api.host.Host}.
+ * <p>A storage engine is not simulated in deterministic tests. It takes clocks, threads and files from the JDK, not
+ * from a {@link dev.quoin.api.host.Host}.
  */
 public interface StorageBackend extends AutoCloseable {
     /**
@@ -51,7 +51,7 @@ public interface StorageBackend extends AutoCloseable {
 
     /**
      * Returns the index of the last commit that is known to be durable. The consensus log may discard its entries up to
-     * there.
+     * this index.
      *
      * <p>Blocks: no.
      */
@@ -60,24 +60,25 @@ public interface StorageBackend extends AutoCloseable {
     /**
      * Makes all earlier commits durable, in all tables.
      *
-     * <p>Thread: any. Concurrent calls are allowed, and one may wait for the other.
+     * <p>Thread: any. Concurrent calls are allowed, and one call may wait for another.
      *
-     * <p>Blocks: until the data is on disk. It must not block readers, and may block the writer only if the engine
+     * <p>Blocks: until the data is on disk. A sync must not block readers, and may block the writer only if the engine
      * cannot avoid it.
      *
      * <p>Durability: on return every earlier commit survives a crash of the machine.
      *
-     * @return the index that is durable now, at least that of the last commit before the call
-     * @throws StorageException of kind {@code FULL} if there is no free space: nothing is lost, reads and commits
-     *     continue, and the caller may sync again later; of kind {@code IO} on a disk error: the caller must close the
-     *     store
+     * @return the index that is now durable. It is at least the index of the last commit before the call.
+     * @throws StorageException of kind {@code FULL} if there is no free space, or of kind {@code IO} on a disk error.
+     *     After {@code FULL}, nothing is lost, reads and commits continue, and the caller may sync again later. After
+     *     {@code IO}, the caller must close the store.
      */
     long sync();
 
     /**
-     * Returns approximately how many more bytes of records fit in the store: the free space within its volume and
-     * configured limits, plus the space that deletions have freed in its files. Some space is reserved so that
-     * deletions and compactions still work when the store is full. At 0, a node rejects requests that add data.
+     * Returns the approximate number of bytes that are still free for records. The result is the sum of two amounts.
+     * The first is the free space on the volume, capped by the configured limits. The second is the space that
+     * deletions have freed inside the store's files. The result excludes a reserve, which lets deletions and
+     * compactions work even when the store is full. If the result is 0, the node rejects requests that add data.
      *
      * <p>Blocks: no. It is cheap enough to be called several times a second.
      *
@@ -95,23 +96,23 @@ public interface StorageBackend extends AutoCloseable {
     StorageStats stats();
 
     /**
-     * Copies a state that is durable when the call returns, not older than the last sync, into a new directory.
-     * {@code open} can start from the copy.
+     * Copies the store into a new directory, from which {@code open} can start. The copied state is at least as recent
+     * as the last sync, and is durable when this call returns.
      *
      * <p>Blocks: until the copy is durable. Reads and commits continue.
      *
      * @param target a directory that does not exist yet
      * @throws StorageException of kind {@code IO}, naming the target, if it already exists
-     * @throws UnsupportedOperationException without {@link StorageCapability#CHECKPOINT}
+     * @throws UnsupportedOperationException if the engine lacks {@link StorageCapability#CHECKPOINT}
      */
     void checkpoint(Path target);
 
     /**
-     * Returns the space freed by deletions to the file system.
+     * Releases unused disk space to the file system. Space becomes unused when records are deleted.
      *
-     * <p>Blocks: until the space is returned, which can take minutes. Reads and commits continue.
+     * <p>Blocks: until the space is released, which can take minutes. Reads and commits continue.
      *
-     * @throws UnsupportedOperationException without {@link StorageCapability#RECLAIM}
+     * @throws UnsupportedOperationException if the engine lacks {@link StorageCapability#RECLAIM}
      */
     void reclaim();
 

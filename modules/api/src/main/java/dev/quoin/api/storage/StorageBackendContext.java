@@ -7,10 +7,11 @@ import java.util.List;
  * The location and the tables of a store.
  *
  * @param directory an existing directory that the backend owns exclusively. The backend must leave only regular files
- *     and directories in it. The backend makes the directory's entries durable; the node makes the directory's own name
- *     durable.
- * @param tables all tables that will be used, at their ordinals, which count from 0 without gaps. A table that is new
- *     to the store begins empty. A stored table that is not named here is kept as it is.
+ *     and directories in it. The backend syncs this directory to make its entries durable. The node makes the creation
+ *     of the directory itself durable.
+ * @param tables all tables that will be used. Each table's index in the list equals its ordinal, so ordinals count from
+ *     0 without gaps. A table that is new to the store begins empty. If the store holds a table that is not in the
+ *     list, that table is left unchanged.
  */
 public record StorageBackendContext(Path directory, List<Table> tables) {
     /** Checks that each table's list index equals its ordinal. */

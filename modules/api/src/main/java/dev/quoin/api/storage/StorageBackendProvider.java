@@ -10,24 +10,24 @@ import java.util.Set;
  */
 public interface StorageBackendProvider extends Provider {
     /**
-     * Returns this engine's optional features. The conformance kit tests each of them, and checks that the others are
-     * rejected.
+     * Returns the optional features that this engine supports. The conformance kit tests each supported feature. The
+     * kit also checks that the engine rejects calls that need an unsupported feature.
      */
     Set<StorageCapability> capabilities();
 
     /**
-     * Opens a store: an empty directory, or the state that an earlier process left, also after a crash of the process
-     * or the machine.
+     * Opens a store. The directory is either empty or holds the state that an earlier process left behind, possibly
+     * after a crash of that process or of the machine.
      *
      * <p>Thread: the thread that starts the node, before it serves any request.
      *
-     * <p>Blocks: while the engine opens its files. The time SHOULD NOT grow with the data.
+     * <p>Blocks: while the engine opens its files. The time SHOULD NOT grow with the amount of data.
      *
-     * <p>Durability: the recovered state is that of one complete commit, not older than the last sync. The names of new
-     * files are durable on return.
+     * <p>Durability: the recovered state is the state after some complete commit, and is at least as recent as the last
+     * sync. The names of new files are durable on return.
      *
      * @throws StorageException of kind {@code CORRUPT} or {@code IO}, naming the file, when something is damaged or
-     *     cannot be read; of kind {@code LOCKED} when the store has another owner, in this process or another
+     *     cannot be read; of kind {@code LOCKED} when the store is already open, in this process or another
      * @throws dev.quoin.api.config.ConfigException naming the key and the value, when a value cannot be used
      */
     StorageBackend open(ConfigValues config, StorageBackendContext context);

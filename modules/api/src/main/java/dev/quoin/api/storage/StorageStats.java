@@ -4,11 +4,11 @@ package dev.quoin.api.storage;
  * Statistics of a store. Sizes are in bytes and times in nanoseconds. Times and counts are cumulative since the store
  * was opened.
  *
- * <p>{@link #UNKNOWN} marks a value that an engine does not track. It is not allowed for {@code diskBytes} and
- * {@code inUseBytes}, because quotas depend on them, but those may be estimates.
+ * <p>{@link #UNKNOWN} marks a value that an engine does not track. Quotas depend on {@code diskBytes} and
+ * {@code inUseBytes}, so every engine must report these two values. They may be estimates.
  *
  * @param diskBytes the size of the files
- * @param inUseBytes the part of it that the live records need
+ * @param inUseBytes the part of {@code diskBytes} that the live records need
  * @param reclaimableBytes the space that {@link StorageBackend#reclaim} would give back, or an estimate
  * @param commits the number of transactions that were committed
  * @param commitNanos the time spent in commits

@@ -6,8 +6,9 @@ import java.nio.ByteBuffer;
 @FunctionalInterface
 public interface ValueTaker {
     /**
-     * Receives one value. The buffer refers to the engine's memory and is valid only during this call, so the taker
-     * must copy any bytes that it keeps. It must not call the view or a cursor of the view.
+     * Receives one value. The buffer refers to the engine's memory and is valid only during this call, so the
+     * implementation must copy any bytes that it keeps. The implementation must not call any method of the view or of
+     * the view's cursors.
      *
      * @param value the bytes from the buffer's position to its limit
      * @return true to receive the next value

@@ -1,11 +1,11 @@
 package dev.quoin.api.storage;
 
 /**
- * The write transaction. As a {@link ReadView} it shows the committed state overlaid with its own writes, by key and by
- * cursor. On commit, all its writes become visible to new views atomically, in all tables.
+ * The write transaction. It is also a {@link ReadView}, whose lookups and cursors see the committed state plus the
+ * transaction's own writes. On commit, all of the writes become visible to new views atomically, in all tables.
  *
- * <p>A cursor shows the writes that were made before it was opened. It may or may not show later ones, but it must stay
- * usable: deleting the record under a cursor and moving on is allowed.
+ * <p>A cursor sees the writes that were made before the cursor was opened. It may or may not see later writes, but it
+ * must stay usable after them. For example, the caller may delete the cursor's current record and then move the cursor.
  *
  * <p>Thread: one thread uses a transaction.
  *
@@ -34,17 +34,18 @@ public interface WriteTxn extends ReadView {
     void delete(Table table, byte[] key);
 
     /**
-     * Makes the writes visible together with the index, and ends the transaction. A commit without writes is allowed.
+     * Atomically makes the writes and {@code appliedIndex} visible, and ends the transaction. A commit without writes
+     * is allowed.
      *
-     * <p>Blocks: usually briefly. It may wait for a sync when memory for unsynced commits is full.
+     * <p>Blocks: usually briefly. If the memory for unsynced commits is full, the call may wait for a sync.
      *
      * <p>Durability: none on return; {@link StorageBackend#sync} makes commits durable.
      *
-     * @param appliedIndex the index of the log entry up to which this transaction holds all effects; at least that of
-     *     the commit before
-     * @throws IllegalArgumentException for a smaller index; the call then has no effect and the transaction is still
-     *     open
-     * @throws StorageException when the engine fails; the caller must close the store
+     * @param appliedIndex the index of the last applied log entry, counting the entries that this transaction applies.
+     *     It must not be less than the index of the previous commit.
+     * @throws IllegalArgumentException if the index is less than that of the previous commit; the call then has no
+     *     effect and the transaction is still open
+     * @throws StorageException if the engine fails; the caller must close the store
      */
     void commit(long appliedIndex);
 

@@ -11,9 +11,9 @@ import dev.quoin.api.transport.StatusCode;
  */
 public interface TracedCall {
     /**
-     * Returns the trace context, which lets other members attribute a request to this call. It travels with the request
-     * through the log, is at most {@link Tracing#MAX_MARK_BYTES} long, and contains the time of this call. The array
-     * must not be modified.
+     * Returns the mark, which is the call's encoded trace context. The mark travels with the request through the log,
+     * so that other members can attribute their spans to this call. The mark contains its own creation time, and is at
+     * most {@link Tracing#MAX_MARK_BYTES} bytes long. The array must not be modified.
      */
     byte[] mark();
 

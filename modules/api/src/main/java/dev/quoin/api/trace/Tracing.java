@@ -4,8 +4,8 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Traces individual requests through the cluster. Times are nanoseconds on the clock of the host that it was opened
- * with.
+ * Traces individual requests through the cluster. Times are in nanoseconds, on the clock of the host that was passed to
+ * {@link TracingProvider#open}.
  *
  * <p>Thread: any thread may call any method.
  *
@@ -35,7 +35,10 @@ public interface Tracing extends AutoCloseable {
      */
     void part(byte[] mark, String name, long from, long to);
 
-    /** A placeholder for the mark's creation time, which only the member that created the mark knows. */
+    /**
+     * A special start time for {@link #part}. It means that the span started when the mark (the trace context) was
+     * created. The caller cannot pass the actual time, because another member may have created the mark.
+     */
     long SINCE_MARKED = Long.MIN_VALUE;
 
     /**

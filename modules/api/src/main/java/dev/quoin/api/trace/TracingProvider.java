@@ -5,8 +5,8 @@ import dev.quoin.api.config.ConfigValues;
 import dev.quoin.api.host.Host;
 
 /**
- * The extension point for traces. It is loaded only if tracing is enabled; otherwise the node creates no instance.
- * {@code docs/developers/plugins.md} has the rules that concern more than one method.
+ * The extension point for tracing. The node loads and instantiates a provider only if tracing is enabled.
+ * {@code docs/developers/plugins.md} lists the rules that span several methods.
  */
 public interface TracingProvider extends Provider {
     /**

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  * <p>Blocks: no.
  */
 public interface ApiHandler {
-    /** Returns the method with a full name ({@code /package.Service/Method}), or null when there is none. */
+    /** Returns the method with the given full name ({@code /package.Service/Method}), or null if there is none. */
     @Nullable
     ApiMethod method(String path);
 

@@ -1,8 +1,8 @@
 package dev.quoin.api.transport;
 
 /**
- * A method that the core serves. Its messages are those of the etcd v3 protocol, encoded. A transport never parses
- * them.
+ * An RPC method that the core serves. Its requests and responses are encoded messages of the etcd v3 protocol. A
+ * transport never parses them.
  */
 public sealed interface ApiMethod {
     /** Returns the full name as gRPC sends it, such as {@code /etcdserverpb.KV/Range}. */
@@ -22,6 +22,6 @@ public sealed interface ApiMethod {
         }
     }
 
-    /** A method of any other kind. */
+    /** A method that streams its requests, its responses or both. */
     record Streaming(String path, MethodKind kind, StreamHandler handler) implements ApiMethod {}
 }

@@ -7,15 +7,15 @@ import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One call of a client, between a transport and the core.
+ * A client's call, which a transport passes to the core.
  *
- * <p>Thread: sending and ending may happen on any thread, by one thread at a time. The transport batches messages from
- * threads other than the event loop, so that many responses in a row cost one wake-up and one flush. The other methods
- * may also be called on any thread.
+ * <p>Thread: any thread may send messages and end the call, but only one thread at a time. The other methods may also
+ * be called on any thread. If a thread other than the event loop sends messages, the transport batches them. Many
+ * consecutive responses then cost only one wake-up and one flush.
  *
  * <p>Blocks: no.
  *
- * <p>After the end of a call, and after its cancellation, sending and ending have no effect.
+ * <p>After a call has ended or been cancelled, sending a message or ending the call has no effect.
  */
 public interface Call {
     /** Returns the full name of the method. */
@@ -34,15 +34,14 @@ public interface Call {
     String remoteAddress();
 
     /**
-     * Returns the caller's identity, as derived from the connection and the headers. The first call may verify a token,
-     * on the event loop; later ones return the same result.
+     * Returns the caller's identity, as derived from the connection and the headers. The first invocation of this
+     * method may verify a token, on the event loop. Later invocations return the same result.
      */
     Identity identity();
 
     /**
-     * Returns the time at which the client gives up, in nanoseconds on the clock of {@link System#nanoTime};
-     * {@link Long#MAX_VALUE} without a deadline. The transport itself ends the call at that time, so a handler need not
-     * watch it.
+     * Returns the client's deadline, in nanoseconds on the clock of {@link System#nanoTime}, or {@link Long#MAX_VALUE}
+     * if there is none. The transport itself ends the call at the deadline, so a handler need not check it.
      */
     long deadlineNanos();
 
@@ -50,11 +49,13 @@ public interface Call {
     Executor loop();
 
     /**
-     * Allocates a message buffer of the kind that the transport sends most cheaply. The caller owns it until it is sent
-     * or the call ends, when the transport reclaims unsent buffers. If the transport's response memory is exhausted, it
-     * cancels the call with {@link StatusCode#RESOURCE_EXHAUSTED}; the returned buffer can still be filled.
+     * Allocates a message buffer of the kind that the transport sends most cheaply. The caller owns the buffer until
+     * the buffer is sent or the call ends. When the call ends, the transport reclaims any unsent buffers.
      *
-     * @param size in bytes; the buffer begins at position 0, and its limit is this size
+     * <p>If the transport has run out of memory for responses, it cancels the call with
+     * {@link StatusCode#RESOURCE_EXHAUSTED}. Even then, this method returns a buffer that the caller can fill.
+     *
+     * @param size the size in bytes. The buffer begins at position 0, and its limit is this size.
      */
     ByteBuffer allocate(int size);
 
@@ -62,15 +63,17 @@ public interface Call {
     void send(ByteBuffer message);
 
     /**
-     * Sends one message that consists of parts, as {@link #send(ByteBuffer)} does, without copying the parts together.
+     * Sends the given buffers as one message, without copying them into a single buffer. The rules of
+     * {@link #send(ByteBuffer)} apply.
      */
     void send(List<ByteBuffer> parts);
 
     /**
-     * Starts sending the response of a unary call in chunks, so that a large response need not be in memory at once.
-     * Subsequent sends are parts of one message, and must add up to exactly {@code size} before the call is closed with
-     * {@link StatusCode#OK}. {@link #isReady} and the listener signal when the client has consumed the data sent so
-     * far. If the call is closed with another code, the response is aborted without a status.
+     * Starts sending the response of a unary call in pieces, so that a large response need not be in memory all at
+     * once. Each later {@code send} supplies the next piece of the response message. The pieces must add up to exactly
+     * {@code size} bytes before the call is closed with {@link StatusCode#OK}. If the call is closed with any other
+     * code, the transport aborts the response and sends no status. {@link #isReady} and the listener signal when the
+     * client has consumed the pieces sent so far.
      *
      * @param size the message size in bytes
      * @param listener receives only {@link CallListener#onReady} and {@link CallListener#onCancel}
@@ -81,20 +84,23 @@ public interface Call {
     }
 
     /**
-     * Keeps the request of a unary call in the transport's memory, because the member cannot process it yet. The
-     * transport bounds this memory, and slows its clients down while it holds much. Called at most once for a call.
+     * Keeps the request of a unary call in the transport's memory, because the member cannot process the request yet.
+     * The transport limits the memory for held requests, and slows down its clients while much of that memory is in
+     * use. Called at most once for a call.
      *
      * @param request the message of this call; its position does not change
-     * @return null if the transport does not hold the request. The caller then copies it, or refuses the call
+     * @return null if the transport does not hold the request. The caller must then copy the request or reject the
+     *     call.
      */
     default @Nullable HeldRequest hold(ByteBuffer request) {
         return null;
     }
 
     /**
-     * Begins a message of a streaming call that is too large to hold in memory. The following calls of {@code send}
-     * supply consecutive pieces of this message, whose sizes must add up to exactly {@code size}. After the last piece,
-     * {@code send} sends whole messages again. {@link #isReady} and {@link CallListener#onReady} pace the pieces.
+     * Starts sending one message of a streaming call in pieces. Use this for a message that is too large to hold in
+     * memory. Each later {@code send} supplies the next piece, and the pieces must add up to exactly {@code size}
+     * bytes. After the last piece, {@code send} sends whole messages again. {@link #isReady} and
+     * {@link CallListener#onReady} signal when to send more pieces.
      *
      * <p>If the call ends before the last piece, the client gets an error and no part of the message.
      *
@@ -116,19 +122,27 @@ public interface Call {
         close(code, message);
     }
 
-    /** Ends the call. The messages that were sent before are delivered first, then the code and the text. */
+    /**
+     * Ends the call. The client first receives all previously sent messages, and then the status code and status
+     * message.
+     */
     void close(StatusCode code, String message);
 
     /**
-     * Returns true if enough buffered output has drained that more should be sent. Otherwise
-     * {@link CallListener#onReady} signals when it has. A message counts as buffered from {@code send} on.
+     * Returns true if the caller should send more, because little output is buffered. A message counts as buffered as
+     * soon as it is passed to {@code send}. If this method returns false, {@link CallListener#onReady} is called once
+     * enough output has drained.
      *
-     * <p>In a unary call that has sent nothing, false means that memory for large responses is low: a large response
-     * should be sent with {@link #sendInPieces} instead of being built in memory.
+     * <p>The result has a different meaning in a unary call that has sent nothing yet. There, false means that the
+     * transport is low on memory for large responses. The caller should then send a large response with
+     * {@link #sendInPieces} instead of building the whole response in memory.
      */
     boolean isReady();
 
-    /** Requests that many more messages of a streaming call. The message of a unary call is delivered automatically. */
+    /**
+     * Asks the transport to deliver the given number of additional request messages. Only streaming calls need this,
+     * because the request of a unary call is delivered automatically.
+     */
     void request(int messages);
 
     /** Returns true if the call was cancelled, exceeded its deadline or lost its connection. */

@@ -16,7 +16,8 @@ public interface CallListener {
     void onMessage(ByteBuffer message);
 
     /**
-     * Called when the client has finished sending. It comes after the last message, and needs no {@link Call#request}.
+     * Called when the client has finished sending. This event follows the last message, and is delivered even without a
+     * call to {@link Call#request}.
      */
     default void onHalfClose() {}
 

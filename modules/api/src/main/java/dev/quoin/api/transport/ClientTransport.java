@@ -11,20 +11,21 @@ import java.util.List;
  */
 public interface ClientTransport extends AutoCloseable {
     /**
-     * Binds all listen URLs, or none, and starts serving. Called once.
+     * Binds all listen URLs and starts serving. If any URL fails, none stays bound. Called once.
      *
      * <p>Blocks: until the URLs are bound.
      *
-     * @return the bound addresses in the order of the URLs, which give the actual port if a URL had port 0. The address
-     *     of a Unix domain socket is unresolved, with the path as its host name and port 0.
-     * @throws TransportException in one line, naming the URL and the reason, when a URL cannot be bound, or requires
-     *     TLS and the authenticator has no material; nothing stays bound then
+     * @return the bound addresses, in the order of the URLs. If a URL has port 0, its address has the actual port. A
+     *     Unix domain socket is represented by an unresolved address: the host name is the socket's path, and the port
+     *     is 0.
+     * @throws TransportException if a URL cannot be bound, or if a URL requires TLS and the authenticator has no TLS
+     *     material. The one-line message names the URL and the reason.
      */
     List<InetSocketAddress> start();
 
     /**
-     * Rejects new connections and calls immediately, lets calls in progress finish during the grace period, then
-     * cancels them.
+     * Stops gracefully. Rejects new connections and calls immediately, lets calls in progress finish during the grace
+     * period, and then cancels any that remain.
      *
      * <p>Blocks: for at most the grace period.
      */

@@ -61,7 +61,10 @@ public record ListenUrl(URI url, Scheme scheme) {
         return Scheme.of(url) != null;
     }
 
-    /** Returns true when a URL names a Unix domain socket; false for one with an unsupported scheme. */
+    /**
+     * Returns true if the URL names a Unix domain socket. Returns false for any other URL, including one with an
+     * unsupported scheme.
+     */
     public static boolean isUnix(URI url) {
         Scheme scheme = Scheme.of(url);
         return scheme != null && scheme.unix;

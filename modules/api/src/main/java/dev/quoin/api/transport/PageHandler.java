@@ -15,8 +15,9 @@ public interface PageHandler {
     void serve(PageRequest request, Consumer<Page> answer);
 
     /**
-     * Returns the maximum request body size in bytes. A larger body is rejected before the handler sees the request. If
-     * this is 0, bodies are discarded and the page is served immediately.
+     * Returns the maximum request body size in bytes. A larger body is rejected before the handler sees the request. A
+     * limit of 0 is special: the transport then discards any body instead of rejecting it, and serves the page
+     * immediately.
      */
     default int maxBodyBytes() {
         return 0;

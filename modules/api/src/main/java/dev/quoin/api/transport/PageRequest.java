@@ -14,8 +14,8 @@ import org.jspecify.annotations.Nullable;
  *
  * @param method the HTTP method, in upper case
  * @param path the decoded path, without the query
- * @param query the decoded parameters, each with its values in the order in which they appeared; one without {@code =}
- *     has the empty value
+ * @param query the decoded parameters, each with its values in the order in which they appeared; a parameter without
+ *     {@code =} has an empty string as its value
  * @param headers finds the first value of a request header by its lower-case name; returns null if it is absent
  * @param loop runs tasks on the event loop that owns the connection
  * @param body the body, limited by {@link PageHandler#maxBodyBytes}; must not be modified
@@ -32,12 +32,13 @@ public record PageRequest(
     private static final byte[] NO_BODY = {};
 
     /**
-     * The other end of the connection.
+     * The client that sent the request.
      *
-     * @param address for logs: {@code host:port}, or the path of a Unix domain socket
-     * @param whenGone registers tasks that run on the event loop if the client disconnects before the response
-     * @param identity resolves the caller from the request's token, on any thread, as {@link Call#identity} does for a
-     *     call
+     * @param address the client's address for log messages: {@code host:port}, or the path of a Unix domain socket
+     * @param whenGone registers a task. The event loop runs the task if the client disconnects before the response is
+     *     sent.
+     * @param identity returns the caller's identity, derived from the request's token. Any thread may call it. It is
+     *     the equivalent of {@link Call#identity}.
      */
     public record Client(String address, Consumer<Runnable> whenGone, Supplier<Identity> identity) {
         /** Creates an anonymous client with a known address. */

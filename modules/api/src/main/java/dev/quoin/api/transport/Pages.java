@@ -15,7 +15,8 @@ public interface Pages {
     /** Returns pages that try these pages first and fall back to {@code others}. */
     default Pages or(Pages others) {
         Pages first = this;
-        // Not a lambda: the startup cache cannot hold lambdas of an interface with constants.
+        // Use an anonymous class instead of a lambda. The AOT cache cannot hold a lambda if the lambda's interface
+        // declares constants.
         return new Pages() {
             @Override
             public @Nullable PageHandler page(String path) {

@@ -4,16 +4,20 @@ import dev.quoin.api.config.ConfigException;
 import dev.quoin.api.config.ConfigValues;
 
 /**
- * A client transport without its own listener. It contributes pages to every HTTP client listener, and the operational
- * pages take precedence. It is selected like any other transport, or by one of its bare flags, together with an HTTP
- * transport.
+ * A client transport that has no listener of its own, and instead adds pages to every HTTP client listener. An
+ * operational page, such as {@code /health}, takes precedence over an added page with the same path.
+ *
+ * <p>The operator selects this provider like any other transport, or by setting one of the provider's bare (unprefixed)
+ * flags. An HTTP transport must be selected as well.
  */
 public interface PagesProvider extends ClientTransportProvider {
     /**
-     * Creates the pages. They access the store through the context's methods, as every client does.
+     * Creates the pages. The pages access the store like any other client, through the API methods of the context's
+     * handler.
      *
-     * @param context its listen URLs are those at which the pages are served; its pages are those of the node
-     * @throws ConfigException naming the key and the value, when a value cannot be used
+     * @param context the environment. It includes the node's own pages, and the listen URLs that will serve the new
+     *     pages.
+     * @throws ConfigException naming the key and the value, if a value cannot be used
      */
     Pages pages(ConfigValues config, ClientTransportContext context);
 

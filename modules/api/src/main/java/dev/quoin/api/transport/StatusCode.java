@@ -1,6 +1,6 @@
 package dev.quoin.api.transport;
 
-/** The code with which a call ends. Its ordinal is the number that gRPC gives it. */
+/** The status code with which a call ends. Each constant's ordinal is its numeric gRPC code. */
 public enum StatusCode {
     OK,
     CANCELLED,

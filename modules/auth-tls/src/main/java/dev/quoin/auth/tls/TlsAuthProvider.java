@@ -70,7 +70,10 @@ public final class TlsAuthProvider implements AuthProvider {
         return side.own().isGiven() ? new MaterialSource(name, side, rules, context.host()) : null;
     }
 
-    /** Returns the side's configuration with a self-signed certificate if auto TLS applies. */
+    /**
+     * Adds a self-signed certificate to {@code side} if auto TLS is enabled and no certificate is configured, and
+     * returns the result. {@code side} is either the client or the peer TLS configuration.
+     */
     private static Side withAutoTls(Side side, String flag, List<URI> urls, ConfigValues config, AuthContext context)
             throws BadFileException {
         if (!side.auto()) {

@@ -51,8 +51,8 @@ public final class LmdbBackendProvider implements StorageBackendProvider {
     }
 
     /**
-     * Opens the store, halving the map size until the mapping succeeds. Some systems grant an anonymous mapping but
-     * refuse a file mapping of the same size, so only an attempt is conclusive.
+     * Opens the store, halving the map size until the data file can be mapped. It is not enough to test a size with an
+     * anonymous mapping first. Some systems allow an anonymous mapping but refuse a file mapping of the same size.
      */
     private static LmdbStore open(Lmdb lmdb, LmdbConfig config, Path directory, List<Table> tables) {
         LmdbConfig tried = config;

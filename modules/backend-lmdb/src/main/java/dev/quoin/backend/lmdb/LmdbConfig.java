@@ -52,8 +52,9 @@ record LmdbConfig(long maxSize, long memtableSize, int readers, Optional<String>
             .build();
 
     /**
-     * Returns a copy with a smaller maximum size if the process lacks address space. The file is mapped twice, by LMDB
-     * and by the page reader, and the rest of the process needs address space too.
+     * Returns a copy of this configuration, with the maximum size lowered if the process lacks address space. The data
+     * file needs twice its maximum size in address space, because LMDB and the page reader each map it. The rest of the
+     * process needs address space too.
      */
     LmdbConfig fitting() {
         long size = maxSize;

@@ -15,8 +15,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A bounded cursor over a table. If the current node is a bucket of long keys, the cursor iterates over the bucket
- * before it moves to another node.
+ * A bounded cursor over a table. If the current tree node is a bucket of long keys (see {@code LongKeys}), the cursor
+ * visits each record in the bucket before it moves to another node.
  */
 final class LmdbCursor implements Cursor {
     private final Pages pages;
@@ -120,13 +120,19 @@ final class LmdbCursor implements Cursor {
         return on;
     }
 
-    /** Checks the upper bound after a forward move, which cannot cross the lower bound. */
+    /**
+     * Checks the upper bound after a forward move. The lower bound needs no check, because a forward move cannot cross
+     * it.
+     */
     private boolean checkUpperBound(byte @Nullable [] bound, boolean on) {
         standing = on && (bound == null || compare(bound) > 0);
         return standing;
     }
 
-    /** Checks the lower bound after a backward move, which cannot cross the upper bound. */
+    /**
+     * Checks the lower bound after a backward move. The upper bound needs no check, because a backward move cannot
+     * cross it.
+     */
     private boolean checkLowerBound(byte @Nullable [] bound, boolean on) {
         standing = on && (bound == null || compare(bound) <= 0);
         return standing;

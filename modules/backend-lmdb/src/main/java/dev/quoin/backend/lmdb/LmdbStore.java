@@ -27,7 +27,10 @@ import java.nio.file.Path;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The engine beneath the memtable. LMDB writes, with a sync on each commit, and {@link Pages} reads. */
+/**
+ * The on-disk store beneath the memtable. Writes go through LMDB, which syncs on each commit. Reads go through
+ * {@link Pages}.
+ */
 final class LmdbStore implements BaseStore {
     private static final int MIN_PAGES = 4096;
     /** Minimum number of bytes that a write adds to {@link Memtable#lastBytes}. */
@@ -111,8 +114,8 @@ final class LmdbStore implements BaseStore {
     }
 
     /**
-     * Checks that the data and checksum files either both exist or are both absent. Only a data file that was never
-     * written may lack checksums.
+     * Checks that the data file and the checksum file either both exist or are both absent. As an exception, a data
+     * file may lack checksums if nothing was ever written to it.
      */
     private static @Nullable DataFile check(Path directory, PageChecksums sums) {
         boolean present = DataFile.isPresent(directory);
@@ -127,8 +130,9 @@ final class LmdbStore implements BaseStore {
     }
 
     /**
-     * Recomputes the checksums if the process crashed between LMDB's commit and the stamp. This is possible because the
-     * previous state is still intact.
+     * Recomputes the checksums that a crash left out of date. This is necessary if the process crashed after LMDB
+     * committed a transaction but before the checksum file recorded it. The previous state is still intact, so
+     * comparing the two states reveals which pages the transaction wrote.
      */
     private void repairSums(DataFile found) {
         grow(found.newest());
@@ -195,7 +199,8 @@ final class LmdbStore implements BaseStore {
     }
 
     private BaseView view(ReadSlots.Slot slot) {
-        // Read the state only after taking the slot, which protects the current state and all later ones.
+        // Take the reader slot before reading the state. While the slot is held, LMDB reuses no pages of the current
+        // state or of any later state.
         return new LmdbView(pages, state.roots, slots, slot);
     }
 
@@ -203,7 +208,8 @@ final class LmdbStore implements BaseStore {
     public void apply(Memtable writes, long appliedIndex) {
         State before = state;
         requireBound(writes);
-        // Grow the checksum file first. After LMDB has committed, writing checksums must not fail on a full disk.
+        // Grow the checksum file before LMDB commits. If the file were grown afterward, a full disk could prevent
+        // writing the checksums of committed pages.
         sums.grow(before.meta.lastPage() + pagesFor(writes, before));
         Tree.forEach(pages, before.meta.free().root(), pages::value);
         try (WriteTransaction txn = environment.write()) {
@@ -239,7 +245,10 @@ final class LmdbStore implements BaseStore {
         return (state.meta.lastPage() + 1) * Pages.SIZE;
     }
 
-    /** Returns an upper bound on the pages that the writes need: one copy of each changed page, plus their own size. */
+    /**
+     * Returns an upper bound on the pages that the writes need: one copy of each changed page, plus pages for the
+     * written data itself.
+     */
     private static long pagesFor(Memtable writes, State before) {
         return MIN_PAGES
                 + Math.min(writes.lastBytes() / MIN_WRITE_BYTES, before.usedPages)
@@ -260,7 +269,10 @@ final class LmdbStore implements BaseStore {
         return state.usedPages * Pages.SIZE;
     }
 
-    /** Returns the available bytes, including freed pages. Reserves part of the size limit, as {@link Volume} does. */
+    /**
+     * Returns the available bytes, including freed pages. Like {@link Volume}, this keeps part of the size limit in
+     * reserve.
+     */
     @Override
     public long room() {
         long free = fileBytes() - inUseBytes();

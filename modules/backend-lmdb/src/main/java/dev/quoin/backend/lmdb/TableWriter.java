@@ -51,7 +51,8 @@ final class TableWriter {
     }
 
     /**
-     * Writes a long key to its bucket. Keys arrive in order, so the keys of a bucket are consecutive among long keys.
+     * Writes a long key to its bucket. Keys arrive in order, so all long keys of one bucket arrive before those of the
+     * next bucket.
      */
     private void writeLong(byte[] key, byte[] value) {
         byte[] its = LongKeys.bucket(key);

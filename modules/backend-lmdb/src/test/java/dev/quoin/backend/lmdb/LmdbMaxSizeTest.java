@@ -41,7 +41,10 @@ class LmdbMaxSizeTest {
         }
     }
 
-    /** Deletions move values into the history, and a compaction may delete them there before the next sync. */
+    /**
+     * In practice, a record can be put and deleted between two syncs. Deleting a key puts its value into the history
+     * table, and a compaction may delete that history record before the next sync.
+     */
     @Test
     void recordsPutAndDeletedBetweenSyncsTakeNoSpace() {
         try (StorageBackend backend = open("8MiB")) {

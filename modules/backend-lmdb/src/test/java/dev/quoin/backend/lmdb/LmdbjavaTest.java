@@ -61,7 +61,8 @@ class LmdbjavaTest implements StorageFixture {
     void backendReadsLmdbjavaWrites() {
         TreeMap<String, String> expected = write(3);
         Random random = new Random(SEED + 1);
-        // To the backend, a single external transaction looks like a crash before the checksums were stamped.
+        // Commit one transaction with lmdbjava, which does not update the checksums. The backend then finds the same
+        // state as after a crash between LMDB's commit and the checksum update.
         change(table -> {
             for (int i = 0; i < 2000; i++) {
                 String key = "k" + random.nextInt(6000);

@@ -26,7 +26,10 @@ class SealedLmdbConformanceTest extends StorageBackendConformance implements Ful
         return new Provider();
     }
 
-    /** Flips few bits, because the backend detects most damage itself and its own test flips many. */
+    /**
+     * Flips only a few bits. The LMDB backend detects most damage before the encryption layer sees it, and the
+     * unencrypted LMDB test already flips many bits.
+     */
     @Override
     public int flipsPerFile() {
         return 6;

@@ -15,8 +15,8 @@ import java.util.List;
 import java.util.concurrent.locks.ReentrantLock;
 
 /**
- * The engine below the memtable: MapDB on a copy-on-write page space. Readers share one immutable MapDB instance per
- * state.
+ * The on-disk store beneath the memtable. It runs MapDB on a copy-on-write {@code PageSpace}. All readers of the same
+ * committed state share one immutable MapDB instance.
  */
 final class MapdbStore implements BaseStore {
     private static final String NAME = "PAGES";

@@ -7,8 +7,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /**
- * The empty file CREATED, which marks an initialized store. Without it, a missing page file would look like a new
- * store.
+ * The empty file CREATED, which marks an initialized store. Without this marker, a store that lost its page file would
+ * look like a new store.
  */
 final class Marker {
     static final String NAME = "CREATED";

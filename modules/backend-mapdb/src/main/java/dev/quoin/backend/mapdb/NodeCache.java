@@ -9,9 +9,9 @@ import org.mapdb.Serializer;
 import org.mapdb.Store;
 
 /**
- * A write-back cache between the writer's trees and their store. For each put, MapDB decodes the whole path to the key
- * and encodes the leaf. A memtable is written in key order, so consecutive puts usually share a path. Nodes are
- * immutable, so caching them is safe. Not thread-safe.
+ * A write-back cache of tree nodes, placed between the writer's trees and their store. Without the cache, every put
+ * would make MapDB decode all nodes on the path to the key and then encode the leaf. A memtable is written in key
+ * order, so consecutive puts usually share a path. Nodes are immutable, so caching them is safe. Not thread-safe.
  */
 final class NodeCache implements Store {
     private final Store store;

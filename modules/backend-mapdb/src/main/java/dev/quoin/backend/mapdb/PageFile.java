@@ -63,7 +63,7 @@ final class PageFile implements AutoCloseable {
             if (checksum(content.asByteBuffer()) != checksum) {
                 throw StorageErrors.corrupt(file, "page " + page + " does not match its checksum");
             }
-            // A bit lost in a race only causes the page to be verified again.
+            // This race is benign: a lost update only causes the page to be verified again.
             words[word] |= 1L << page;
         }
         return content;

@@ -13,14 +13,14 @@ import java.util.Deque;
 import java.util.TreeMap;
 
 /**
- * A copy-on-write page space that moves atomically from one state to the next. Changed pages and page table blocks are
- * written to free locations, and the superblock, written last, commits them. Pages of a state that still has readers
- * are never overwritten.
+ * A copy-on-write page space that moves atomically from one state to the next. A commit first writes the changed pages
+ * and page table blocks to free locations. It then writes the superblock, which makes the new state current. While a
+ * state has readers, its pages are never overwritten.
  */
 final class PageSpace implements AutoCloseable {
     /**
-     * The number of superblock pages: two alternating states with two copies each. A torn write affects only the new
-     * state, and a corrupt page only one copy.
+     * The number of superblock pages. Commits alternate between two pairs of pages, and each pair holds two copies of
+     * one superblock. A torn write therefore affects only the new state, and a corrupt page affects only one copy.
      */
     private static final int SUPERBLOCKS = 4;
 
@@ -29,7 +29,10 @@ final class PageSpace implements AutoCloseable {
 
     private final PageFile file;
     private final BitSet free = new BitSet();
-    /** Pages that newer states no longer use, grouped by the first state that does not use them. */
+    /**
+     * The pages that are no longer part of the current state. The pages are grouped by the state that stopped using
+     * them.
+     */
     private final Deque<Retired> retired = new ArrayDeque<>();
     /** The number of readers of each state. */
     private final TreeMap<Long, Integer> readers = new TreeMap<>();
@@ -60,7 +63,8 @@ final class PageSpace implements AutoCloseable {
         free.set(0, (int) end);
         free.andNot(used);
         if (!present) {
-            // Write all superblocks, so that a file without a valid one is known to be corrupt.
+            // Write every superblock of a new file, so that a file without any valid superblock can later be treated as
+            // corrupt.
             writeRoot(root);
             writeRoot(new Superblock(1, 0, 0, 0, new long[0]));
             state = new State(new Superblock(1, 0, 0, 0, new long[0]), state.table);
@@ -227,7 +231,10 @@ final class PageSpace implements AutoCloseable {
         publish(new State(root, table), replaced);
     }
 
-    /** Overwrites an older superblock. After a failure the state on disk is unknown, so the error is always IO. */
+    /**
+     * Writes the new superblock over an older one. If the write fails, the state on disk is unknown. Every failure is
+     * therefore reported as kind IO, even if the cause is a full disk.
+     */
     private void makeRoot(Superblock root) {
         try {
             writeRoot(root);

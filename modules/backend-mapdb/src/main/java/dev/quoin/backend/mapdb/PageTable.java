@@ -4,9 +4,9 @@ import java.util.Arrays;
 import java.util.function.LongConsumer;
 
 /**
- * Maps each page of MapDB's space to a file page and its checksum. Immutable once published: a change copies the
- * affected block. An entry has the file page number in the upper 32 bits and the checksum in the lower 32 bits. Entry 0
- * is a page of zeros that is not stored.
+ * Maps MapDB's logical pages to pages of the file. Each entry holds a file page number in its upper 32 bits and the
+ * page's checksum in its lower 32 bits. An entry with the value 0 stands for a page of zeros, which is not stored. A
+ * published table is immutable, so a change copies the affected block of entries.
  */
 final class PageTable {
     /** The number of entries in a block. A block fills one page. */

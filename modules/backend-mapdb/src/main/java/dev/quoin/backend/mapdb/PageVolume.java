@@ -11,8 +11,8 @@ import org.mapdb.DataInput2;
 import org.mapdb.volume.Volume;
 
 /**
- * A read-only MapDB volume over one state, which resolves offsets through the page table. {@link WritableVolume} adds
- * writing.
+ * A read-only MapDB volume over one committed state. The volume resolves offsets through the page table.
+ * {@link WritableVolume} adds writing.
  */
 class PageVolume extends Volume {
     static final ValueLayout.OfLong LONG = ValueLayout.JAVA_LONG_UNALIGNED.withOrder(ByteOrder.BIG_ENDIAN);
@@ -126,12 +126,12 @@ class PageVolume extends Volume {
 
     @Override
     public void sync() {
-        // the space is committed by its owner
+        // Nothing to do: the owner of the PageSpace commits it.
     }
 
     @Override
     public void close() {
-        // the space is closed by its owner
+        // Nothing to do: the owner of the PageSpace closes it.
     }
 
     private static UnsupportedOperationException refusal() {

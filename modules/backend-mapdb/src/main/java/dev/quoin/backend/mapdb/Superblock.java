@@ -6,12 +6,13 @@ import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The root of one state, stored in two of the file's first four pages.
+ * The root of one committed state. It is stored twice, in two of the file's first four pages.
  *
- * @param sequence the state number; its lowest bit selects the two pages
- * @param length the size of MapDB's space, in pages
+ * @param sequence the state number; its lowest bit selects the pair of pages that holds the superblock
+ * @param length the number of logical pages that MapDB addresses
  * @param appliedIndex the state's applied index
- * @param copiedPages the number of file pages in use after the last copy of the trees, or 0 if there was none
+ * @param copiedPages the number of file pages in use after the trees were last copied to reclaim space, or 0 if they
+ *     have never been copied
  * @param directories the locations of the page table's directories, encoded as page table entries
  */
 record Superblock(long sequence, long length, long appliedIndex, long copiedPages, long[] directories) {
@@ -19,7 +20,7 @@ record Superblock(long sequence, long length, long appliedIndex, long copiedPage
     private static final int FORMAT = 1;
     private static final int HEADER = 64;
     private static final int CRC_AT = PageFile.SIZE - Integer.BYTES;
-    /** Each directory covers 1 GiB. */
+    /** The number of page table directories that fit in a superblock. Each directory maps 1 GiB of pages. */
     static final int MAX_DIRECTORIES = (CRC_AT - HEADER) / Long.BYTES;
 
     ByteBuffer write() {

@@ -9,13 +9,16 @@ import org.mapdb.BTreeMap;
 import org.mapdb.Store;
 
 /**
- * An incremental copy of all trees into a fresh MapDB space, made while writes continue. MapDB keeps the nodes that
- * deletions have emptied; the copy drops them. It is written to free pages of the same file and takes effect only when
- * it replaces the old trees. Used only by the syncing thread.
+ * An incremental copy of all trees into a fresh MapDB volume, made while writes continue. Copying reclaims space: MapDB
+ * keeps a node even after all its records are deleted, but the copy omits such empty nodes. The copy is written to free
+ * pages of the same file, and takes effect only when it replaces the old trees. Used only by the syncing thread.
  */
 final class TreeCopy {
 
-    /** Writing a record takes about as long as writing this many more bytes. */
+    /**
+     * The fixed cost of writing a record, measured in bytes. The per-record overhead takes about as long as writing
+     * this many bytes of data.
+     */
     private static final int RECORD_WORK = 256;
 
     private final WritableVolume volume;
@@ -32,12 +35,15 @@ final class TreeCopy {
         this.to = Trees.writable(volume, false, from.names(), config.tuning());
     }
 
-    /** Returns the work of writing a record, in bytes. */
+    /** Returns the cost of writing a record, in bytes: the record's size plus a fixed overhead. */
     static long work(byte[] key, long valueBytes) {
         return RECORD_WORK + key.length + valueBytes;
     }
 
-    /** Copies about the given amount of {@link #work}. Returns true if the copy is complete. */
+    /**
+     * Copies records until their total {@link #work} reaches about the given amount. Returns true if the copy is
+     * complete.
+     */
     boolean step(long work) {
         long left = work;
         while (tree < from.all().size()) {
@@ -65,7 +71,7 @@ final class TreeCopy {
         return true;
     }
 
-    /** Mirrors a write to the old trees, if the copy has already passed its key. */
+    /** Mirrors a write to the old trees in the copy. Does nothing if copying has not yet reached the key. */
     void write(int ordinal, byte[] key, byte[] value) {
         byte[] reached = last;
         if (ordinal < tree || ordinal == tree && reached != null && Arrays.compareUnsigned(key, reached) <= 0) {

@@ -6,8 +6,9 @@ import org.mapdb.Serializer;
 import org.mapdb.Store;
 
 /**
- * The encoding of a value in a tree: byte 0 and the value, or byte 1 and the ID of a separate record. MapDB rewrites a
- * node of 32 records on each change, so large inline values would make changes slow.
+ * The encoding of a value in a tree. A small value is stored inline, after a tag byte of 0. A large value is stored in
+ * a separate record, and the tree holds a tag byte of 1 followed by that record's ID. MapDB rewrites a whole node of 32
+ * entries on each change, so large inline values would make changes slow.
  */
 final class Values {
     private static final int LARGE = 1024;

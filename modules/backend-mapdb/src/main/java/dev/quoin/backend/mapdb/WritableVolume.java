@@ -9,8 +9,9 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
- * The volume that MapDB modifies. A bounded number of dirty pages stays on the heap; the rest are written to their
- * locations in the next state. It stays open across states, and only the syncing thread uses it.
+ * The volume that MapDB modifies. It keeps a limited number of dirty pages on the heap. If there are more dirty pages,
+ * the volume writes some to the file before the commit. Each is written to the location that it will have in the next
+ * committed state. The volume stays open across commits, and only the syncing thread uses it.
  */
 final class WritableVolume extends PageVolume {
     private final int maxDirty;
@@ -66,7 +67,10 @@ final class WritableVolume extends PageVolume {
         return page;
     }
 
-    /** Writes half of the dirty pages, so that eviction is not needed for every page. */
+    /**
+     * Writes the older half of the dirty pages to the file. Evicting many pages at once avoids an eviction for every
+     * new dirty page.
+     */
     private void writeOldest() {
         Iterator<Map.Entry<Long, MemorySegment>> oldest = dirty.entrySet().iterator();
         for (int i = 0; i < maxDirty / 2; i++) {
@@ -110,7 +114,10 @@ final class WritableVolume extends PageVolume {
         base = space.state().table();
     }
 
-    /** Reloads the page table after the space has moved pages. There must be no uncommitted changes. */
+    /**
+     * Reloads the page table after the {@code PageSpace} has moved pages within the file. There must be no uncommitted
+     * changes.
+     */
     void moved() {
         base = space.state().table();
     }

@@ -8,28 +8,36 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Applies memtables to the trees and limits their growth, because MapDB never frees the nodes that deletions empty.
- * Once the trees are much larger than after the last copy, each sync also copies some records to fresh trees, which
- * eventually replace them. Not thread-safe.
+ * Applies memtables to the trees, and limits the growth of the trees. MapDB never frees a node, even after all its
+ * records are deleted. To reclaim that space, the writer copies the records to fresh trees. A copy starts once the
+ * trees are much larger than they were after the previous copy. Each sync then copies some records, until the fresh
+ * trees can replace the old ones. Not thread-safe.
  */
 final class Writer {
-    /** The trees are copied when they exceed this multiple of their size after the last copy, plus a margin. */
+    /**
+     * A copy starts when the trees exceed {@code GROWTH_FACTOR} times their size after the last copy, by more than
+     * {@link #MARGIN_PAGES} pages.
+     */
     private static final int GROWTH_FACTOR = 2;
     /** The margin for {@link #GROWTH_FACTOR}, in pages. */
     private static final int MARGIN_PAGES = 2048;
 
-    /** The trees are also copied if live data is less than their size divided by this factor. Such a copy is quick. */
+    /**
+     * A copy also starts if live data fills less than {@code 1 / SHRINK_FACTOR} of the trees. Such a copy is quick,
+     * because there is little live data.
+     */
     private static final int SHRINK_FACTOR = 4;
 
     /**
-     * Growth triggers a copy only if more than 1 in this many writes removes or replaces a record. This exempts bulk
-     * loads.
+     * Growth triggers a copy only if more than 1 in {@code WRITES_PER_OBSOLETE} writes removes or replaces a record. A
+     * bulk load only adds records, so it triggers no copy.
      */
     private static final int WRITES_PER_OBSOLETE = 8;
 
     /**
-     * Ratio of the {@link TreeCopy#work} that a sync copies to the work that it writes. It exceeds 1 so that a copy
-     * catches up with appends, and is small because commits wait for the sync.
+     * The ratio of copied data to newly written data in each sync during a copy. Both amounts are measured by
+     * {@link TreeCopy#work}. The ratio exceeds 1 so that the copy catches up with newly appended records. The ratio is
+     * small because commits wait for the sync.
      */
     private static final int COPY_RATIO = 2;
 
@@ -38,7 +46,10 @@ final class Writer {
     /** A sync moves at most this many pages (32 MiB) from the end of the file. */
     private static final int PACK_STEP = 8192;
 
-    /** A volume is nearly full if its free space is below this multiple of the space reserved for deletions. */
+    /**
+     * The disk counts as nearly full if its free space is less than {@code TIGHT_AT} times the space reserved for
+     * deletions.
+     */
     private static final int TIGHT_AT = 3;
 
     private final PageSpace space;
@@ -50,13 +61,15 @@ final class Writer {
     private volatile long freeBytes;
 
     /**
-     * The number of packing steps left. It is bounded, because concurrent writes can keep using the end of the file.
+     * The number of steps left in the current packing. Packing moves pages away from the end of the file, so that the
+     * file can shrink. The number of steps is limited, because concurrent writes could keep the end of the file in use
+     * forever.
      */
     private long packSteps;
 
     private boolean reclaimIsPacking;
 
-    // Since the last copy, or since the store was opened.
+    // Both counters start at 0 when the store is opened and after each copy.
     private long recordsWritten;
     private long recordsObsoleted;
 
@@ -76,7 +89,9 @@ final class Writer {
         freeBytes = trees.freeBytes();
     }
 
-    /** Returns the size of the used pages minus MapDB's free space in them. Thread-safe. */
+    /**
+     * Returns the size of the used pages, minus the space that MapDB considers free within those pages. Thread-safe.
+     */
     long inUseBytes() {
         return Math.max(0, space.usedPages() * PageFile.SIZE - freeBytes);
     }
@@ -144,7 +159,8 @@ final class Writer {
         if (copying != null) {
             copy(copying, isTight() ? Long.MAX_VALUE : COPY_RATIO * written + MIN_COPIED);
         }
-        // A reader may have pinned the end of the file during the last packing.
+        // Pack again. The last packing may have failed to shrink the file, because a reader had pinned pages at its
+        // end.
         if (copying == null && space.freePages() > space.usedPages() && isTight()) {
             beginPacking();
         }
@@ -154,8 +170,8 @@ final class Writer {
     }
 
     /**
-     * Returns true if little space is left for others, such as the log. A copy then finishes in one step and frees its
-     * pages.
+     * Returns true if the disk has little space left for other files, such as the log. In that case, the writer
+     * finishes a tree copy in one step, so that the pages of the old trees are freed immediately.
      */
     private boolean isTight() {
         File directory = space.directory().toFile();
@@ -195,7 +211,7 @@ final class Writer {
         space.recycle();
         try {
             if (!reclaimIsPacking) {
-                // The copy replaces all pages, so moving them would be wasted.
+                // Cancel any packing: the copy replaces all pages, so moving them first would be wasted work.
                 packSteps = 0;
                 TreeCopy copy = copying == null ? new TreeCopy(space, config, trees) : copying;
                 copying = copy;

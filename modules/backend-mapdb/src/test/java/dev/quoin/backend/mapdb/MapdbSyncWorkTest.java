@@ -16,8 +16,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Tests that the work of one sync does not grow with the store, because commits wait for syncs. The work is measured by
- * the file size.
+ * Tests that the work of one sync does not grow with the size of the store. This matters because commits wait for
+ * syncs. The tests measure the work by how much the file grows.
  */
 class MapdbSyncWorkTest {
 

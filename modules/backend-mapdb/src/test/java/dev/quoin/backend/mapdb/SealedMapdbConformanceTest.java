@@ -26,7 +26,10 @@ class SealedMapdbConformanceTest extends StorageBackendConformance implements Fu
         return new Provider();
     }
 
-    /** Flips few bits, because the backend detects most damage itself and its own test flips many. */
+    /**
+     * Flips only a few bits. The underlying backend detects most damage itself, and its own test already flips many
+     * bits.
+     */
     @Override
     public int flipsPerFile() {
         return 6;

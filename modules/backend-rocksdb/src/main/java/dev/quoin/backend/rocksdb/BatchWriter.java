@@ -10,16 +10,19 @@ import org.rocksdb.RocksDBException;
 import org.rocksdb.WriteBatch;
 
 /**
- * Encodes a transaction in RocksDB's write batch format, so that it reaches native code in a single call. The format is
- * an 8-byte sequence number, a 4-byte count, and records of tag, column family, key and value. RocksDB uses the same
- * format in its WAL files, so it is stable.
+ * Encodes a transaction in RocksDB's write batch format, so that the whole transaction reaches native code in a single
+ * call. A batch consists of an 8-byte sequence number, a 4-byte count and the records. Each record has a tag, a column
+ * family, a key and a value. The format is stable, because RocksDB also uses it in its WAL files.
  */
 final class BatchWriter {
     private static final byte DELETION_IN_FAMILY = 0x4;
     private static final byte VALUE_IN_FAMILY = 0x5;
     private static final int HEADER = 12;
     private static final int COUNT_AT = 8;
-    /** Larger values are added to the native batch individually, because an extra copy costs more than the call. */
+    /**
+     * Values above this size are added to the native batch one by one, because copying such a value an extra time costs
+     * more than a separate native call.
+     */
     private static final int LARGE = 64 << 10;
 
     private final Families families;
@@ -90,7 +93,10 @@ final class BatchWriter {
         }
     }
 
-    /** Adds a record's encoded size to the total. Native code takes the whole array, so it must be sized exactly. */
+    /**
+     * Adds a record's encoded size to the total. The total must be exact, because native code reads the whole batch
+     * array.
+     */
     private void measure(int family, byte[] key, byte[] value) {
         size += 1 + numberSize(family) + numberSize(key.length) + key.length;
         if (value != PendingWrites.REMOVED) {

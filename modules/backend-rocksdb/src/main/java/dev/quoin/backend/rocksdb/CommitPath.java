@@ -53,7 +53,8 @@ final class CommitPath {
             throw store.error(e);
         }
         if (committed - flushed > diskSpace.maxUnflushed()) {
-            // Advance even if the flush fails on a full disk, so that the retry waits for the same number of bytes.
+            // Advance the counter even if the flush fails on a full disk. The next attempt then happens only after
+            // another maxUnflushed() bytes have been committed.
             flushed = committed;
             flush();
         }
@@ -70,8 +71,9 @@ final class CommitPath {
     }
 
     /**
-     * Flushes, ignoring a full disk. The memtables then grow for a while, and data that is deleted and compacted in the
-     * meantime needs no disk space.
+     * Flushes the memtables, and ignores a failure caused by a full disk. After such a failure, the data stays in the
+     * memtables until the next flush. Any of that data that is deleted and compacted in the meantime never needs disk
+     * space.
      */
     private void flush() {
         try {

@@ -20,18 +20,23 @@ import org.jspecify.annotations.Nullable;
 import org.rocksdb.RocksIterator;
 
 /**
- * Makes the three per-record calls of a scan directly through RocksDB's C API instead of JNI. RocksDB's Java library
- * includes that API. This saves 11% of the CPU time for listing 100,000 keys. Not thread-safe, like its cursor.
+ * Scans records through RocksDB's C API instead of JNI. A scan makes three native calls per record, and this class
+ * makes those calls directly. This saves 11% of the CPU time when listing 100,000 keys. RocksDB's Java library includes
+ * the C API. Like the cursor that owns it, a scan is not thread-safe.
  *
- * <p>The C API's iterator is a struct whose only field points to the C++ iterator (db/c.cc). The Java object holds the
- * same pointer, so a struct built here refers to the same iterator. RocksDB does not guarantee this layout, so this
- * class is used only with the tested RocksDB version. With any other version, cursors use JNI.
+ * <p>In the C API, an iterator is a struct with a single field: a pointer to the C++ iterator (db/c.cc). The Java
+ * iterator object holds the same pointer. This class builds such a struct from the Java object's pointer, so both refer
+ * to the same C++ iterator. RocksDB does not guarantee the struct's layout, so this class is used only with the tested
+ * RocksDB version. With any other version, cursors use JNI.
  */
 final class DirectScan {
     /** The RocksDB version that this class was tested with. */
     static final String TESTED_VERSION = "10.10.1";
 
-    /** Size of a cell, which holds the iterator struct and an output parameter for the value length. */
+    /**
+     * The size of a cell, which is a scan's block of native memory. A cell holds the iterator struct, followed by the
+     * output parameter that receives the value length.
+     */
     private static final long CELL_BYTES = 16;
 
     private static final long LENGTH_AT = 8;
@@ -53,8 +58,8 @@ final class DirectScan {
 
     private record Functions(MethodHandle next, MethodHandle valid, MethodHandle value, MethodHandle setPerfLevel) {
         /**
-         * Looks up the functions. Returns null if the library does not export them, which may happen on other
-         * platforms, or if this module has no native access.
+         * Looks up the functions. Returns null if this module has no native access, or if the library does not export
+         * the functions. The library may lack these exports on some platforms.
          */
         static @Nullable Functions find() {
             SymbolLookup symbols = SymbolLookup.loaderLookup();
@@ -75,7 +80,10 @@ final class DirectScan {
                     handle(setPerfLevel, FunctionDescriptor.ofVoid(JAVA_INT), Linker.Option.critical(false)));
         }
 
-        /** Describes a function that returns a pointer as a long, which avoids an allocation per call. */
+        /**
+         * Describes a function that returns a pointer. The result is declared as a long, which avoids an allocation per
+         * call.
+         */
         private static FunctionDescriptor pointerOf(MemoryLayout... arguments) {
             return FunctionDescriptor.of(JAVA_LONG, arguments);
         }
@@ -105,9 +113,10 @@ final class DirectScan {
     }
 
     /**
-     * Disables RocksDB's performance counters for the current thread. Quoin does not use these step and byte counters,
-     * and their thread-local lookup costs more than the counting itself. A new scan calls this method automatically. A
-     * scan that may have moved to another thread should call it again before a long iteration.
+     * Disables RocksDB's performance counters for the current thread. The counters count iterator steps and bytes, and
+     * Quoin does not use them. Their main cost is the lookup in thread-local storage, not the counting itself. A new
+     * scan calls this method automatically. If the scan may have moved to another thread, call this method again before
+     * a long iteration.
      */
     void disablePerfCounters() {
         try {

@@ -10,20 +10,26 @@ import org.rocksdb.RocksDBException;
 import org.rocksdb.SstFileManager;
 
 /**
- * Keeps RocksDB from running out of disk space. A compaction that fails for lack of space also fails the next flush,
- * and after a failed flush RocksDB rejects all writes until a large amount of space is free. Therefore, compactions
- * that do not fit are deferred, which is not an error, and a flush starts only if it fits.
+ * Keeps RocksDB from running out of disk space. If a compaction fails for lack of space, the next flush fails too.
+ * After a failed flush, RocksDB rejects all writes until a large amount of space is free. To prevent this, a compaction
+ * is deferred if it does not fit on the disk. Deferring is not an error. Likewise, a flush starts only if it fits on
+ * the disk.
  */
 final class DiskSpaceGuard {
-    /** Space that compactions must leave free for flushes. A small disk reserves 1/16 of its size instead. */
+    /**
+     * Space that compactions must leave free for flushes. On a small disk, 1/16 of the disk size is reserved instead.
+     */
     private static final long KEPT_BYTES = 16L << 20;
 
     private static final long KEPT_SHARE = 16;
 
-    /** If free space is below this multiple of the reserve, compactions may have been deferred. */
+    /** If free space is below this multiple of the space reserved for flushes, compactions may have been deferred. */
     private static final long TIGHT_AT = 8;
 
-    /** Approximate amount that RocksDB compacts before it deletes the replaced files. At most 1/16 of the disk. */
+    /**
+     * The maximum size of a compaction step. RocksDB compacts about this many bytes before it deletes the replaced
+     * files. On a small disk, the limit is 1/16 of the disk size instead.
+     */
     private static final long MAX_COMPACTION_STEP = 1L << 30;
 
     private static final long SHARE_AT_ONCE = 16;
@@ -35,14 +41,16 @@ final class DiskSpaceGuard {
     private static final long FLUSH_OVERHEAD = 1L << 20;
 
     /**
-     * Offset added to both RocksDB's space limit and its compaction buffer size, so that the space limit is never
-     * reached. A flush that reached it would fail. Compactions depend only on the difference between the two.
+     * An offset that is added to two RocksDB settings: the space limit and the compaction buffer size. Flushes fail
+     * once the space limit is reached, and the offset puts that limit out of reach. The offset does not affect
+     * compactions, because compactions depend only on the difference between the two settings.
      */
     private static final long LIMIT_OFFSET = 1L << 50;
 
     /**
-     * On a small or nearly full disk, commits wait for a flush after 1/32 of the disk size or 1/16 of the free space. A
-     * compaction can drop deleted data only after the deletions are flushed.
+     * A commit waits for a flush once the unflushed data exceeds 1/32 of the disk size or 1/16 of the free space. This
+     * matters on a small or nearly full disk, because a compaction can drop deleted data only after the deletions are
+     * flushed.
      */
     private static final long DISK_DIVISOR = 32;
 
@@ -69,7 +77,10 @@ final class DiskSpaceGuard {
         return directory.toFile().getUsableSpace();
     }
 
-    /** Reports the current free space to RocksDB, which then accounts for the files that it writes and deletes. */
+    /**
+     * Reports the current free space to RocksDB. From then on, RocksDB adjusts that amount itself as it writes and
+     * deletes files.
+     */
     void refresh() {
         long usable = usable();
         files.setMaxAllowedSpaceUsage(LIMIT_OFFSET + files.getTotalSize() + usable);
@@ -82,12 +93,16 @@ final class DiskSpaceGuard {
         return maxUnflushed;
     }
 
-    /** Returns the maximum size of one compaction step, provided that its input files can be split. */
+    /** Returns the maximum size of one compaction step. A step can be larger if its input files cannot be split. */
     long maxCompactionStep() {
         return Math.min(MAX_COMPACTION_STEP, directory.toFile().getTotalSpace() / SHARE_AT_ONCE);
     }
 
-    /** Lifts the space limit before a full compaction, which runs in steps. Throws if too little space is free. */
+    /**
+     * Lifts the space limit before a full compaction, which runs in steps. Throws if too little space is free.
+     *
+     * @param left the estimated number of bytes that survive the compaction
+     */
     void allow(long left) {
         long needed = Math.min(left, 2 * maxCompactionStep());
         if (needed + kept() > usable()) {
@@ -115,8 +130,8 @@ final class DiskSpaceGuard {
     }
 
     /**
-     * Returns the bytes available for new records. Deletions also take space until a compaction rewrites the surviving
-     * records, so this backend reserves more than the others.
+     * Returns the bytes available for new records. This backend reserves more space than other backends do, because in
+     * RocksDB even deletions take space until a compaction rewrites the surviving records.
      */
     long left() {
         long kept = Math.min(KEPT_TO_COMPACT, directory.toFile().getTotalSpace() / 8);

@@ -12,8 +12,9 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 
 /**
- * The DURABLE file, which records the index of the last sync outside RocksDB. RocksDB cannot distinguish a truncated
- * manifest from a complete one, and would silently open an older state. The mark turns that into an error.
+ * The DURABLE file, which records the index of the last sync. The file is kept outside RocksDB to detect lost data.
+ * RocksDB cannot distinguish a truncated manifest from a complete one, so a truncated manifest makes it silently open
+ * an older state. With this file, the backend detects the older state and reports an error.
  */
 final class DurableMark implements AutoCloseable {
     static final String NAME = "DURABLE";

@@ -7,7 +7,10 @@ import org.jspecify.annotations.Nullable;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.Status;
 
-/** Converts RocksDB exceptions to storage exceptions with a kind and a one-line message that names the file. */
+/**
+ * Converts RocksDB exceptions to storage exceptions. Each storage exception has a kind, and a one-line message that
+ * names the file.
+ */
 final class Errors {
     private Errors() {}
 

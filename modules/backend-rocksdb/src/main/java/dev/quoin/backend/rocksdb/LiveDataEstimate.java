@@ -7,7 +7,8 @@ import org.rocksdb.TableProperties;
 
 /**
  * An estimate of how much of a table survives a full compaction, based on the record and tombstone counts of its files.
- * Each tombstone removes one record. Overwritten versions are not counted, so the actual size may be smaller.
+ * The estimate assumes that each tombstone removes one record. It does not subtract overwritten versions, so the actual
+ * size may be smaller.
  *
  * @param files the current total file size
  * @param left the approximate upper bound on the surviving size

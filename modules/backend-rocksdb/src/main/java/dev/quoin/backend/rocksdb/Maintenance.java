@@ -51,8 +51,10 @@ final class Maintenance {
     }
 
     /**
-     * Compacts every mostly deleted table if the disk is nearly full, although this briefly needs extra space.
-     * Superseded versions are in separate tables, so the space freed by a history compaction is reclaimed immediately.
+     * If the disk is nearly full, compacts every table that consists mostly of deleted records. This is worthwhile even
+     * though a RocksDB compaction briefly needs extra space. Superseded key versions have their own tables, and a
+     * history compaction deletes records from those tables. Compacting those tables therefore immediately returns the
+     * freed space to the file system.
      */
     void compactIfDiskIsTight() {
         if (!diskSpace.isTight()) {
@@ -85,7 +87,8 @@ final class Maintenance {
             long live = Math.min(tables, db.getAggregatedLongProperty("rocksdb.estimate-live-data-size"))
                     + Math.max(0, blobs - db.getAggregatedLongProperty("rocksdb.live-blob-file-garbage-size"));
             long readers = db.getAggregatedLongProperty("rocksdb.estimate-table-readers-mem");
-            // Assume that unflushed data takes as much space on disk as in memory, excluding the Bloom filters.
+            // Assume that unflushed data will take as much space on disk as it takes in the memtables. Subtract the
+            // memtables' Bloom filters, which are not data.
             long unflushed = Math.max(0, memtables - filterBytes * filters(db));
             return new StorageStats(
                     files + unflushed,
@@ -154,9 +157,10 @@ final class Maintenance {
     }
 
     /**
-     * Enables or disables garbage collection of blob files. If it is enabled, compactions copy the live values out of
-     * old files and delete those files. Otherwise, a file is deleted together with its last value. That is sufficient
-     * for superseded versions, because they are deleted in the order in which they were written.
+     * Enables or disables garbage collection of blob files. With garbage collection, compactions copy the live values
+     * out of old blob files and delete those files. Without garbage collection, a blob file is deleted only when its
+     * last value is deleted. The tables of superseded versions need no garbage collection. Their values are deleted in
+     * the order in which they were written, so old blob files become empty on their own.
      */
     private void collectBlobs(ColumnFamilyHandle family, boolean collect) throws RocksDBException {
         if (store.db().getLongProperty(family, "rocksdb.total-blob-file-size") > 0) {

@@ -10,13 +10,13 @@ import org.rocksdb.RocksDB;
 import org.rocksdb.util.Environment;
 
 /**
- * Loads the native library from its jar or from a directory with a pre-extracted copy. The latter is faster and needs
- * no writable temporary directory.
+ * Loads the native library from its jar or from a directory with a pre-extracted copy. Loading a pre-extracted copy is
+ * faster and needs no writable temporary directory.
  */
 final class NativeLibrary {
     /**
-     * System property with which a launcher names the pre-extracted library's directory. The configuration overrides
-     * it.
+     * System property that a launcher sets to the directory of the pre-extracted library. A directory in the
+     * configuration takes precedence.
      */
     static final String DIRECTORY_PROPERTY = "quoin.rocksdb.native-library-dir";
 
@@ -45,8 +45,9 @@ final class NativeLibrary {
     }
 
     /**
-     * Returns the reason for a load failure. RocksDB reports only its last attempt, which uses the jar. The link error
-     * of a pre-extracted library is more informative.
+     * Returns the reason why the library failed to load. RocksDB reports only the error of its last attempt, in which
+     * it tries the library in the jar. If a pre-extracted library exists, its link error is more informative, so this
+     * method returns that error instead.
      */
     @SuppressWarnings("restricted") // loads the library to get its link error
     private static String why(Throwable thrown) {

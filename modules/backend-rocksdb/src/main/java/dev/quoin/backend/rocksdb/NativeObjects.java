@@ -3,7 +3,10 @@ package dev.quoin.backend.rocksdb;
 import java.util.ArrayDeque;
 import java.util.Deque;
 
-/** A group of native objects that are freed in reverse order of creation, including after a failure to create one. */
+/**
+ * A group of native objects that are freed in reverse order of creation. If creating one object fails, closing the
+ * group still frees the earlier ones.
+ */
 final class NativeObjects implements AutoCloseable {
     private final Deque<AutoCloseable> objects = new ArrayDeque<>();
 

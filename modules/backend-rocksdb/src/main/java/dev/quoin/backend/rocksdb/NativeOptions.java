@@ -40,7 +40,7 @@ final class NativeOptions {
     static {
         // The OPTIONS file is informational, and cannot be written on a full disk.
         DATABASE_BY_NAME.setProperty("fail_if_options_file_error", "false");
-        // Evict the blocks of files that a compaction replaced immediately, so that they do not fill the cache.
+        // When a compaction replaces a file, evict the file's blocks immediately, so that they do not fill the cache.
         TABLES_BY_NAME.setProperty("uncache_aggressiveness", "1000");
     }
 
@@ -52,14 +52,18 @@ final class NativeOptions {
      * that compaction does not copy them.
      */
     final ColumnFamilyOptions rarelyRead;
-    /** Size of the Bloom filter that a memtable allocates with its first record, regardless of its contents. */
+    /**
+     * The size of a memtable's Bloom filter. A memtable allocates the whole filter when it receives its first record,
+     * so the size does not depend on how much the memtable holds.
+     */
     final long memtableFilterBytes;
 
     /** Limits compactions to the free disk space. */
     final DiskSpaceGuard diskSpace;
 
     NativeOptions(RocksdbConfig config, Path directory, NativeObjects natives) throws RocksDBException {
-        // Cache hits take no lock. Indexes, filters and memtables are charged to the cache, so it bounds them too.
+        // Cache hits take no lock. Indexes, filters and memtables are charged to the cache, so the cache size also
+        // limits their memory.
         cache = natives.add(new HyperClockCache(config.blockCacheSize(), 0, -1, false));
         database = natives.add(Objects.requireNonNull(DBOptions.getDBOptionsFromProps(DATABASE_BY_NAME)));
         memtableFilterBytes = (long) (config.memtableSize() * BLOOM_SHARE);
@@ -137,7 +141,7 @@ final class NativeOptions {
                 .setCacheIndexAndFilterBlocks(true)
                 .setCacheIndexAndFilterBlocksWithHighPriority(true)
                 .setPinL0FilterAndIndexBlocksInCache(true)
-                // Partitioned, so that the index of a large file does not evict everything else.
+                // Partition the index, so that the index of a large file does not evict everything else from the cache.
                 .setIndexType(IndexType.kTwoLevelIndexSearch)
                 .setPartitionFilters(config.bloomBits() > 0)
                 .setMetadataBlockSize(4096)

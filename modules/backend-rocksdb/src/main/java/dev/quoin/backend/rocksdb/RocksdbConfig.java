@@ -17,8 +17,8 @@ import org.rocksdb.CompressionType;
  *
  * @param blockCacheSize the limit on all off-heap memory, in bytes
  * @param memtableSize the size of one table's memtable, in bytes
- * @param memtableTotalSize the total size of all memtables, in bytes, which is charged to the block cache
- * @param blobSize the minimum size, in bytes, at which values of rarely read tables go to blob files
+ * @param memtableTotalSize the total size of all memtables, in bytes. This memory counts toward {@code blockCacheSize}.
+ * @param blobSize a value size, in bytes. In rarely read tables, values of at least this size go to blob files.
  */
 record RocksdbConfig(
         long blockCacheSize,
@@ -106,7 +106,10 @@ record RocksdbConfig(
                             + " temporary directory.")
             .build();
 
-    /** Returns a copy with smaller files if the disk is small, so that compactions can proceed in steps that fit. */
+    /**
+     * Returns a copy of this configuration whose file sizes are reduced if the disk is small, so that each compaction
+     * step fits on the disk.
+     */
     RocksdbConfig on(Path directory) {
         long disk = directory.toFile().getTotalSpace();
         long max = Math.max(MIN_FILE_SIZE, disk / DISK_DIVISOR);

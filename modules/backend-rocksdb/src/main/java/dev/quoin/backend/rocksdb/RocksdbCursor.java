@@ -17,8 +17,9 @@ import org.rocksdb.Slice;
  */
 final class RocksdbCursor implements Cursor {
     /**
-     * Number of JNI steps before a scan switches to direct calls. A member reads short tables at startup, and
-     * {@link DirectScan} takes 30 ms to load.
+     * The number of steps that a scan takes through JNI before it switches to direct calls. Loading {@link DirectScan}
+     * takes 30 ms. A member reads only short tables at startup, so this threshold keeps that delay out of the startup
+     * time.
      */
     private static final int FIRST_STEPS = 16;
 
@@ -37,7 +38,10 @@ final class RocksdbCursor implements Cursor {
 
     private boolean standing;
     private boolean closed;
-    /** True if the previous record's value was read, in which case the next step prefetches its value. */
+    /**
+     * True if the caller has read a value since the last prefetch. If so, the next step prefetches the next record's
+     * value.
+     */
     private boolean valueWanted;
     /** Length of the prefetched value, or -1 if there is none. */
     private int fetched = -1;

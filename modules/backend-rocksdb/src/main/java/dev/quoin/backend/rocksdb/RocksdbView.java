@@ -88,7 +88,10 @@ class RocksdbView extends Guarded implements ReadView {
         enter();
     }
 
-    /** Checks that the view is open. Replaces {@link #begin} and {@link #done} in calls that use no native resource. */
+    /**
+     * Checks that the view is open. An operation that uses no native resource calls this method instead of
+     * {@link #begin} and {@link #done}.
+     */
     final void requireOpen() {
         check();
     }

@@ -22,7 +22,10 @@ final class Snapshots {
         this.latest = new Shared(null);
     }
 
-    /** A reference-counted snapshot with its read options. Being the current snapshot counts as one reference. */
+    /**
+     * A reference-counted snapshot with its read options. The current snapshot has one extra reference, which keeps it
+     * open even if no view uses it.
+     */
     final class Shared {
         // This store never deletes ranges, so cursors can skip the check for range tombstones.
         @SuppressWarnings("deprecation") // the option has no replacement

@@ -77,9 +77,11 @@ final class StoreOpening {
     }
 
     /**
-     * Raises the memtable size after open. After a flush fails on a full disk, RocksDB waits until the free space
-     * reaches the memtable size that was set at open. A store on a small disk is therefore opened with small memtables,
-     * and {@link DiskSpaceGuard} decides when to flush.
+     * Raises the memtable size after the store has been opened with small memtables, as is done on a small disk.
+     *
+     * <p>After a flush fails on a full disk, RocksDB waits until the free space is at least the size of a memtable. For
+     * this check, RocksDB uses the memtable size that was set at open, so a small initial size lets it resume with less
+     * free space. Once the size is raised, {@link DiskSpaceGuard} decides when to flush.
      */
     private static void growMemtables(RocksDB db, List<ColumnFamilyHandle> families, long size)
             throws RocksDBException {
@@ -117,8 +119,8 @@ final class StoreOpening {
     }
 
     /**
-     * Returns true if a store exists. Throws if only the CURRENT file is missing, because RocksDB would then create an
-     * empty store.
+     * Returns true if the directory holds a store. Throws if the directory has store files but no CURRENT file. Without
+     * this check, RocksDB would create an empty store in such a directory.
      */
     private static boolean isPresent(Path directory) {
         if (Files.exists(directory.resolve("CURRENT"))) {

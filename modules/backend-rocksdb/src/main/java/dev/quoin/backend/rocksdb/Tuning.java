@@ -3,10 +3,11 @@ package dev.quoin.backend.rocksdb;
 import dev.quoin.api.host.Knobs;
 
 /**
- * The optimizations of this module. Zero or false disables one, and benchmarks/tricks measures the effect.
+ * Settings for the optimizations of this module. A value of zero or false disables an optimization. The benchmarks in
+ * {@code benchmarks/tricks} measure the effect of each one.
  *
- * @param directScan true if scans use {@link DirectScan}, which makes lists cheaper but relies on the internals of one
- *     RocksDB version
+ * @param directScan true if scans use {@link DirectScan}, which makes listing keys cheaper but relies on the internals
+ *     of one RocksDB version
  */
 record Tuning(boolean directScan) {
     static Tuning of(Knobs knobs) {

@@ -16,7 +16,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Tests that an untested RocksDB version is scanned through JNI, with the same results. */
+/** Tests that scans fall back to JNI on an untested RocksDB version, and return the same results. */
 class RocksdbJniScanTest implements BoundsTests, IterationTests, ScanTests {
     /** Enough records for a scan to switch to direct calls. */
     private static final byte RECORDS = 40;

@@ -8,8 +8,8 @@ import java.util.Map;
 import org.junit.jupiter.api.Tag;
 
 /**
- * Runs the conformance tests with small buffers and files, and with most values in blob files, to force flushes and
- * compactions.
+ * Runs the conformance tests with small buffers and small files, which force frequent flushes and compactions. Most
+ * values are stored in blob files.
  */
 @Tag("full")
 class RocksdbSmallBuffersTest extends InProcessStorageConformance implements CrashTests, DamageTests {

@@ -11,8 +11,9 @@ import dev.quoin.testkit.storage.LockTests;
 import org.junit.jupiter.api.Tag;
 
 /**
- * Runs the conformance tests on an encrypted RocksDB store. The power-loss tests run only on the plain backend: they
- * assume that no compaction follows a sync, but here replaced pages trigger one.
+ * Runs the conformance tests on an encrypted RocksDB store. The power-loss tests run only on the unencrypted backend,
+ * because they assume that no compaction follows a sync. That assumption does not hold for an encrypted store: it
+ * replaces pages, and replacing pages triggers a compaction.
  */
 @Tag("full")
 class SealedRocksdbConformanceTest extends InProcessStorageConformance implements CrashTests, DamageTests, LockTests {
@@ -31,7 +32,10 @@ class SealedRocksdbConformanceTest extends InProcessStorageConformance implement
         return new Provider();
     }
 
-    /** Flips few bits, because the backend detects most damage itself and its own test flips many. */
+    /**
+     * Flips only a few bits. The underlying backend detects most damage itself, and its own test already flips many
+     * bits.
+     */
     @Override
     public int flipsPerFile() {
         return 6;

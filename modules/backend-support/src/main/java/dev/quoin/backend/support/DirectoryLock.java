@@ -22,8 +22,8 @@ public final class DirectoryLock implements AutoCloseable {
     private static final String NAME = "LOCK";
 
     /**
-     * The files that this process has locked. Closing any channel to a file releases all of the process's locks on it,
-     * so a file in this set must not be opened again.
+     * The files that this process has locked. A file in this set must not be opened again, because closing the second
+     * channel would release all locks that the process holds on the file.
      */
     private static final Set<Object> HELD = ConcurrentHashMap.newKeySet();
 
@@ -90,7 +90,10 @@ public final class DirectoryLock implements AutoCloseable {
         return null;
     }
 
-    /** Returns an identity for the file that is independent of its path. Does not open an existing file. */
+    /**
+     * Returns a key that identifies the file, whichever path refers to it. If the file already exists, this method does
+     * not open it.
+     */
     private static Object keyOf(Path file) throws IOException {
         try {
             Files.createFile(file);

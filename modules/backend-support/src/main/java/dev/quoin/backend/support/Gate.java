@@ -5,12 +5,13 @@ import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tracks the open views and transactions of a store, so that closing the store can end them.
+ * Tracks the open views and transactions of a store, so that they can be ended when the store closes.
  *
- * <p>Invariant: native memory is never freed during a call, and no call starts on freed memory. The gate ends each
- * {@link Guarded} only between calls, and later calls on it throw an exception.
+ * <p>Invariant: native memory is never freed during a call, and no call starts on freed memory. The gate ends a
+ * {@link Guarded} instance only between calls, and later calls on that instance throw an exception.
  *
- * <p>Thread-safe. The gate's monitor guards registration. Engines may also use it to guard state that views share.
+ * <p>Thread-safe. The gate's monitor guards the registration of views and transactions. An engine may also use the
+ * monitor to guard any state that is shared between views.
  */
 public final class Gate {
     private static final long WAIT_NANOS = 20_000;

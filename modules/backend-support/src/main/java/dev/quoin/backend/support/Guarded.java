@@ -6,9 +6,9 @@ import java.lang.invoke.VarHandle;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Base class of an open view or transaction, including its cursors. Each call runs between {@link #enter} and
- * {@link #exit}, on one thread at a time. Resources are released exactly once and never during a call, either by the
- * user or by the {@link Gate}.
+ * The base class of views and transactions. One instance guards a view or transaction together with its cursors. Each
+ * call runs between {@link #enter} and {@link #exit}, on one thread at a time. The instance's resources are released
+ * exactly once, either by the user or by the {@link Gate}. They are never released during a call.
  */
 public abstract class Guarded {
     private static final VarHandle STATE;
@@ -57,7 +57,10 @@ public abstract class Guarded {
         }
     }
 
-    /** Throws if this instance has ended. Replaces {@link #enter} in calls that use no releasable resource. */
+    /**
+     * Throws if this instance has ended. An operation may call this method instead of {@link #enter} if it uses no
+     * resource that could be released.
+     */
     protected final void check() {
         if ((int) STATE.getAcquire(this) == ENDED) {
             refuse();

@@ -4,15 +4,18 @@ import java.lang.foreign.MemorySegment;
 import java.nio.ByteBuffer;
 
 /**
- * A reusable buffer over native memory, which lets a scan read records without allocating a buffer for each. A buffer
- * covers at most 2 GiB, so a new one is created if a record is outside the current range. That is rare for adjacent
- * records. Not thread-safe.
+ * A reusable buffer over native memory, which lets a scan read records without allocating a buffer for each record. A
+ * buffer can cover at most 2 GiB. If a record is outside the range of the current buffer, the window creates a new
+ * buffer. A scan over adjacent records rarely needs a new buffer. Not thread-safe.
  */
 public final class MovingWindow {
     /** Maximum size of a buffer that a memory segment can provide. */
     private static final long LARGEST = Integer.MAX_VALUE - 8;
 
-    /** Margin before the first record, for later records that are in a block at a lower address. */
+    /**
+     * A new buffer starts this many bytes before the requested record. The margin is useful because the next records of
+     * a scan may be in a block at a lower address.
+     */
     private static final long BEFORE = 1L << 29;
 
     /** Placeholder until the first record is read. Most cursors read few records and never need a window. */

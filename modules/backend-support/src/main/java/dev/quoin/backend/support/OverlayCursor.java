@@ -9,9 +9,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * A cursor that merges pending writes with the records of a base cursor.
  *
- * <p>Invariant: when moving forward, the base is positioned on the first unconsumed record at or after the current key.
- * When moving backward, it is on the last such record at or before the current key. A change of direction repositions
- * the base with a seek.
+ * <p>Invariant: when moving forward, the base cursor is on the first unconsumed record at or after the current key.
+ * When moving backward, it is on the last unconsumed record at or before the current key. A change of direction
+ * repositions the base cursor with a seek.
  */
 public final class OverlayCursor implements Cursor {
     private final Cursor base;

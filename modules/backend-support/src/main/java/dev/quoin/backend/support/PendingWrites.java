@@ -57,10 +57,11 @@ public final class PendingWrites {
     }
 
     /**
-     * Returns a cursor that overlays these writes, including later ones, on the records of a base cursor.
+     * Returns a cursor that overlays these writes on the records of a base cursor. If the table already has pending
+     * writes, the cursor also sees writes that are made after this call.
      *
-     * @param base a cursor over the same table and bounds; it is closed with the returned cursor, and may itself be
-     *     returned
+     * @param base a cursor over the same table and bounds. Closing the returned cursor closes {@code base}. This method
+     *     may return {@code base} itself.
      * @param check called before each move; throws if the transaction has ended
      */
     public Cursor over(Cursor base, Runnable check, Table table, byte @Nullable [] from, byte @Nullable [] to) {

@@ -5,7 +5,10 @@ import dev.quoin.api.storage.StorageException.Kind;
 import java.io.IOException;
 import java.nio.file.Path;
 
-/** Creates exceptions as the storage contract requires them: a kind, and a one-line message that names the file. */
+/**
+ * Creates storage exceptions. As the storage contract requires, each has a kind and a one-line message that names the
+ * file.
+ */
 public final class StorageErrors {
     private StorageErrors() {}
 

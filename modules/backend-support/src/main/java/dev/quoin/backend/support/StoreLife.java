@@ -8,8 +8,9 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Lifecycle state that every open store needs: the gate for its views, the slot for its single writer, the applied and
- * durable indexes, the commit and sync meters, and a lock that keeps the store from closing during a call.
+ * The lifecycle state that every open store needs. This class holds the gate for the store's views, the applied and
+ * durable indexes, and the commit and sync meters. It also enforces that there is only one writer, and keeps the store
+ * from closing during a call.
  *
  * <p>Views and transactions are {@link Guarded} by the gate. All other calls on a store run inside {@link #during}.
  */

@@ -5,7 +5,10 @@ import java.nio.file.Path;
 
 /** Computes the free space that a store may use on its volume. */
 public final class Volume {
-    /** Space reserved for deletions and compaction. A small volume reserves a fraction of its size instead. */
+    /**
+     * Space reserved for deletions and compaction. On a small volume, a fraction of the volume size is reserved
+     * instead.
+     */
     private static final long KEPT_BYTES = 32L << 20;
 
     private static final long KEPT_SHARE = 8;

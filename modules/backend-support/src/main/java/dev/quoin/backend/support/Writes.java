@@ -4,7 +4,10 @@ import java.util.Map;
 import java.util.NavigableMap;
 import org.jspecify.annotations.Nullable;
 
-/** Writes in key order, within the bounds of a cursor. A deletion has the value {@link PendingWrites#REMOVED}. */
+/**
+ * The pending writes that lie within a cursor's bounds, sorted by key. A deletion has the value
+ * {@link PendingWrites#REMOVED}.
+ */
 public interface Writes {
     /** Returns the first write, or null if there is none. */
     Map.@Nullable Entry<byte[], byte[]> first();

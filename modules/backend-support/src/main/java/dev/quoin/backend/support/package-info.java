@@ -1,7 +1,8 @@
 /**
- * Building blocks for storage backends: a buffer for a transaction's pending writes, cursors that overlay those writes
- * on committed records, a gate that lets a store close safely while views are open, and a meter for statistics. Their
- * use is optional. Only {@link dev.quoin.api.storage} defines the contract.
+ * Optional building blocks for storage backends. The contract itself is defined only by {@link dev.quoin.api.storage}.
+ *
+ * <p>A buffer holds a transaction's pending writes, and cursors overlay those writes on the committed records. A gate lets a
+ * store close safely while views are open. A meter collects statistics.
  */
 @NullMarked
 package dev.quoin.backend.support;

@@ -71,7 +71,10 @@ public final class Command {
         return this;
     }
 
-    /** Sets the title of the group that lists this command. The help shows groups in order of first use. */
+    /**
+     * Sets the title of the group under which the help lists this command. The help shows the groups in the order in
+     * which their titles are first used.
+     */
     public Command in(String title) {
         group = title;
         return this;
@@ -140,7 +143,10 @@ public final class Command {
         return children.stream().sorted(Comparator.comparing(Command::name)).toList();
     }
 
-    /** Returns the flags declared on this command, including those that subcommands inherit, and {@code --help}. */
+    /**
+     * Returns {@code --help} and the flags that are declared on this command. The result includes the flags that this
+     * command passes down to its subcommands.
+     */
     public List<Flag> localFlags() {
         List<Flag> local = new ArrayList<>(flags);
         local.addAll(inherited);

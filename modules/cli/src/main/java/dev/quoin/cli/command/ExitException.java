@@ -18,7 +18,9 @@ public final class ExitException extends RuntimeException {
         this.usage = usage;
     }
 
-    /** Creates an exception with an exit code and a message, which is a byte string. */
+    /**
+     * Creates an exception with an exit code and a message. The message is a byte string, with one character per byte.
+     */
     public static ExitException of(int code, String text) {
         return new ExitException(code, text, false);
     }

@@ -76,7 +76,7 @@ final class Finder {
         return beginning.size() == 1 ? beginning.getFirst() : null;
     }
 
-    /** Returns the first positional argument if it matches no command, or null otherwise. */
+    /** Returns the first positional argument if it is not the name of a command. Returns null in all other cases. */
     static @Nullable String unknown(Command root, List<String> words) {
         Finder finder = new Finder(root, words);
         int at = finder.firstArgument();

@@ -16,7 +16,10 @@ import dev.quoin.cli.text.GoQuote;
  */
 public record Flag(String name, String shorthand, Type type, String initial, String usage) {
 
-    /** The value type, which determines the type name in the help and whether the value is optional. */
+    /**
+     * The type of a flag's value. It determines the type name that the help shows, and whether the value may be
+     * omitted.
+     */
     public enum Type {
         STRING("string"),
         BOOL(""),
@@ -54,7 +57,10 @@ public record Flag(String name, String shorthand, Type type, String initial, Str
         return new Flag(name, "", Type.BOOL, "false", usage);
     }
 
-    /** Creates a boolean flag that defaults to false and also accepts true or false as a separate argument. */
+    /**
+     * Creates a boolean flag that defaults to false. Its value may also be given as a separate argument, as in
+     * {@code --flag true}.
+     */
     public static Flag toggle(String name, String usage) {
         return new Flag(name, "", Type.BOOL_OR_WORD, "false", usage);
     }
@@ -109,7 +115,9 @@ public record Flag(String name, String shorthand, Type type, String initial, Str
         }
     }
 
-    /** Returns the help text's suffix that shows the default, or an empty string if the default is not shown. */
+    /**
+     * Returns the suffix that shows the default value in the help text, or an empty string if the default is not shown.
+     */
     String shownDefault() {
         return switch (type) {
             case STRING, REPEATED -> initial.isEmpty() ? "" : " (default " + GoQuote.quote(initial) + ")";

@@ -42,7 +42,7 @@ public final class Flags {
     }
 
     /**
-     * Sets a flag, or appends to it if it is a list.
+     * Sets a flag's value. For a list flag, appends the value instead.
      *
      * @throws IllegalArgumentException if the value is invalid
      */

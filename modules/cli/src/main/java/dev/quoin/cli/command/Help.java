@@ -94,7 +94,8 @@ public final class Help {
     }
 
     private void section(String title, List<Flag> flags) {
-        // A root command without an action has only global flags, which the options command lists.
+        // Print no flags for a root command without an action. It has only global flags, and the "options" command
+        // lists those.
         if (!flags.isEmpty() && (command.parent() != null || command.action() != null)) {
             text.append('\n').append(title).append('\n').append(flags(flags));
         }

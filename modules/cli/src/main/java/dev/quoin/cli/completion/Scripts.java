@@ -19,7 +19,7 @@ final class Scripts {
     /** The global flags, each preceded by a space. */
     private final String global;
 
-    /** The words that may follow each path of commands, such as {@code " member add"}. */
+    /** Maps each command path, such as {@code " member add"}, to the words that may follow it. */
     private final Map<String, List<String>> words = new LinkedHashMap<>();
 
     /**

@@ -7,8 +7,8 @@ import java.util.Locale;
 import java.util.function.LongFunction;
 
 /**
- * Reports the progress of a long operation. On a terminal it draws a bar that is erased on close. Otherwise it prints
- * periodic lines or nothing, depending on the factory method.
+ * Reports the progress of a long operation. On a terminal, it draws a bar that is erased on close. Without a terminal,
+ * it prints periodic lines or nothing, depending on which factory method created it.
  */
 public final class Progress implements AutoCloseable {
     private static final int WIDTH = 30;

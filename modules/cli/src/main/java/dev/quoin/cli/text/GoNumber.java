@@ -18,7 +18,9 @@ public final class GoNumber {
         }
     }
 
-    /** Parses a signed 64-bit integer. If the base is 0, a prefix such as {@code 0x} determines it. */
+    /**
+     * Parses a signed 64-bit integer. If {@code base} is 0, the text's prefix, such as {@code 0x}, determines the base.
+     */
     public static long parseInt(String text, int base) throws SyntaxException {
         BigInteger number = parse("ParseInt", text, base, true);
         if (number.bitLength() > 63) {

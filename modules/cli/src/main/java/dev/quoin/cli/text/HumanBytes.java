@@ -8,7 +8,10 @@ public final class HumanBytes {
 
     private HumanBytes() {}
 
-    /** Formats a size with its unit. A scaled value below 10 has one decimal place. */
+    /**
+     * Formats a size with its unit. A number below 10 has one decimal place, as in {@code 2.1 GB}, unless the unit is
+     * bytes.
+     */
     public static String format(long bytes) {
         double size = bytes < 0 ? bytes + 0x1p64 : bytes;
         if (size < 10) {

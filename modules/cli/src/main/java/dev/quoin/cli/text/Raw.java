@@ -4,7 +4,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
 
 /**
- * Converts byte strings, which are strings in which each character represents one byte.
+ * Converts to and from byte strings. A byte string is a {@code String} in which each character represents one byte.
  *
  * <p>Arguments, keys and values need not be valid UTF-8, and etcdctl passes them through unchanged. Command lines and
  * the messages that quote them are therefore byte strings, and the output streams write each character as one byte.

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * here, because cross-origin requests have already been refused.
  */
 abstract class BrowserCall extends InProcessCall {
-    /** If this header is present, the core does not take the user from the connection's certificate. */
+    /** If this header is present, the core does not use the connection's certificate to identify the user. */
     private static final String BY_GATEWAY = "grpcgateway-accept";
 
     private final Executor loop;

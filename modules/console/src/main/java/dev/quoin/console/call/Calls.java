@@ -16,8 +16,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Exposes the API to the console as raw protobuf messages, so that keys and values need no other encoding.
- * {@code call/SERVICE/METHOD} makes a unary call. {@code open/SERVICE/METHOD} opens a stream and returns its ID, which
- * {@code read/NUMBER} and {@code close/NUMBER} take. Thread-safe.
+ * {@code call/SERVICE/METHOD} makes a unary call. {@code open/SERVICE/METHOD} opens a stream and returns its ID. That
+ * ID is the {@code NUMBER} in {@code read/NUMBER} and {@code close/NUMBER}. Thread-safe.
  */
 public final class Calls {
     private static final String CALL = "call/";
@@ -33,13 +33,13 @@ public final class Calls {
     private final SecureRandom random = new SecureRandom();
     private final Map<String, OpenStream> streams = new ConcurrentHashMap<>();
 
-    /** Creates endpoints that forward calls to the methods of a context. */
+    /** Creates endpoints that forward calls to the context's API methods. */
     public Calls(ClientTransportContext context) {
         api = context.handler();
         maxBodyBytes = context.limits().maxMessageBytes();
     }
 
-    /** Returns the handler for a path relative to the console's, or null. */
+    /** Returns the handler for a path relative to {@code /console/}, or null if there is none. */
     public @Nullable PageHandler page(String path) {
         if (path.startsWith(CALL)) {
             return api.method(path.substring(CALL.length() - 1)) instanceof ApiMethod.Unary method

@@ -38,7 +38,7 @@ final class OpenStream extends BrowserCall {
     private @Nullable Consumer<Page> reader;
     private int reads;
 
-    /** Event loop only, like the listener. */
+    /** Accessed only on the event loop, as is {@link #listener}. */
     private byte @Nullable [] request;
 
     private @Nullable CallListener listener;

@@ -85,7 +85,8 @@ final class UnaryPage implements PageHandler {
         }
 
         /**
-         * Returns false if the budget is exhausted. A large response is then refused, and the console requests less.
+         * Returns false if the response budget is exhausted. A large response is then refused, and the console requests
+         * less data.
          */
         @Override
         public boolean isReady() {

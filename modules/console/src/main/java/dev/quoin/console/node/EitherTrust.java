@@ -8,8 +8,9 @@ import javax.net.ssl.SSLEngine;
 import javax.net.ssl.X509ExtendedTrustManager;
 
 /**
- * Trusts a server that either of two trust managers trusts. A client port that does not request client certificates has
- * no CA configured, so only the peer port identifies the cluster's CA.
+ * Trusts a server if either of two trust managers does. The console uses this class to combine the CAs of the client
+ * port and the peer port. The client port's CAs may not be enough: a port that does not request client certificates has
+ * no CA configured. In that case, only the peer port's settings name the cluster's CA.
  */
 final class EitherTrust extends X509ExtendedTrustManager {
     private final X509ExtendedTrustManager first;

@@ -15,8 +15,8 @@ import javax.net.ssl.TrustManager;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Builds the HTTP client for requests to other members, with the certificates of this member's client port. The client
- * is rebuilt if they change. Thread-safe.
+ * Builds the HTTP client for requests to other members, using the certificates of this member's client port. The HTTP
+ * client is rebuilt when the certificates change. Thread-safe.
  */
 final class MemberTls {
     private static final Duration CONNECT = Duration.ofSeconds(2);
@@ -58,8 +58,9 @@ final class MemberTls {
     }
 
     /**
-     * Returns the trust manager. Ignores peer trust that names no CA, as with {@code --peer-auto-tls}: it accepts any
-     * certificate, and a user's credentials must not be sent to an unverified server.
+     * Returns the trust manager that verifies other members. The peer port's trust manager is ignored if that port has
+     * no CA, as with {@code --peer-auto-tls}. A trust manager without a CA accepts any certificate, and a user's
+     * credentials must not be sent to an unverified server.
      */
     static TrustManager trust(TlsMaterial material, @Nullable TlsMaterial peers) {
         return peers == null || peers.servers().getAcceptedIssuers().length == 0

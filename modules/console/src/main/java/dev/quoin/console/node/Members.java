@@ -30,7 +30,10 @@ import org.jspecify.annotations.Nullable;
 public final class Members {
     private static final String MEMBER = "member/";
     private static final Duration TIMEOUT = Duration.ofSeconds(3);
-    /** A leadership transfer takes up to an election timeout, and unlike a poll it is not repeated. */
+    /**
+     * The timeout for a leadership transfer. It is long because a transfer takes up to an election timeout, and the
+     * console does not repeat the request as it repeats polls.
+     */
     private static final Duration TRANSFER_TIMEOUT = Duration.ofSeconds(15);
 
     private static final int MAX_BYTES = 64 << 10;
@@ -53,14 +56,14 @@ public final class Members {
     /**
      * Creates the proxy.
      *
-     * @param calls looks up this member's API endpoints, as the console sees them
+     * @param calls returns the handler for a console path that calls this member's API
      */
     public Members(ClientTransportContext context, Function<String, @Nullable PageHandler> calls) {
         this.calls = calls;
         tls = new MemberTls(context.authenticator());
     }
 
-    /** Returns the handler for a path relative to the console's, or null. */
+    /** Returns the handler for a path relative to {@code /console/}, or null if there is none. */
     public @Nullable PageHandler page(String path) {
         String[] parts =
                 path.startsWith(MEMBER) ? path.substring(MEMBER.length()).split("/", 2) : new String[0];
@@ -93,7 +96,8 @@ public final class Members {
                 response.accept(unknown());
                 return;
             }
-            // List the members as the requesting user, so that a user who may not list them cannot query them either.
+            // List the members with the requesting user's credentials. A user who may not list the members then cannot
+            // query them either.
             PageRequest query = new PageRequest(
                     "POST", request.path(), Map.of(), request.headers(), request.loop(), new byte[0], request.client());
             list.serve(query, page -> {

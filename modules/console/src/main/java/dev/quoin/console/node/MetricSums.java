@@ -12,8 +12,8 @@ final class MetricSums {
     private MetricSums() {}
 
     /**
-     * Sums all series of each metric. Histogram buckets are summed separately, under the metric name, a space and their
-     * upper bound.
+     * Sums all series of each metric. Each histogram bucket has its own sum. In the result, a bucket's key consists of
+     * the metric name, a space and the bucket's upper bound.
      *
      * @param names the metrics to include
      */

@@ -21,7 +21,10 @@ public final class AppFiles {
             "json", "application/json",
             "svg", "image/svg+xml");
 
-    /** The content security policy. It allows only this member's resources, whatever a key or value contains. */
+    /**
+     * The content security policy. The page may load resources only from this member, even if a displayed key or value
+     * contains markup.
+     */
     private static final String POLICY = "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self';"
             + " connect-src 'self'; base-uri 'none'; form-action 'none'; frame-ancestors 'none';"
             + " require-trusted-types-for 'script'; trusted-types lit-html";

@@ -7,8 +7,9 @@ import java.util.Map;
 import java.util.function.Consumer;
 
 /**
- * Protects against cross-site requests. Another site can make a browser send requests with the user's certificate, but
- * not with a header that the preflight response does not allow. This guard requires such a header.
+ * Protects against cross-site requests by requiring the custom header {@link #HEADER}. Another site can make a browser
+ * send requests with the user's certificate. However, that site cannot add the header, because the CORS preflight
+ * response does not allow the header.
  *
  * @param handler receives the admitted requests
  */
@@ -16,7 +17,10 @@ public record Guard(PageHandler handler) implements PageHandler {
     /** The header that every request for data must have, in lower case. */
     public static final String HEADER = "x-quoin-console";
 
-    /** Marks a request proxied by another member's console, which presents its own certificate and not the user's. */
+    /**
+     * The header that marks a request proxied by another member's console. Such a request carries that member's
+     * certificate, not the user's.
+     */
     public static final String FORWARDED = "x-quoin-forwarded";
 
     /** The headers of data responses. */

@@ -9,7 +9,8 @@ public final class Decoding {
     /**
      * Decodes a message.
      *
-     * @throws IllegalArgumentException with the client's error if the message is malformed
+     * @throws IllegalArgumentException if the message is malformed; the exception carries the error to send to the
+     *     client
      */
     public static <T> T parse(Parsing<T> parsing) {
         try {

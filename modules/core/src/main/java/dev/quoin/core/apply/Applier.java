@@ -38,9 +38,9 @@ import java.util.List;
  * depends only on the entries and the state, so it is the same on all members. Used by the consensus engine's apply
  * thread.
  *
- * <p>A batch of entries is normally one transaction of the backend. Its memory is bounded whatever the requests touch:
- * a full batch is committed early, a large request is committed in parts (see {@link StoreTxn}), and each response has
- * a {@link ResponseLimit}.
+ * <p>A batch of entries is normally one backend transaction. The memory that a batch uses is bounded, no matter how
+ * much data its requests touch: a full batch is committed early, a large request is split across several commits (see
+ * {@link StoreTxn}), and each response has a {@link ResponseLimit}.
  */
 public final class Applier implements StateMachine {
     private static final String LAST_VERSION_WITH_V2_REQUESTS = "3.5.0";
@@ -107,7 +107,10 @@ public final class Applier implements StateMachine {
         }
     }
 
-    /** Applies and commits entries from a position until the batch is full. Returns the position of the next entry. */
+    /**
+     * Applies entries from list position {@code from} until the batch is full, and commits them. Returns the position
+     * of the first entry that was not applied.
+     */
     @SuppressWarnings("NonAtomicVolatileUpdate") // Only this thread writes appliedBytes.
     private int applyBatch(List<Entry> entries, int from) {
         times.begin();
@@ -122,7 +125,8 @@ public final class Applier implements StateMachine {
                 if (entry.command().length > 0) {
                     applyOne(txn, entry);
                 }
-                // Advance these last: parts of a large request commit with the previous entry's index and term.
+                // Advance the term and the applied index last. If a large request is split across several commits, the
+                // intermediate commits must carry the previous entry's index and term.
                 recordTerm(txn, entry.term());
                 txn.applied(entry.index());
             } while (next < entries.size() && !txn.isFull(pendingResponseBytes));
@@ -242,9 +246,11 @@ public final class Applier implements StateMachine {
     }
 
     /**
-     * Converts a command for an etcd peer. etcd 3.5 expects its requests back in the legacy format in which it proposed
-     * them, while etcd 3.7 exits on that format. The cluster version alone cannot distinguish the two, because an etcd
-     * 3.5 member may rejoin after Quoin members have raised it.
+     * Converts a command for an etcd peer. etcd 3.5 proposes some requests in the legacy v2 format, and expects to
+     * receive them in that format. etcd 3.7 exits if it receives the v2 format.
+     *
+     * <p>The cluster version alone does not show which etcd version the peer runs. An etcd 3.5 member may rejoin after
+     * Quoin members have raised the cluster version.
      */
     @Override
     public byte[] commandForEtcd(byte[] command, long member) {
@@ -274,7 +280,10 @@ public final class Applier implements StateMachine {
         return sink;
     }
 
-    /** A sink writes only to its own backend until it is committed. */
+    /**
+     * Returns true, because staging does not affect the current state. Until a snapshot sink is committed, it writes
+     * only to a separate backend.
+     */
     @Override
     public boolean stagesSnapshots() {
         return true;

@@ -19,7 +19,10 @@ public interface ApplyListener {
      */
     void applied(long index);
 
-    /** Called when the apply thread starts a long request, which ends with the next {@link #committed}. */
+    /**
+     * Called when the apply thread starts to apply a large request. The next call to {@link #committed} marks the end
+     * of that request.
+     */
     void applyingLargeRequest();
 
     /** Called on the apply thread after a membership change is applied. */
@@ -28,6 +31,9 @@ public interface ApplyListener {
     /** Called on the apply thread after a snapshot has replaced the state. */
     void stateReplaced();
 
-    /** Called when this member learns a term's leader; {@code leaderId} is 0 for none. Calls are serial and ordered. */
+    /**
+     * Called when this member learns who leads a term. {@code leaderId} is 0 if there is no leader. Calls are made one
+     * at a time and in order.
+     */
     void leaderChanged(long term, long leaderId);
 }

@@ -16,8 +16,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Measures how long requests take to apply, and how long their batches take to commit and respond. Logs the slowest
- * request of a slow batch. Used by the apply thread.
+ * Measures how long it takes to apply each request, to commit each batch, and to send the batch's responses. Logs the
+ * slowest request of a slow batch. Used by the apply thread.
  */
 public final class ApplyTimes {
     private static final Logger LOG = LoggerFactory.getLogger(ApplyTimes.class);

@@ -48,8 +48,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Implements the operations of the log. Each method applies one in a batch and encodes its response. Used by the apply
- * thread.
+ * Implements the operations that log entries can contain. Each method applies one operation within the current batch
+ * and encodes its response. Used by the apply thread.
  */
 public final class Operations {
     private static final Logger LOG = LoggerFactory.getLogger(Operations.class);
@@ -70,8 +70,9 @@ public final class Operations {
     /**
      * Creates the operations.
      *
-     * @param stateRules the version of the state machine rules that is in force
-     * @param compacting called before each compaction, unless its revision is in the uncommitted batch
+     * @param stateRules the active version of the state machine rules
+     * @param compacting called with the target revision before a compaction. It is called only if the etcd-compatible
+     *     rules are active, and is not called if the current, uncommitted batch created that revision
      */
     public Operations(
             Store store,
@@ -109,7 +110,7 @@ public final class Operations {
      *
      * @param envelope the operation and its caller, as stored in the log
      * @param index the entry's index in the log
-     * @param limit bounds the stored records in the response
+     * @param limit limits how much stored data the response may contain
      * @throws dev.quoin.core.answer.RequestException if the request fails; the state is then unchanged
      */
     byte[] run(StoreTxn txn, Envelope envelope, long index, ResponseLimit limit) {

@@ -6,6 +6,9 @@ public interface AuditHook {
     /** A hook that disables auditing and has no overhead. */
     AuditHook NONE = record -> {};
 
-    /** Called when a call has ended, before its response is sent, and when a watch is created or refused. */
+    /**
+     * Called when a call has ended but its response has not been sent yet. Also called when a watch is created or
+     * refused.
+     */
     void onAudit(AuditRecord record);
 }

@@ -15,7 +15,7 @@ import java.util.Set;
  * @param code the outcome
  * @param text the error message, empty for {@link StatusCode#OK}
  * @param atNanos the end time on the host's clock
- * @param nanos the duration, or {@link #BEGUN} for a watch that was created on its stream
+ * @param nanos the duration of the call, or {@link #BEGUN} if this record reports the creation of a watch
  */
 public record AuditRecord(
         Caller caller,
@@ -26,7 +26,10 @@ public record AuditRecord(
         String text,
         long atNanos,
         long nanos) {
-    /** The placeholder duration of a watch, which runs until its client cancels it. */
+    /**
+     * The placeholder for the duration of a watch. A watch has no known duration, because it runs until it is
+     * cancelled.
+     */
     public static final long BEGUN = -1;
 
     /** Error messages that mean access was denied, regardless of the status code. */

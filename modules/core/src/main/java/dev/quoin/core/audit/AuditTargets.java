@@ -6,11 +6,12 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The key ranges and other objects, such as users and leases, that a request names. The size is bounded because records
- * are queued in memory; ranges beyond the limit are only counted. Not modified after publication.
+ * The key ranges and other objects, such as users and leases, that a request refers to. The size of this object is
+ * bounded, because audit records are queued in memory. Ranges beyond the limit are counted but not stored. Not modified
+ * after publication.
  */
 public final class AuditTargets {
-    /** The targets of a request that names none. */
+    /** The empty targets, for a request that refers to no key or other object. */
     public static final AuditTargets NOTHING = new AuditTargets();
 
     static final int MAX_RANGES = 64;
@@ -40,7 +41,9 @@ public final class AuditTargets {
      */
     public record Range(byte[] key, byte[] end, boolean cut) {}
 
-    /** A target other than a key range, under its name in the API. The value is a string or a number. */
+    /**
+     * A target other than a key range. {@code name} is its name in the API, and {@code value} is a string or a number.
+     */
     public record Detail(String name, Object value) {}
 
     /** Returns the key ranges in request order. */

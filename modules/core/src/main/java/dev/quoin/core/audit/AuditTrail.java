@@ -45,7 +45,8 @@ final class AuditTrail implements CallObserver {
 
     @Override
     public void ended(StatusCode code, String text, long atNanos, long nanos) {
-        // If this member had not applied the login when the call began, it recognizes the token by now.
+        // If the caller was unknown when the call began, resolve it again. This member may have applied the caller's
+        // login only since then.
         Caller known = caller == null ? caller() : caller;
         hook.onAudit(new AuditRecord(
                 known == null ? Caller.ANONYMOUS : known,

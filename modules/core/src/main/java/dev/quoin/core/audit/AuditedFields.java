@@ -8,7 +8,8 @@ import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The fields of a message that may be audited. All other fields are secrets, values or irrelevant, and are never read.
+ * The fields of a message that may be audited. The audit code never reads the other fields, because they hold secrets,
+ * stored values or irrelevant data.
  */
 final class AuditedFields {
     /** Audits no field. */

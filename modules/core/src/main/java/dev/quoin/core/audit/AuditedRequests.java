@@ -12,8 +12,8 @@ import dev.quoin.protocol.method.EtcdMethods;
 import dev.quoin.protocol.rpc.*;
 
 /**
- * The request fields that the audit log may contain, by method. The switch has no default, so a new method does not
- * compile until it is listed.
+ * The request fields that the audit log may contain, by method. The switch has no default case, so after an API method
+ * is added, this class does not compile until the method is listed here.
  */
 final class AuditedRequests {
     private static final AuditedFields RANGE =

@@ -12,7 +12,10 @@ import dev.quoin.protocol.method.EtcdMethods;
 import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 
-/** Reports every watch request to an audit hook, because a stream carries many watches and may never end. */
+/**
+ * Reports every watch request to an audit hook. One audit record per stream would not be enough, because a stream
+ * carries many watches and may never end.
+ */
 public final class AuditedWatches implements WatchRules {
     private final WatchRules rules;
     private final Callers callers;

@@ -14,14 +14,18 @@ import java.util.TreeMap;
 
 /**
  * The data directory IDs of the members, by member ID. etcd has no such IDs, so an export stores them in a row that
- * etcd ignores. The members then still recognize each other after the directory is imported again.
+ * etcd ignores. With that row, the members still recognize each other after an exported directory is imported back into
+ * Quoin.
  */
 final class DirectoryIds {
     private static final int PAIR = 2 * Long.BYTES;
 
     private DirectoryIds() {}
 
-    /** Encodes pairs of member ID and directory ID. The exported member may not have published its own ID yet. */
+    /**
+     * Encodes pairs of member ID and directory ID. The exported member's directory ID is passed in separately, because
+     * that member may not have published it to the cluster yet.
+     */
     static byte[] row(ReadView view, long member, long directoryId) {
         Map<Long, Long> directoryIds = new TreeMap<>();
         for (Member known : ClusterTable.members(view)) {
@@ -51,9 +55,9 @@ final class DirectoryIds {
     }
 
     /**
-     * Sets the directory ID in a logged request that publishes member attributes. An etcd member that ran on the
-     * directory published its name without an ID. If the database has no directory IDs, all directories are new, and
-     * the IDs in the log are obsolete.
+     * Corrects the directory ID in a logged request that publishes member attributes. A request that etcd wrote has no
+     * directory ID, so this method takes the ID from {@code directoryIds}. An empty {@code directoryIds} means that all
+     * data directories count as new. In that case, any ID in the request is obsolete and is removed.
      */
     static ByteString of(ByteString command, Map<Long, Long> directoryIds) throws InvalidProtocolBufferException {
         InternalRaftRequest request = InternalRaftRequest.parseFrom(command);

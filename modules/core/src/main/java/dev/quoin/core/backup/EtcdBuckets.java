@@ -2,7 +2,7 @@ package dev.quoin.core.backup;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
-/** The names of etcd's buckets, and of the single values in them. */
+/** The names of etcd's buckets, and the keys of individual values in those buckets. */
 final class EtcdBuckets {
     static final byte[] KEY = name("key");
     static final byte[] LEASE = name("lease");
@@ -28,7 +28,7 @@ final class EtcdBuckets {
     /** In {@link #META}: the revision up to which history has been removed. */
     static final byte[] FINISHED_COMPACT = name("finishedCompactRev");
 
-    /** In {@link #META}, only in files that Quoin wrote: the data directory IDs. etcd ignores it. */
+    /** The key in {@link #META} that holds the data directory IDs. Only Quoin writes this key, and etcd ignores it. */
     static final byte[] DIRECTORY_IDS = name("quoinLives");
 
     /** In {@link #CLUSTER}: the cluster version, as text. */

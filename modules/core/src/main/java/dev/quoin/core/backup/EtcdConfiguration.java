@@ -25,9 +25,10 @@ import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Computes the Raft configuration of a stopped etcd member at its consistent index. etcd 3.7 takes it from the members
- * bucket. Earlier versions take it from the newest snapshot and replay the WAL. Changes after the consistent index are
- * not included: they stay in the log, and take effect when the imported member applies them.
+ * Computes the Raft configuration that a stopped etcd member had at its consistent index. etcd 3.7 takes the
+ * configuration from the members bucket. Earlier versions start from the newest snapshot and replay the WAL. The result
+ * does not include changes after the consistent index. Those changes stay in the log, and take effect when the imported
+ * member applies them.
  */
 final class EtcdConfiguration {
     private static final String LAST_VERSION_THAT_REPLAYS = "3.6.0";
@@ -60,7 +61,8 @@ final class EtcdConfiguration {
         }
         EtcdConfiguration replay = new EtcdConfiguration(stored, start);
         changes(log, snapshot.getIndex(), database.consistentIndex()).forEach(replay::apply);
-        // etcd 3.4 does not advance the consistent index for a membership change, so its buckets can be ahead.
+        // Drop the members that the database lists as removed. etcd 3.4 does not advance the consistent index for a
+        // membership change, so the database can already reflect changes after that index.
         replay.voters.removeIf(stored::isRemoved);
         replay.learners.removeIf(stored::isRemoved);
         if (replay.voters.isEmpty()) {
@@ -102,7 +104,10 @@ final class EtcdConfiguration {
         }
     }
 
-    /** Returns the membership changes in the index range (after, upTo] that no later entry has overwritten. */
+    /**
+     * Returns the membership changes in the index range (after, upTo]. Omits changes that a later WAL entry has
+     * overwritten.
+     */
     private static List<MemberChange> changes(EtcdWal log, long after, long upTo) throws IOException {
         NavigableMap<Long, Entry> found = new TreeMap<>();
         try (EtcdWal.Entries entries = log.entriesAfter(after)) {
@@ -138,7 +143,10 @@ final class EtcdConfiguration {
         }
     }
 
-    /** Adds a member, unless etcd rejected the addition. Such an addition is in the WAL, but not in the database. */
+    /**
+     * Adds a member, unless etcd rejected the addition. A rejected addition appears in the WAL, but not in the
+     * database.
+     */
     private void add(Set<Long> role, long id) {
         if (stored.mentions(id) && !voters.contains(id) && !learners.contains(id)) {
             role.add(id);

@@ -20,8 +20,8 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Read-only access to the data directory of a stopped etcd 3.4 to 3.7 member: its database and the log entries that it
- * has not applied.
+ * Provides read-only access to the data directory of a stopped etcd member, for etcd 3.4 to 3.7. Exposes the member's
+ * database, and the log entries that the member has not applied.
  */
 public final class EtcdDirectory implements Closeable {
     private final EtcdFile database;
@@ -65,7 +65,7 @@ public final class EtcdDirectory implements Closeable {
         }
     }
 
-    /** Opens the newest database. A member that stopped while it installed a snapshot has two. */
+    /** Opens the newest database file. There are two if the member stopped while it was installing a snapshot. */
     private static EtcdFile newest(Path db, Path snap, @Nullable Snapshot snapshot) throws IOException {
         EtcdFile own = EtcdFile.open(db, 0);
         if (snapshot == null || snapshot.getIndex() <= own.consistentIndex()) {
@@ -128,7 +128,10 @@ public final class EtcdDirectory implements Closeable {
         return Math.max(index, log.lastIndex());
     }
 
-    /** Returns a one-line description of the torn write discarded at the end of the log, or null if there is none. */
+    /**
+     * Returns a one-line description of the torn write at the end of the log, or null if there is none. A torn write is
+     * discarded.
+     */
     public @Nullable String torn() {
         return log.torn();
     }

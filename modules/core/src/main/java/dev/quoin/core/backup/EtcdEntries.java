@@ -18,9 +18,9 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Converts log entries between etcd's format and Quoin's. Requests are identical. The context of a membership change is
- * JSON in etcd and an encoded member here. etcd before 3.6 also uses v2 requests for member attributes and the cluster
- * version.
+ * Converts log entries between etcd's format and Quoin's. Requests are encoded the same way in both formats, with one
+ * exception: etcd versions before 3.6 use v2 requests to set member attributes and the cluster version. Membership
+ * changes differ in their context. The context is JSON in etcd, and an encoded {@code Member} message in Quoin.
  */
 final class EtcdEntries {
     private static final byte[] NO_DATA = new byte[0];
@@ -64,7 +64,7 @@ final class EtcdEntries {
     }
 
     /**
-     * Converts the changes of one entry, which all get the first change's context. An empty list ends a joint
+     * Converts the membership changes of one entry. Each change gets the entry's context. An empty list ends a joint
      * configuration.
      */
     private static List<MemberChange> fromEtcd(ConfChangeV2 change) {
@@ -83,7 +83,9 @@ final class EtcdEntries {
         return new MemberChange(kind, id, contextFromEtcd(id, context).toByteArray());
     }
 
-    /** Converts a context. A promotion is represented as an addition with an empty context. */
+    /**
+     * Converts the context of a membership change. Quoin represents a promotion as an addition with an empty context.
+     */
     private static ByteString contextFromEtcd(long id, ByteString json) {
         return json.isEmpty() || EtcdJson.promotes(json.toByteArray())
                 ? ByteString.EMPTY
@@ -96,7 +98,7 @@ final class EtcdEntries {
     /**
      * Converts an entry to etcd's format.
      *
-     * @param version the upper limit for cluster version changes
+     * @param version the highest cluster version that the converted entry may set
      */
     static Entry toEtcd(LoggedEntry entry, String version) {
         try {

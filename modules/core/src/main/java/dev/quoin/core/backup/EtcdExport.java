@@ -58,7 +58,7 @@ public final class EtcdExport {
      * Writes a data directory.
      *
      * @param directory the empty target directory
-     * @param version the lowest etcd version that must be able to start from it, such as 3.6.0
+     * @param version the lowest etcd version that must be able to start from the directory, such as 3.6.0
      * @param progress receives the bytes written and the total size
      */
     public static void run(

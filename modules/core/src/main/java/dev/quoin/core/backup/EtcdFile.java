@@ -114,7 +114,9 @@ public final class EtcdFile implements Closeable {
         return bucket;
     }
 
-    /** Returns a value of the {@code meta} bucket, which must have the given size, or null if it is absent. */
+    /**
+     * Returns a value from the {@code meta} bucket, or null if the key is absent. The value must have the given size.
+     */
     byte @Nullable [] meta(byte[] name, int size) throws IOException {
         byte[] value = required(EtcdBuckets.META).get(name);
         if (value != null && value.length != size) {

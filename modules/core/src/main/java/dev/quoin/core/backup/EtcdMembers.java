@@ -17,13 +17,14 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * The membership rows of an etcd database. None of them is reliable alone:
+ * The membership rows of an etcd database. etcd stores the membership in two places: {@code confState} and the
+ * membership buckets. Neither source is reliable alone:
  *
  * <ul>
- *   <li>etcd never starts from {@code confState}. After a restore it holds the voters of the backup until the next
- *       membership change.
- *   <li>Before 3.7, etcd does not take Raft's configuration from the buckets. They can contain members of the cluster
- *       before a restore, and can list a promoted member as a learner.
+ *   <li>etcd never uses {@code confState} at startup. After a restore, {@code confState} still lists the backup's
+ *       voters. It is corrected only by the next membership change.
+ *   <li>Before 3.7, etcd does not take Raft's configuration from the buckets. After a restore, the buckets can still
+ *       contain members of the original cluster. They can also list a promoted member as a learner.
  * </ul>
  */
 final class EtcdMembers {
@@ -64,7 +65,10 @@ final class EtcdMembers {
         }
     }
 
-    /** Returns the configuration of the members bucket, with promotions that only {@code confState} has recorded. */
+    /**
+     * Returns the configuration according to the members bucket, plus any promotions that are recorded only in
+     * {@code confState}.
+     */
     Membership configuration() {
         Set<Long> voters = new HashSet<>();
         Set<Long> learners = new HashSet<>();
@@ -90,7 +94,10 @@ final class EtcdMembers {
         return removed.contains(id) && !contains(id);
     }
 
-    /** Returns the members of a configuration in their roles. A member that the bucket lacks has no name or URLs. */
+    /**
+     * Returns the members of a configuration, each marked as a voter or a learner. If the members bucket has no row for
+     * a member, that member is returned without a name or URLs.
+     */
     List<Member> members(Membership configuration) {
         List<Member> result = new ArrayList<>();
         for (long id : ids(configuration)) {
@@ -102,7 +109,10 @@ final class EtcdMembers {
         return result;
     }
 
-    /** Returns the removed members that are not in a configuration. A restore can reuse the ID of a removed member. */
+    /**
+     * Returns the IDs of removed members, except for IDs that are in the given configuration. Such IDs can exist
+     * because a restore can reuse the ID of a removed member.
+     */
     List<Long> removed(Membership configuration) {
         Set<Long> current = ids(configuration);
         return removed.stream().filter(id -> !current.contains(id)).toList();

@@ -17,13 +17,19 @@ import org.jspecify.annotations.Nullable;
  * a few pages in memory. Used by one thread.
  */
 public final class EtcdSnapshot implements SnapshotSource {
-    /** The version reported to etcd before 3.7 if the cluster has no version yet. */
+    /**
+     * The placeholder for a cluster version that has not been set yet. It is reported to peers that run an etcd version
+     * before 3.7.
+     */
     private static final String NO_VERSION = "3.0.0";
 
     /**
-     * The highest cluster version written to a snapshot. etcd exits if a database's cluster version is above its own,
-     * and an older etcd member may already have joined during a rollback from Quoin. Every receiver therefore gets the
-     * lowest version that can share a cluster. The leader later sends the actual version to members that support it.
+     * The highest cluster version that is written to a snapshot. This is the oldest etcd version that can run in a
+     * cluster with Quoin.
+     *
+     * <p>During a rollback from Quoin, an older etcd member may already have joined. etcd exits if a database's cluster
+     * version is above its own version, so the limit applies to every receiver. The leader later sends the actual
+     * cluster version to the members that support that version.
      */
     private static final String MAX_CLUSTER_VERSION = "3.5.0";
 
@@ -59,7 +65,8 @@ public final class EtcdSnapshot implements SnapshotSource {
     }
 
     /**
-     * Fills an empty backend with a snapshot received from etcd, and puts the state under etcd's rules.
+     * Fills an empty backend with a snapshot that was received from etcd. Also records in the backend that the
+     * etcd-compatible state machine rules apply.
      *
      * @param file the snapshot; the caller closes it
      * @throws IOException naming the invalid page or row
@@ -75,7 +82,10 @@ public final class EtcdSnapshot implements SnapshotSource {
         return meta;
     }
 
-    /** Returns the members as a v2 store, which etcd before 3.7 expects ahead of the file. */
+    /**
+     * Returns the members encoded as a v2 store. etcd before 3.7 expects to receive that store before the database
+     * file.
+     */
     @Override
     public byte[] announcement() {
         return V2Store.of(view.backend(), meta.index(), version == null ? NO_VERSION : version);

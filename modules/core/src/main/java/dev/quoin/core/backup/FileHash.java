@@ -36,12 +36,18 @@ public record FileHash(int hash, long revision, long compacted) {
         return new FileHash((int) walk.crc.getValue(), revision, walk.compacted);
     }
 
-    /** Makes three passes over the bucket. The rows that a compaction would keep are known only after the second. */
+    /**
+     * Computes the hash in three passes over the key bucket. The first pass finds the last revision, the second finds
+     * the rows that a compaction would keep, and the third hashes the rows.
+     */
     private static final class Walk {
         private final EtcdFile file;
         private final long compacted;
         private final CRC32C crc = new CRC32C();
-        /** The ordinal of each key's latest row, negated for a tombstone. Filled only if there was a compaction. */
+        /**
+         * Maps the hash of each key to the row number of the key's latest row. The number is negated if that row is a
+         * tombstone. Filled only if there was a compaction.
+         */
         private final LongMap inForce = new LongMap();
 
         private long live;
@@ -99,7 +105,8 @@ public record FileHash(int hash, long revision, long compacted) {
                 return true;
             }
             if (live == 0) {
-                // If no key would be kept, etcd treats the empty set as "no filter".
+                // etcd filters the compacted rows by the set of keys that the compaction would keep. If that set is
+                // empty, etcd does not apply the filter.
                 return !revision.tombstone() || revision.main() < compacted;
             }
             return !revision.tombstone() && inForce.get(LongMap.hash(KvRecord.keyOf(value))) == ordinal;

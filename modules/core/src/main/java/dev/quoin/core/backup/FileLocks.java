@@ -6,9 +6,9 @@ import java.nio.file.Path;
 import java.util.stream.Stream;
 
 /**
- * Detects whether a process holds an {@code flock} lock, which etcd uses, on a file. Java's file locks are of a
- * different kind and do not conflict with it, so this class reads the kernel's lock list. If the list is unavailable,
- * the check passes.
+ * Detects whether a process holds an {@code flock} lock on a file. etcd locks its files this way. Java uses a different
+ * kind of file lock, which does not conflict with {@code flock} locks. This class therefore reads the kernel's list of
+ * locks instead of trying to lock the file. If that list is unavailable, the file is assumed to be unlocked.
  */
 final class FileLocks {
     private static final Path LISTED = Path.of("/proc/locks");

@@ -14,7 +14,8 @@ import java.nio.ByteBuffer;
 
 /**
  * etcd's {@code key} bucket: all versions of all keys in revision order. The revision table provides the order and the
- * location of each version. The size is computed by scanning the version tables in their own order.
+ * location of each version. Computing the bucket's size needs no order, so that computation sequentially scans each
+ * table that stores versions.
  */
 final class KeyBucket implements BucketSource {
     private final StoreView view;

@@ -12,13 +12,15 @@ import dev.quoin.core.store.Tables;
 import dev.quoin.etcd.files.bbolt.Rows;
 import java.nio.ByteBuffer;
 
-/** The rows of {@link KeyBucket}. Memory does not grow with the size of a revision. */
+/** The rows of {@link KeyBucket}. Memory use does not depend on the number of changes in a revision. */
 final class KeyRows implements Rows {
     private final StoreView view;
     private final Cursor journal;
 
     private final RevisionChanges changes = new RevisionChanges();
-    /** The revision bump, until its row has been returned. */
+    /**
+     * The revision to which a restore bumped the store. Reset to {@code NONE} once the row for it has been returned.
+     */
     private long bump;
 
     private boolean begun;
@@ -50,7 +52,8 @@ final class KeyRows implements Rows {
                 }
                 on = changes.load(journal);
             } else if (change.deletedPut() == null || change.row().revision() > view.compacted()) {
-                // As in etcd, a compaction removes a superseded version, although the row that holds it remains.
+                // The condition above skips a superseded version that has been compacted. Quoin still stores the row
+                // that contains such a version, but etcd would have removed the version.
                 show(change);
                 return true;
             }

@@ -5,11 +5,15 @@ import com.google.protobuf.InvalidProtocolBufferException;
 import dev.quoin.protocol.internal.InternalRaftRequest;
 
 /**
- * Translates logged requests for the state machine. An etcd member before 3.6 proposes some requests in v2 format and
- * expects them back unchanged, so the log keeps the original and translation happens here.
+ * Translates logged requests for the state machine. etcd versions before 3.6 propose some requests in the v2 format,
+ * and expect replication to deliver those requests unchanged. The log therefore keeps the original request, and this
+ * class translates the request when it is read.
  */
 public final class LoggedRequests {
-    /** The first byte of a v2 request is the tag of its ID or its method. A v3 request starts with neither. */
+    /**
+     * The tag of a v2 request's ID field. A v2 request starts with this tag or with the tag of its method field. A v3
+     * request starts with neither.
+     */
     private static final byte ID = 0x08;
 
     private static final byte METHOD = 0x12;

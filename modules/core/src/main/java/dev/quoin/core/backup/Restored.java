@@ -37,8 +37,9 @@ public final class Restored {
     }
 
     /**
-     * Returns the log of a restored member. It starts after the additions of the founding members, so that a member
-     * that joins later must receive a snapshot. With a log that starts at index 1, it would miss the restored state.
+     * Returns the log of a restored member. The log omits the entries that add the founding members, and starts after
+     * them. This forces the leader to send a snapshot to any member that joins later. If the log started at index 1,
+     * such a member would only replay the log and would never get the restored state.
      */
     public static LogSeed log(InitialMembers founders) {
         Set<Long> voters = founders.members().stream().map(Member::getID).collect(Collectors.toSet());
@@ -47,7 +48,10 @@ public final class Restored {
         return new LogSeed(state, TERM, 0, state.index(), Collections.emptyIterator());
     }
 
-    /** Returns an empty log for a member that keeps only its state and switches to another consensus engine. */
+    /**
+     * Returns an empty log for a member that switches to another consensus engine. Such a member keeps its state but
+     * not its old log.
+     */
     public static LogSeed emptyLog(StorageBackend backend) {
         Store.Pinned pinned = Store.open(backend).pin();
         try (StoreView view = pinned.view()) {
@@ -57,7 +61,10 @@ public final class Restored {
         }
     }
 
-    /** Fills a backend with the state of an etcd member that stays in its cluster, and returns its log. */
+    /**
+     * Fills a backend with the state of an etcd member that is migrating to Quoin and stays in its cluster. Returns
+     * that member's log.
+     */
     public static LogSeed takeOver(EtcdDirectory etcd, StorageBackend backend, LongConsumer progress)
             throws IOException {
         Membership configuration = etcd.configuration();

@@ -48,8 +48,8 @@ public final class Restorer {
      * @param term the term of that entry
      * @param bumpRevision the amount added to the current revision; if positive, all history is marked as compacted
      * @param members the members, or null to use those of the file
-     * @param configuration the Raft configuration at the index, which selects among the members of the file; null to
-     *     derive it from the members
+     * @param configuration the Raft configuration at {@code index}, which determines which of the file's members are
+     *     kept. If null, the configuration is derived from the members
      */
     public record Target(
             long index,
@@ -225,7 +225,7 @@ public final class Restorer {
         Long done = file.compactedDone();
         long floor = compacted == null ? 0 : compacted;
         if (target.bumpRevision() > 0) {
-            // Like etcdutl, count from 0 in an empty store, although such a store is at revision 1.
+            // An empty store is at revision 1, but etcdutl adds the bump to revision 0 in that case. Do the same.
             long bumped = Math.addExact(Math.max(lastRevision, floor), target.bumpRevision());
             bump(bumped);
             compacted = bumped;

@@ -3,11 +3,11 @@ package dev.quoin.core.backup;
 import java.nio.ByteBuffer;
 
 /**
- * A key of etcd's bucket {@code key}: main revision (8), an underscore, the position within it (8), and for a deletion
- * the mark {@code t}.
+ * A key in etcd's {@code key} bucket. It consists of the main revision (8 bytes), an underscore, the sub-revision (8
+ * bytes) and, for a deletion, the suffix {@code t}.
  *
  * @param main the revision
- * @param sub the position of the change among those of the revision
+ * @param sub the position of the change among the changes of that revision
  * @param tombstone whether the change is a deletion
  */
 record RevisionKey(long main, long sub, boolean tombstone) {

@@ -28,7 +28,7 @@ public final class SnapshotChecksum {
      *
      * @param path used in messages
      * @param progress receives the number of bytes read so far
-     * @throws ChecksumException if they differ
+     * @throws ChecksumException if the content does not match the checksum
      */
     public static void verify(Path path, DiskFile file, LongConsumer progress) throws IOException {
         MessageDigest digest = Backup.sha256();

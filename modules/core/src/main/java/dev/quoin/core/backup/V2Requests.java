@@ -20,9 +20,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Translates the v2 requests with which etcd before 3.6 publishes member names and the cluster version. They appear in
- * the log either bare or in field 2 of a v3 request. These become v3 requests; all other v2 requests become empty
- * entries.
+ * Translates v2 requests. etcd versions before 3.6 write such requests to the log. A v2 request appears either on its
+ * own or in field 2 of a v3 request. Requests that publish a member's name or the cluster version become v3 requests.
+ * All other v2 requests become empty entries.
  */
 final class V2Requests {
     private static final int V2_FIELD = 2;
@@ -43,7 +43,8 @@ final class V2Requests {
         try {
             request = InternalRaftRequest.parseFrom(data);
         } catch (InvalidProtocolBufferException e) {
-            // A bare v2 request has its path in a field where v3 expects a message.
+            // The data may be a v2 request without a v3 wrapper. Such a request cannot be parsed as v3, because v2
+            // stores its path string in a field where v3 expects a message.
             V2 bare = read(data);
             if (!METHODS.contains(bare.method)) {
                 throw e;

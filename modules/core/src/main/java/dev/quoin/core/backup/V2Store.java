@@ -12,8 +12,8 @@ import java.util.Deque;
 import java.util.List;
 
 /**
- * The cluster's membership and version as an etcd v2 store. etcd before 3.7 reads it from the snapshot file at startup.
- * It only duplicates information in the database.
+ * The cluster's membership and version as an etcd v2 store. etcd before 3.7 reads this store from the snapshot file at
+ * startup. The store only duplicates information that is also in the database.
  */
 final class V2Store {
     private final long index;

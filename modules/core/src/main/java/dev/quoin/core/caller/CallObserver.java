@@ -23,7 +23,10 @@ public interface CallObserver {
     /** Called for each message of a stream. The buffer is valid only until this returns. */
     default void received(ByteBuffer message) {}
 
-    /** Returns the caller to record in the log with the call's request, possibly with a trace mark. */
+    /**
+     * Returns the caller that is stored in the log with the call's request. An observer may add a trace mark to the
+     * caller, so that other members recognize the request as traced.
+     */
     default Caller tagCaller(Caller caller) {
         return caller;
     }

@@ -8,12 +8,18 @@ import dev.quoin.protocol.internal.RequestHeader;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** A user, and the auth revision at which the user was authenticated. It is stored in the log with the request. */
+/**
+ * A user, and the auth revision at which the user was authenticated. Both are stored in the log with the user's
+ * request.
+ */
 public final class Caller {
     /** The caller if the client sent no credentials or authentication is disabled. */
     public static final Caller ANONYMOUS = new Caller("", 0, false, null);
 
-    /** The private field of etcd's {@code RequestHeader} that holds the trace mark. Members without tracing skip it. */
+    /**
+     * The number of the field that holds the trace mark, which identifies a traced request. Quoin adds this field to
+     * etcd's {@code RequestHeader}. Members without tracing ignore the field.
+     */
     public static final int MARK_FIELD_NUMBER = PrivateFields.NUMBER;
 
     private final String username;
@@ -33,7 +39,7 @@ public final class Caller {
         this.headerFields = (mark == null ? fields : fields.bytes(MARK_FIELD_NUMBER, mark)).toByteArray();
     }
 
-    /** Returns a caller. Reuse it for requests of the same user, because it caches its encoded form. */
+    /** Returns a caller. Reuse the instance for requests of the same user, because it caches its encoded form. */
     public static Caller of(String username, long authRevision) {
         return username.isEmpty() && authRevision == 0 ? ANONYMOUS : new Caller(username, authRevision, false, null);
     }
@@ -64,7 +70,8 @@ public final class Caller {
     }
 
     /**
-     * Returns true if an authentication provider's token names the user. Known only on the member that got the call.
+     * Returns true if the user was identified by an authentication provider's token. This is known only on the member
+     * that received the call.
      */
     public boolean isFromProvider() {
         return fromProvider;

@@ -9,8 +9,9 @@ import dev.quoin.protocol.rpc.RequestOp;
 import dev.quoin.protocol.rpc.TxnRequest;
 
 /**
- * Rejects requests that add data while any member has a NOSPACE alarm, and all changes to keys and leases during a
- * CORRUPT alarm. Alarms are replicated state, so all members reject the same requests. Used by the apply thread.
+ * Rejects requests while an alarm is active. If any member has a NOSPACE alarm, requests that add data are rejected.
+ * During a CORRUPT alarm, all changes to keys and leases are rejected. Alarms are replicated state, so all members
+ * reject the same requests. Used by the apply thread.
  */
 public final class AlarmGate {
     private boolean noSpace;

@@ -4,8 +4,8 @@ import dev.quoin.core.wire.PrivateFields;
 import dev.quoin.protocol.rpc.AlarmRequest;
 
 /**
- * Marks alarms that a member raises automatically, in a field that etcd's {@code AlarmRequest} does not have. An
- * operator's alarms have no mark.
+ * Marks the alarms that a member raises automatically. The mark is an extra field that Quoin adds to etcd's
+ * {@code AlarmRequest}. Alarms that an operator raises have no mark.
  */
 final class AlarmOrigin {
     private AlarmOrigin() {}

@@ -42,7 +42,7 @@ public final class AlarmRaiser {
         propose(AlarmAction.ACTIVATE, type, memberId, done);
     }
 
-    /** Proposes to clear an alarm; otherwise like {@link #raise}. */
+    /** Proposes to clear an alarm. The parameters are the same as for {@link #raise}. */
     public void clear(AlarmType type, long memberId, Runnable done) {
         propose(AlarmAction.DEACTIVATE, type, memberId, done);
     }

@@ -15,8 +15,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The active alarms. A row's key is the alarm type (4 bytes) and the member ID (8 bytes). Its value is empty if an
- * operator raised the alarm, and one byte if the member raised it automatically and so may also clear it.
+ * The active alarms. A row's key is the alarm type (4 bytes) and the member ID (8 bytes). The row's value is empty if
+ * an operator raised the alarm, and one byte if a member raised it automatically. Only in the second case may the
+ * member also clear the alarm automatically.
  */
 public final class Alarms {
     private static final byte[] OWN = {1};
@@ -63,7 +64,10 @@ public final class Alarms {
         return list(view, type.getNumber());
     }
 
-    /** Returns the alarms of a numeric type, which may be known only to a newer server. Type 0 selects all alarms. */
+    /**
+     * Returns the alarms of a type. Type 0 selects all alarms. The type is passed as a number, so that this method also
+     * accepts types from newer server versions.
+     */
     public static List<AlarmMember> list(ReadView view, int type) {
         List<AlarmMember> alarms = new ArrayList<>();
         try (Cursor rows = view.cursor(Tables.ALARM, null, null)) {

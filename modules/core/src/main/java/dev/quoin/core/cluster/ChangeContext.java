@@ -7,9 +7,9 @@ import dev.quoin.protocol.rpc.Member;
 import java.io.IOException;
 
 /**
- * Encodes the context of a membership change in the log. Under etcd's rules it is etcd's JSON. Under the legacy rules
- * it is the encoded API member, or empty for a promotion. The first byte distinguishes the formats, so an entry keeps
- * its meaning when the rules change.
+ * Encodes the context of a membership change in the log. The format depends on the {@link StateRules} in force. Under
+ * etcd's rules, the context is etcd's JSON. Under the legacy rules, it is the encoded {@code Member} message, or empty
+ * for a promotion. The first byte distinguishes the formats, so an entry keeps its meaning when the rules change.
  */
 public final class ChangeContext {
     private static final byte JSON = '{';
@@ -51,15 +51,17 @@ public final class ChangeContext {
     }
 
     /**
-     * Returns the learner limit for a change. If the change carries none, there is no limit under the legacy rules, and
-     * this member's configured limit applies under etcd's rules.
+     * Returns the learner limit that a change carries. If the change carries no limit, the result depends on the
+     * change's format. For etcd's JSON format, the result is {@code ownLimit}. For the legacy format, the number of
+     * learners is unlimited.
      */
     static long maxLearners(MemberChange change, Member member, long ownLimit) {
         return isJson(change) ? EtcdJson.learnerLimit(change.context(), ownLimit) : LearnerLimit.of(member);
     }
 
     /**
-     * Decodes the member of a change. It gets its name later, when it publishes its attributes.
+     * Decodes the member that a change refers to. The member has no name yet; it gets one when it publishes its
+     * attributes.
      *
      * @throws InvalidProtocolBufferException if the context is malformed
      */

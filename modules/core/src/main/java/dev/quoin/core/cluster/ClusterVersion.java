@@ -4,7 +4,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The etcd API version that all members support, such as {@code 3.7.0}. Only the major and minor numbers matter. As in
- * etcd, the leader decides it.
+ * etcd, the leader decides the cluster version.
  */
 public final class ClusterVersion {
     /** The version of a new cluster until all members have reported theirs. */
@@ -32,7 +32,7 @@ public final class ClusterVersion {
             return null;
         }
         if (target != null) {
-            // One minor version at a time.
+            // A downgrade goes down by only one minor version at a time.
             return isNextAbove(agreed, target) && isNextAbove(lowest, target) ? of(target) : null;
         }
         return isAbove(lowest, agreed) ? of(lowest) : null;

@@ -3,7 +3,10 @@ package dev.quoin.core.cluster;
 import dev.quoin.core.wire.PrivateFields;
 import dev.quoin.protocol.membership.ClusterMemberAttrSetRequest;
 
-/** The data directory ID that a member publishes with its name, in a field that etcd's message does not have. */
+/**
+ * Reads and writes the data directory ID that a member publishes together with its name. The ID is in an extra field
+ * that Quoin adds to etcd's message.
+ */
 public final class DirectoryIdField {
     private DirectoryIdField() {}
 

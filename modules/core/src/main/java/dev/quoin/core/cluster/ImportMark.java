@@ -10,8 +10,9 @@ import dev.quoin.core.store.Tables;
 import java.nio.ByteBuffer;
 
 /**
- * Records the last log index of a member imported from etcd. The import counts as unconfirmed until the member has
- * applied a later entry, which its cluster must have committed. So the mark never needs to be removed.
+ * Records the last log index that a member had when it was imported from etcd. The import is unconfirmed until the
+ * member has applied an entry after that index. Only such an entry proves that the cluster has committed something new.
+ * {@link #isUnconfirmed} compares the recorded index with the applied index, so the record never needs to be removed.
  */
 public final class ImportMark {
     private static final byte[] ROW = "imported".getBytes(US_ASCII);
@@ -27,7 +28,7 @@ public final class ImportMark {
         backend.sync();
     }
 
-    /** Returns whether the data was imported and has applied no entry beyond the imported log. */
+    /** Returns whether the data was imported and the member has not yet applied any entry after the imported log. */
     public static boolean isUnconfirmed(StorageBackend backend) {
         try (ReadView view = backend.openView()) {
             ByteBuffer found = view.get(Tables.META, ROW);

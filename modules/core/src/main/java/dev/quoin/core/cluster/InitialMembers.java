@@ -65,7 +65,7 @@ public final class InitialMembers {
                 .toList();
     }
 
-    /** Creates the change that adds a voter, for cases that need no agreement from other members. */
+    /** Creates a change that adds a voter without agreement from other members, such as when forcing a new cluster. */
     public static MemberChange addition(long id, List<String> peerUrls) {
         Member member = Member.newBuilder().setID(id).addAllPeerURLs(peerUrls).build();
         return new MemberChange(MemberChange.Kind.ADD_VOTER, id, member.toByteArray());

@@ -3,7 +3,7 @@ package dev.quoin.core.cluster;
 import java.util.List;
 
 /**
- * The description of a cluster that a node without data fetches from one of its members.
+ * The description of a cluster. A node that has no data yet fetches this description from a member of the cluster.
  *
  * @param id the cluster ID
  * @param members the members

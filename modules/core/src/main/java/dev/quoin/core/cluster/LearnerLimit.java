@@ -5,9 +5,9 @@ import dev.quoin.core.wire.PrivateFields;
 import dev.quoin.protocol.rpc.Member;
 
 /**
- * The maximum number of learners, as configured on the member that proposes a learner. It is sent with the proposal, in
- * a field that etcd's {@code Member} does not have, so that all members reach the same decision even if their
- * configurations differ.
+ * The maximum number of learners. A member that proposes to add a learner includes its own configured limit in the
+ * proposal. All members therefore reach the same decision, even if their configurations differ. The limit is encoded in
+ * an extra field that etcd's {@code Member} message does not define.
  */
 public final class LearnerLimit {
     private LearnerLimit() {}

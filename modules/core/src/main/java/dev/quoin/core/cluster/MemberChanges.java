@@ -30,7 +30,8 @@ public final class MemberChanges {
     /**
      * Creates an instance with a configured learner limit.
      *
-     * @param maxLearners the limit for changes proposed by etcd members, which carry none
+     * @param maxLearners the limit for changes proposed by etcd members, because such changes carry no limit of their
+     *     own
      */
     public MemberChanges(int maxLearners) {
         this.maxLearners = maxLearners;
@@ -55,7 +56,10 @@ public final class MemberChanges {
         return null;
     }
 
-    /** Returns the veto for a change that carries its own learner limit, or null if the change is valid. */
+    /**
+     * Returns the reason to reject a change, or null if the change is valid. Intended for changes that carry their own
+     * learner limit.
+     */
     public static @Nullable MemberVeto veto(ReadView state, MemberChange change) {
         return veto(state, change, MAX_LEARNERS);
     }
@@ -77,7 +81,10 @@ public final class MemberChanges {
         };
     }
 
-    /** Checks a promotion. It carries no URLs, so if the learner is gone, it must not create a member. */
+    /**
+     * Checks a promotion. If the learner no longer exists, the promotion must be rejected: it carries no URLs, so it
+     * must not create a member.
+     */
     private static @Nullable MemberVeto promotionVeto(@Nullable Member present) {
         if (present == null) {
             return MemberVeto.ID_NOT_FOUND;
@@ -131,7 +138,7 @@ public final class MemberChanges {
                         .build());
     }
 
-    /** Returns the member of a change. It exists, or the change would have been vetoed. */
+    /** Returns the stored member that a change refers to. The member exists, or the change would have been vetoed. */
     private static Member present(StoreTxn txn, MemberChange change) {
         return Objects.requireNonNull(ClusterTable.member(txn.backend(), change.memberId()));
     }

@@ -10,12 +10,12 @@ import dev.quoin.api.storage.ReadView;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The versions that a member reports, in the format of etcd's {@code /version} endpoint. Quoin adds one JSON object,
- * which etcd ignores and never sends.
+ * The versions that a member reports, in the format of etcd's {@code /version} endpoint. Quoin adds one JSON object to
+ * that format. etcd ignores the object and never sends it.
  *
  * @param server the API version that the member serves, such as {@code 3.7.1}
  * @param cluster the cluster version known to the member, such as {@code 3.7.0}
- * @param rules the highest {@link StateRules} that the member supports
+ * @param rules the highest {@link StateRules} version that the member supports
  * @param etcd whether the member runs etcd
  */
 public record MemberVersion(String server, String cluster, int rules, boolean etcd) {
@@ -33,7 +33,8 @@ public record MemberVersion(String server, String cluster, int rules, boolean et
     }
 
     /**
-     * Returns the versions of an early Quoin member that lacks the version RPC. All such members serve the same API.
+     * Returns the versions to assume for a member that runs an early Quoin release, which lacks the version RPC. All
+     * those releases serve the same API version.
      */
     public static MemberVersion early(String apiVersion) {
         return new MemberVersion(apiVersion, NOT_DECIDED, 0, false);
@@ -45,16 +46,18 @@ public record MemberVersion(String server, String cluster, int rules, boolean et
     }
 
     /**
-     * Returns true for an etcd member whose cluster version is below the agreed one, as it is after a snapshot from
-     * Quoin.
+     * Returns true if the member runs etcd and its cluster version is below the agreed one. This happens after an etcd
+     * member has installed a snapshot from Quoin.
      */
     public boolean isBehind(@Nullable String agreed) {
         return etcd && agreed != null && !cluster.equals(NOT_DECIDED) && ClusterVersion.isAbove(agreed, cluster);
     }
 
     /**
-     * Returns the reason why a member with the given API version must not join this member's cluster, or null. A newer
-     * etcd could write log entries that Quoin does not understand, and could exit on entries that Quoin writes.
+     * Checks whether a Quoin member that serves {@code apiVersion} may join the reporting member's cluster. Returns
+     * null if it may join, or else the reason why it must not. For example, it must not join if the reporting member
+     * runs an etcd release that is too new. That release could write log entries that Quoin does not understand, and
+     * Quoin's entries could make that release exit.
      */
     public @Nullable String incompatibility(String apiVersion) {
         if (etcd && !server.matches(SUPPORTED_ETCD_VERSIONS)) {

@@ -15,13 +15,14 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The version of the rules by which the state machine applies entries. All members must switch rules at the same entry.
- * The version is therefore stored in the state, and an entry raises it after all members are known to support the new
- * rules. That entry sets the cluster version and has a field that etcd's message lacks; etcd ignores the field and
- * keeps its own rules.
+ * The version of the rules by which the state machine applies entries. All members must switch rules at the same entry,
+ * so the version is stored in the replicated state. Once all members are known to support the new rules, a log entry
+ * raises the version. That entry is a request to set the cluster version, with an extra field that only Quoin knows.
+ * etcd ignores the field and keeps its own rules.
  *
- * <p>Under {@link #ETCD_RULES}, membership changes use etcd's format ({@link ChangeContext}), a simple token contains
- * the index of the entry before the login, and members compare the hash computed at a compaction.
+ * <p>{@link #ETCD_RULES} has three effects. Membership changes use etcd's format ({@link ChangeContext}). A simple auth
+ * token contains the index of the log entry that precedes the login. Members compare the hash that they computed at a
+ * compaction.
  *
  * <p>Written by the apply thread; read by any thread.
  */
@@ -81,7 +82,7 @@ public final class StateRules {
         Store.keepFromEarlierVersions(txn);
     }
 
-    /** Returns the request marked to switch the cluster to the newest rules. */
+    /** Returns a copy of the request that also switches the cluster to the newest rules. */
     public static ClusterVersionSetRequest raising(ClusterVersionSetRequest request) {
         return PrivateFields.varint(request.toBuilder(), NEWEST).build();
     }

@@ -8,9 +8,10 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Compares the stored Raft configuration with the member table. One transaction changes both, so they differ only if an
- * earlier version of Quoin took the voters of a backup from an etcd database. Such a member counts the wrong quorum.
- * Its log may have diverged already, so correcting the configuration would not be safe.
+ * Compares the stored Raft configuration with the member table. The two are always changed in the same transaction, so
+ * only a faulty import can make them differ. When an earlier version of Quoin imported an etcd database that had been
+ * restored from a backup, Quoin adopted the voters recorded in that backup. An affected member computes quorums from
+ * the wrong voters. Its log may have diverged already, so correcting the configuration would not be safe.
  */
 public final class StoredMembership {
     private StoredMembership() {}

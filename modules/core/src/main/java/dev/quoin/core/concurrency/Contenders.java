@@ -18,8 +18,8 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.LongConsumer;
 
 /**
- * The clients that wait for a lock or for leadership. A contender wins when no older key remains under its prefix. If
- * its client disconnects, its key is deleted within 1 second.
+ * The clients that wait for a lock or for leadership. Each such contender has a key, and wins when no older key remains
+ * under the same prefix. If a waiting client disconnects, its key is deleted within 1 second.
  */
 public final class Contenders {
     private static final int MAX_WAITING = 10_000;
@@ -47,7 +47,10 @@ public final class Contenders {
         return api;
     }
 
-    /** Passes on the client's lease, or grants a new one if the client names none. */
+    /**
+     * Passes a lease ID to {@code then}. If {@code named} is not 0, passes {@code named}, which is the client's lease.
+     * If {@code named} is 0, grants a new lease and passes its ID.
+     */
     void lease(Call client, long named, LongConsumer then) {
         if (named != 0) {
             then.accept(named);
@@ -115,7 +118,7 @@ public final class Contenders {
             this.giveUp = giveUp;
         }
 
-        /** Looks for the next older key. */
+        /** Looks up the key of the contender directly ahead of this one. */
         void query() {
             api.invoke(
                     client,

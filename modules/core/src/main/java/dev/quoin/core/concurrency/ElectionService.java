@@ -24,7 +24,10 @@ import dev.quoin.protocol.rpc.TxnResponse;
 import java.nio.ByteBuffer;
 import java.util.function.Consumer;
 
-/** The Election service. The oldest candidate is the leader while its key exists with the same create revision. */
+/**
+ * The Election service. The oldest candidate is the leader. It remains the leader as long as its key exists and keeps
+ * its original create revision.
+ */
 public final class ElectionService {
     private final Contenders contenders;
     private final LocalApi api;

@@ -9,9 +9,9 @@ import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A call that this member makes to its own API on behalf of a client. It presents the client's credentials, so it has
- * the same permissions, and it runs on the client's event loop. It continues after the client disconnects, because the
- * client's work must be undone.
+ * A call that this member makes to its own API on behalf of a client. The call presents the client's credentials, so it
+ * has the client's permissions, and it runs on the client's event loop. It is not cancelled when the client
+ * disconnects, because such calls are also needed to clean up after a disconnected client.
  */
 final class InnerCall extends InProcessCall {
     /** Receives the responses on the client's event loop. */

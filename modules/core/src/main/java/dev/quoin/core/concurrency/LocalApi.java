@@ -76,7 +76,8 @@ public final class LocalApi {
                 }));
         WatchRequest create =
                 WatchRequest.newBuilder().setCreateRequest(request).build();
-        // Defer the message, because a listener must not be called from inside a method of its call.
+        // Deliver the message in a separate task, because a listener must not be invoked from inside a method of the
+        // call that it listens to.
         client.loop().execute(() -> stream.onMessage(ByteBuffer.wrap(create.toByteArray())));
         return () -> client.loop().execute(stream::onCancel);
     }

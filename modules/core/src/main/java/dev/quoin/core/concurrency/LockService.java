@@ -18,7 +18,7 @@ import dev.quoin.protocol.rpc.TxnRequest;
 import dev.quoin.protocol.rpc.TxnResponse;
 import java.nio.ByteBuffer;
 
-/** The Lock service. A lock is held while its key exists: until it is unlocked or its lease expires. */
+/** The Lock service. A lock is held as long as its key exists, that is, until it is unlocked or its lease expires. */
 public final class LockService {
     private final Contenders contenders;
     private final LocalApi api;

@@ -20,7 +20,7 @@ import java.nio.ByteBuffer;
 
 /** An Observe stream. The client receives the current leader, every proclaimed value and every later leader. */
 final class Observation implements CallListener {
-    /** The maximum number of unread responses. A slower client's stream is closed rather than buffered. */
+    /** The maximum number of unread responses. If a client falls further behind, its stream is closed. */
     private static final int MAX_UNREAD = 1_000;
 
     private final LocalApi api;

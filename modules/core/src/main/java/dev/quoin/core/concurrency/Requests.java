@@ -40,7 +40,10 @@ final class Requests {
         return byAge(prefix, RangeRequest.SortOrder.ASCEND).build();
     }
 
-    /** Returns a request for the newest key under a prefix whose create revision is at most {@code maxCreated}. */
+    /**
+     * Returns a request for the newest key under a prefix. Keys with a create revision above {@code maxCreated} are
+     * ignored.
+     */
     static RangeRequest youngest(ByteString prefix, long maxCreated) {
         return byAge(prefix, RangeRequest.SortOrder.DESCEND)
                 .setMaxCreateRevision(maxCreated)

@@ -55,7 +55,10 @@ public final class CorruptionCheck {
     private long lastAtPresent;
     private long pausedUntil;
 
-    /** Creates a check that polls and sends requests on the shared agent. Hashes are never computed there. */
+    /**
+     * Creates a check that runs on the member's shared agent. The agent only polls and sends requests; it never
+     * computes a hash.
+     */
     public CorruptionCheck(
             MemberContext context,
             PeerTransport peers,
@@ -121,16 +124,20 @@ public final class CorruptionCheck {
     }
 
     /**
-     * Returns the hash point of the last compaction, as captured when it began. Falls back to the state after the
-     * compaction if this member has restarted since, or if not all members capture that point. etcd members do not take
-     * part in the fallback.
+     * Returns the hash point for the last compaction. This is normally the point that was captured when the compaction
+     * began. The captured point cannot be used if this member has restarted since then, or if some members do not
+     * capture such points. In those two cases, this method returns the point just after the compaction. The hashes of
+     * etcd members cannot be compared at that later point.
      */
     private HashPoint compaction() {
         HashPoint found = rules.isEtcdCompatible() ? hashes.lastCompaction() : null;
         return found == null ? new HashPoint(store.compacted(), store.compacted()) : found;
     }
 
-    /** Returns the current hash point. Uses one view, because a compaction could run between two reads of the store. */
+    /**
+     * Returns the current hash point. Reads both of its revisions from one view, because a compaction could run between
+     * two separate reads of the store.
+     */
     private HashPoint present() {
         try (StoreView view = store.openView()) {
             return new HashPoint(view.revision(), view.compacted());

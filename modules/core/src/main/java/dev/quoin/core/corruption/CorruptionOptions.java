@@ -5,9 +5,10 @@ import java.time.Duration;
 /**
  * Options for the corruption checks.
  *
- * @param atCompactions the interval at which the leader compares hashes at the last compaction; zero disables it
- * @param atPresent the interval at which the leader compares hashes at its current revision; zero disables it
- * @param initial whether a member compares its data with its peers' before it participates
+ * @param atCompactions how often the leader compares the members' hashes for the last compaction; zero disables this
+ *     check
+ * @param atPresent how often the leader compares the members' hashes at its current revision; zero disables this check
+ * @param initial whether a starting member compares its data with that of its peers before it rejoins the cluster
  */
 public record CorruptionOptions(Duration atCompactions, Duration atPresent, boolean initial) {
     /** The default options. */

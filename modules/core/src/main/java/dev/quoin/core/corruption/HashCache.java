@@ -8,8 +8,9 @@ import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Caches the hashes returned to clients and those computed at compactions. Compacting at a revision changes the hash of
- * that revision, so the earlier hash is still returned, with the compacted revision at which it was computed.
+ * Caches the hashes that were returned to clients or computed at compactions. Compacting at a revision changes the hash
+ * of that revision. If a client requests the hash of that revision after the compaction, this cache returns the result
+ * from before the compaction. The result includes the compacted revision that was in effect at that earlier time.
  * Thread-safe.
  */
 public final class HashCache {

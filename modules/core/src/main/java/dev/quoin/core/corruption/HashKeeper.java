@@ -62,11 +62,12 @@ public final class HashKeeper implements AutoCloseable {
     }
 
     /**
-     * Called before history is compacted up to a revision. As in etcd, members compare the hash of the range from the
-     * previous compaction to this revision, taken before the compaction. It is computed asynchronously from an
-     * immutable view. If another hash is being computed, this compaction is skipped.
+     * Starts to compute the hash for a compaction. Called before history is compacted up to {@code revision}. As in
+     * etcd, the hash is taken before the compaction. It covers the revisions from the previous compaction up to
+     * {@code revision}, and members later compare it. The hash is computed asynchronously from an immutable view. If
+     * another hash is being computed, no hash is taken for this compaction.
      *
-     * <p>Called by the apply thread, whose open batch must contain no change at or below the revision.
+     * <p>Called by the apply thread. The open batch must contain no change at or below {@code revision}.
      */
     public synchronized void compacting(long revision) {
         if (computing != null || closed) {
@@ -113,7 +114,7 @@ public final class HashKeeper implements AutoCloseable {
     }
 
     /** Called when the state is replaced. Aborts any computation on the old state before that state is discarded. */
-    // The monitor is held.
+    // The volatile update is safe, because this method is synchronized.
     @SuppressWarnings("NonAtomicVolatileUpdate")
     public synchronized void storeReplaced() {
         generation++;

@@ -6,7 +6,8 @@ import java.nio.ByteBuffer;
  * The point in history at which members compare hashes.
  *
  * @param revision the last revision included
- * @param compacted the compacted revision, or -1 if there is none; a compaction changes the hash
+ * @param compacted the compacted revision, or -1 if there is none. It is part of the point because a compaction changes
+ *     the hash
  */
 record HashPoint(long revision, long compacted) {
     byte[] encode() {

@@ -21,7 +21,7 @@ record HashReply(State state, int hash) {
         PENDING(1),
         /** The member has compacted past the requested point. */
         GONE(2),
-        /** The member did not respond. Never sent. */
+        /** The member did not respond. This state is only assigned locally, and is never sent to a peer. */
         SILENT(3);
 
         private final byte code;

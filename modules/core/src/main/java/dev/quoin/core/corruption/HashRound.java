@@ -13,8 +13,8 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One comparison. Polls each peer for its hash at one point until the peer returns it, has compacted past the point, or
- * has failed repeatedly. Thread-safe.
+ * One round of hash comparison. Polls each peer for its hash at one {@link HashPoint}, until the peer returns the hash,
+ * has compacted past that point, or has failed repeatedly. Thread-safe.
  */
 final class HashRound {
     private static final int MAX_FAILURES = 5;
@@ -45,7 +45,7 @@ final class HashRound {
         return begunNanos;
     }
 
-    /** Sends a request to each peer that has neither a final response nor a request in flight. */
+    /** Sends a request to each peer, except those that have given a final response or have a request in flight. */
     void query(PeerTransport peers) {
         others.forEach((id, urls) -> {
             URI url = begin(id, urls);

@@ -6,8 +6,8 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
- * The result of comparing hashes. As in etcd, a member that differs from a majority of all members is corrupt. If no
- * majority agrees, the whole cluster is reported, as member 0.
+ * The result of comparing hashes. As in etcd, a member is corrupt if its hash differs from the hash that a majority of
+ * all members share. If no hash has a majority, the whole cluster is reported as corrupt, using member ID 0.
  *
  * @param complete whether all members were compared
  * @param corrupt the members that differ

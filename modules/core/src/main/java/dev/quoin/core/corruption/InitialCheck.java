@@ -13,9 +13,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Compares a member's hash with its peers' before it rejoins the cluster. As in etcd, the check fails only if a hash
- * differs at the same revision and the same compacted revision. Peers that time out, lag or have compacted further are
- * skipped.
+ * Compares a member's hash with the hashes of its peers before the member rejoins the cluster. As in etcd, the check
+ * fails only if a hash differs at the same revision and the same compacted revision. Peers that time out, lag or have
+ * compacted further are skipped.
  */
 public final class InitialCheck {
     private static final Logger LOG = LoggerFactory.getLogger(InitialCheck.class);

@@ -28,7 +28,8 @@ final class HealthPage implements PageHandler {
 
     HealthPage(Checks checks, Meters meters) {
         this.checks = checks;
-        // These are counters in etcd, but their names lack the _total suffix that counters require.
+        // These metrics are counters in etcd. They are gauges here, because a counter's name must end in _total and
+        // these names do not.
         this.successes = meters.gauge("etcd_server_health_success", "The total number of successful health checks");
         this.failures = meters.gauge("etcd_server_health_failures", "The total number of failed health checks");
     }

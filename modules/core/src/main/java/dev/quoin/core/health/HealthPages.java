@@ -16,7 +16,10 @@ import java.util.Map;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** etcd's endpoints {@code /health}, {@code /livez} and {@code /readyz} with their checks, and {@code /version}. */
+/**
+ * Serves etcd's {@code /health}, {@code /livez}, {@code /readyz} and {@code /version} endpoints, including the
+ * individual health checks.
+ */
 public final class HealthPages implements Pages {
     private final Map<String, PageHandler> pages = new HashMap<>();
     private final Store store;

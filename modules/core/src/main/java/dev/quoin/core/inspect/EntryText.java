@@ -20,7 +20,8 @@ public final class EntryText {
     private EntryText() {}
 
     /**
-     * Returns etcd's entry type: 0 for a command, 1 for a single membership change, 2 for any other membership change.
+     * Returns etcd's entry type: 0 for a command, 1 for an entry with exactly one membership change, and 2 for any
+     * other membership entry.
      */
     public static int type(LoggedEntry entry) {
         return switch (entry.kind()) {

@@ -27,7 +27,8 @@ public final class KeyWrites {
     /**
      * Checks a put against the state.
      *
-     * @throws RequestException if the lease does not exist, or the put keeps the value or lease of a missing key
+     * @throws RequestException if the lease does not exist, or if the put asks to keep the current value or lease but
+     *     the key does not exist
      */
     public void check(StoreView view, PutCommand put) {
         if (put.lease() != 0 && !leases.exists(view, put.lease())) {

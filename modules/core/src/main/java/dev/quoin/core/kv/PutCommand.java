@@ -7,7 +7,10 @@ import dev.quoin.protocol.rpc.PutRequest;
 import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 
-/** A decoded {@code PutRequest} whose value stays in the request's bytes. Its thread may reuse it for many requests. */
+/**
+ * A decoded {@code PutRequest}. The value is not copied out of the request's bytes. One thread may reuse an instance
+ * for many requests.
+ */
 public final class PutCommand {
     private final WireReader reader = new WireReader();
     private final RequestSlice key = new RequestSlice();
@@ -18,7 +21,10 @@ public final class PutCommand {
     private boolean ignoreValue;
     private boolean ignoreLease;
 
-    /** Decodes the request between a buffer's position and limit. The buffer must not change while this is in use. */
+    /**
+     * Decodes the request between a buffer's position and limit. The buffer must not change while this command is in
+     * use.
+     */
     public PutCommand read(ByteBuffer request) {
         begin();
         reader.reset(request);

@@ -81,7 +81,10 @@ public record RangeQuery(
         return Wire.lengthFieldSize(field, record.remaining() - left);
     }
 
-    /** Returns how many keys to collect before sorting. Without a sort order, the limit applies before the sort. */
+    /**
+     * Returns how many keys to collect before sorting. If the request has no sort order and no revision filter, its
+     * limit is applied before the sort, so only one key beyond the limit is collected.
+     */
     long limitBeforeSorting() {
         return sortOrder == NONE && bounds.isEverything() && limit > 0 ? limit + 1 : Long.MAX_VALUE;
     }

@@ -26,7 +26,10 @@ public final class RangeRead implements AutoCloseable {
     private static final int COUNT = RangeResponse.COUNT_FIELD_NUMBER;
     /** Space for the other fields of a single-record response. */
     private static final int FRAME = 80;
-    /** The number of keys past the limit that are counted one by one before switching to block counts. */
+    /**
+     * The maximum number of keys that are counted one by one after the request's limit is reached. Any further keys are
+     * counted in bulk, from the store's per-block key counts.
+     */
     private static final int SCAN_TO_COUNT = 64;
 
     private static final long MAX_RESPONSE = Integer.MAX_VALUE - 1024;
@@ -45,12 +48,18 @@ public final class RangeRead implements AutoCloseable {
     private long sent;
     private boolean more;
     private int uncounted;
-    /** The size of the records that were measured but not appended, and the key at which they start. */
+    /**
+     * The total size of the records that {@link #measureRest} left out of the response. {@code unreadFrom} is the key
+     * of the first such record.
+     */
     private long measured;
 
     private byte @Nullable [] unreadFrom;
     private boolean sweeping;
-    /** The current step's remaining keys, and the response size at which it ends. */
+    /**
+     * The number of keys that the current step may still process. The step also ends when the response size reaches
+     * {@link #enoughBytes}.
+     */
     private int keysLeft;
 
     private long enoughBytes;
@@ -75,7 +84,7 @@ public final class RangeRead implements AutoCloseable {
     /**
      * Processes up to {@code keys} keys.
      *
-     * @param bytes ends the step early once it has produced this much
+     * @param bytes the step ends early once it has added this many bytes to the response
      * @param counting whether the step may count many keys, which takes a few milliseconds
      * @return true if the read is complete and {@link #finish} may be called
      */
@@ -102,7 +111,8 @@ public final class RangeRead implements AutoCloseable {
     /**
      * Checks the size of the response.
      *
-     * @throws IllegalArgumentException with the client's error if the response exceeds the maximum message size
+     * @throws IllegalArgumentException if the response exceeds the maximum message size; the exception carries the
+     *     error to send to the client
      */
     public void requireWithinMessageLimit() {
         if (size() > MAX_RESPONSE) {
@@ -215,8 +225,9 @@ public final class RangeRead implements AutoCloseable {
     }
 
     /**
-     * Switches to measuring the remaining records, because the response is too large to buffer. Call between steps. Has
-     * no effect if the records need filtering or sorting, or if the response has all its records.
+     * Stops appending records to the response. Later steps only add up the sizes of the remaining records. Used when
+     * the response is too large to buffer. Call this method between steps. It has no effect if the records need
+     * filtering or sorting, or if the response already has all its records.
      */
     public void measureRest() {
         if (unreadFrom == null && sent > 0 && wantsAnother()) {
@@ -245,7 +256,10 @@ public final class RangeRead implements AutoCloseable {
         return view.sweep(new KeyRange(key, query.range().to(), false), revision);
     }
 
-    /** Returns the key from which records were only measured and must be read again, or null if there are none. */
+    /**
+     * Returns the key of the first record that was measured but not appended, or null if there is no such record. The
+     * records from that key on must be read again.
+     */
     public byte @Nullable [] unreadFrom() {
         return unreadFrom;
     }
@@ -255,7 +269,10 @@ public final class RangeRead implements AutoCloseable {
         return measured + (out == null ? 0 : out.size());
     }
 
-    /** Returns the part of the response before the measured records, which the {@link #tail} follows. */
+    /**
+     * Returns the first part of the response. The whole response consists of this part, the measured records, and the
+     * {@link #tail}.
+     */
     public List<ByteBuffer> head() {
         return out(0).finish();
     }

@@ -7,7 +7,10 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 
-/** A zero-copy slice of a request, backed by a buffer or a {@link ByteString}. Its thread may reuse it. */
+/**
+ * A zero-copy slice of a request, backed by a buffer or a {@link ByteString}. One thread may reuse an instance for many
+ * requests.
+ */
 final class RequestSlice extends ByteOutput {
     private static final ByteBuffer NOTHING = ByteBuffer.allocate(0);
 

@@ -7,8 +7,8 @@ import java.util.List;
 import java.util.function.IntFunction;
 
 /**
- * Assembles a response in chunks from an allocator, usually a transport's, so that a large response needs neither one
- * large array nor another copy. Used by one thread at a time.
+ * Assembles a response in chunks, so that a large response needs neither one large array nor an extra copy. The chunks
+ * come from an allocator, usually the transport's. Used by one thread at a time.
  */
 public final class ResponseChunks {
     private static final int FIRST = 4 << 10;
@@ -21,7 +21,10 @@ public final class ResponseChunks {
     private int nextSize;
     private long size;
 
-    /** Creates a response whose first chunk has the expected total size. */
+    /**
+     * Creates a response. The first chunk is allocated with size {@code expected}, the expected size of the whole
+     * response.
+     */
     public ResponseChunks(IntFunction<ByteBuffer> allocator, int expected) {
         this.allocator = allocator;
         this.current = allocator.apply(expected);
@@ -35,7 +38,7 @@ public final class ResponseChunks {
         append(content, content.position(), length);
     }
 
-    /** Writes the tag and length of a field whose content of that length is then appended. */
+    /** Writes the tag and length of a field. The caller must then {@link #append} {@code length} bytes of content. */
     public void begin(int field, int length) {
         ensure(Wire.lengthFieldSize(field, length));
         Wire.putVarint(current, Wire.tag(field, Wire.LENGTH));

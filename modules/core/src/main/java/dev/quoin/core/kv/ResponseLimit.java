@@ -4,14 +4,17 @@ import dev.quoin.core.answer.HeapBudget;
 import dev.quoin.core.answer.RequestException;
 
 /**
- * Bounds the stored records that the response to one deletion or transaction holds on the heap.
+ * Limits the heap memory for the key-value records in one response. The limit applies to deletions and transactions.
  *
- * <p>Every member must apply a committed request in the same way, however much memory it has. So exceeding the limit
- * does not stop a request. Its response only omits further records, and the caller sends an error in its place. Used by
- * one thread.
+ * <p>Every member must apply a committed request in the same way, however much memory it has. A request that exceeds
+ * the limit is therefore still applied in full. Once the limit is exceeded, the remaining records are left out of the
+ * response, and the caller sends an error instead of that response. Used by one thread.
  */
 public final class ResponseLimit implements AutoCloseable {
-    /** Half of the heap overhead of a record's buffer, because {@link #reserve} doubles the value. */
+    /**
+     * Half of the heap overhead of a record's buffer. Only half is counted here, because {@link #reserve} doubles its
+     * argument.
+     */
     private static final int RECORD_OVERHEAD = 48;
 
     private final HeapBudget heap;
@@ -21,7 +24,8 @@ public final class ResponseLimit implements AutoCloseable {
     /**
      * Creates the limit for one request.
      *
-     * @param isAwaited false if no client waits for the response on this member, so that it needs no records
+     * @param isAwaited whether a client of this member is waiting for the response. If not, the response needs no
+     *     records
      */
     public ResponseLimit(HeapBudget heap, boolean isAwaited) {
         this.heap = heap;

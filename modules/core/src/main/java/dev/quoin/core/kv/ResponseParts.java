@@ -5,7 +5,10 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 
-/** An encoded message as a list of buffers, so that nesting it in other messages does not copy its records. */
+/**
+ * An encoded message that is held as a list of buffers. The message can therefore be nested in other messages without
+ * copying its records.
+ */
 public final class ResponseParts {
     private final List<ByteBuffer> parts = new ArrayList<>();
     private int size;

@@ -23,7 +23,8 @@ public final class TxnChecks {
     /**
      * Checks a transaction, including its nested transactions.
      *
-     * @param maxOps the maximum number of operations per level; nested levels get the remainder
+     * @param maxOps the maximum number of operations at the top level. The limit for a nested transaction is its
+     *     parent's limit minus the parent's number of operations
      * @throws RequestException if the transaction is invalid
      */
     public static void check(TxnRequest txn, int maxOps) {
@@ -79,8 +80,8 @@ public final class TxnChecks {
     }
 
     /**
-     * The keys that a list of operations changes, including nested ones. A key must not be put twice, or both put and
-     * deleted.
+     * The keys that are changed by a list of operations, including the operations of nested transactions. A key must
+     * not be put twice, or both put and deleted.
      */
     private static final class Changes {
         private final Set<ByteString> puts = new HashSet<>();
@@ -116,7 +117,7 @@ public final class TxnChecks {
             }
         }
 
-        /** Adds a nested transaction. Only one branch runs, so a key may appear in both. */
+        /** Adds a nested transaction. A key may appear in both of its branches, because only one branch runs. */
         private void addNested(Changes success, Changes failure) {
             puts.forEach(success::requireNotDeleted);
             puts.forEach(failure::requireNotDeleted);

@@ -21,7 +21,10 @@ public final class TxnDecoding {
      */
     static final int MAX_LEVELS = 256;
 
-    /** Each level takes two messages, and the innermost level contains a request. */
+    /**
+     * The recursion limit for protobuf. Each transaction level nests two messages, and the innermost level also
+     * contains a request.
+     */
     private static final int MAX_MESSAGES = 2 * MAX_LEVELS + 8;
 
     private TxnDecoding() {}
@@ -30,7 +33,8 @@ public final class TxnDecoding {
      * Decodes a client's request.
      *
      * @throws RequestException if it is nested too deeply
-     * @throws IllegalArgumentException with the client's error if the bytes are not a transaction
+     * @throws IllegalArgumentException if the bytes are not a transaction; the exception carries the error to send to
+     *     the client
      */
     public static TxnRequest received(ByteBuffer request) {
         byte[] copy = new byte[request.remaining()];

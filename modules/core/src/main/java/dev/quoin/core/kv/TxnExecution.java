@@ -204,7 +204,10 @@ public final class TxnExecution {
         return Objects.requireNonNull(writes, "write in a read-only transaction");
     }
 
-    /** Encodes the header of an inner response, which has only the revision. Nested transactions have an empty one. */
+    /**
+     * Encodes the response header for one operation of a transaction. The header contains only the revision. The
+     * response of a nested transaction has an empty header instead.
+     */
     private static WireBuffer innerHeader(long revision) {
         return new WireBuffer(16).varint(ResponseHeader.REVISION_FIELD_NUMBER, revision);
     }

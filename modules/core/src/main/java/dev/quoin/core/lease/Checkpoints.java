@@ -9,8 +9,9 @@ import java.util.List;
 import java.util.function.Predicate;
 
 /**
- * Checkpoints the remaining TTL of each long lease in the log every 5 minutes, so that a new leader does not restart
- * its TTL. All leases have the same interval, so they become due in insertion order. Used by the lessor's agent.
+ * Writes the remaining TTL of each long-lived lease to the log every 5 minutes, so that a new leader does not restart
+ * the lease's full TTL. All leases have the same interval, so their checkpoints become due in insertion order. Used by
+ * the lessor's agent.
  */
 final class Checkpoints {
     /** The same interval as in etcd. */
@@ -18,7 +19,10 @@ final class Checkpoints {
 
     private static final long INTERVAL = INTERVAL_SECONDS * LeaseTiming.SECOND;
     private static final int LEASES_PER_REQUEST = 1000;
-    /** At two ticks per second, 1 million leases take less than a minute. */
+    /**
+     * The maximum number of checkpoint requests per tick. At two ticks per second, checkpointing 1 million leases takes
+     * less than a minute.
+     */
     private static final int REQUESTS_PER_TICK = 10;
 
     private final LeaseProposals proposals;

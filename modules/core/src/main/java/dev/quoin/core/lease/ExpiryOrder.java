@@ -4,8 +4,8 @@ import dev.quoin.api.storage.ReadView;
 import java.util.function.ToLongFunction;
 
 /**
- * Sorts lease IDs by remaining time, then by ID. Each time is read once, because renewals change it during the sort.
- * The heapsort runs in place on two primitive arrays, so a list needs 16 bytes per lease.
+ * Sorts lease IDs by remaining time, then by ID. Each lease's remaining time is read only once, because renewals can
+ * change it during the sort. The sort is an in-place heapsort on two primitive arrays, so it needs 16 bytes per lease.
  */
 final class ExpiryOrder {
     private final long[] ids;
@@ -17,7 +17,7 @@ final class ExpiryOrder {
         remaining = new long[leases];
     }
 
-    /** Returns the IDs of all leases in the view, the first to expire first. */
+    /** Returns the IDs of all leases in the view, ordered by expiry time, earliest first. */
     static long[] of(ReadView view, ToLongFunction<LeaseTable.Row> remainingNanos) {
         ExpiryOrder order = new ExpiryOrder(LeaseTable.count(view));
         LeaseTable.forEach(view, row -> order.add(row.id(), remainingNanos.applyAsLong(row)));

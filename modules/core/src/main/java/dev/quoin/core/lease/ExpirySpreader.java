@@ -7,18 +7,21 @@ import java.util.Map;
  * Spreads the expiry times of the leases that a new leader takes over.
  *
  * <p>After a take-over, many leases may expire at once, which would flood the log with revocations. As in etcd, if
- * there are many leases, at most 75% of the revocation rate may expire in one second, and the excess moves to the next
- * second with capacity. An expiry is only ever postponed. Each lease is placed individually, so leases can arrive in
- * any order and in small batches.
+ * there are many leases, the number that expire in any one second is limited to 75% of the maximum revocation rate. A
+ * lease that would exceed this limit moves to the next second that is not yet full. An expiry is only ever postponed.
+ * Each lease is placed individually, so leases can arrive in any order and in small batches.
  */
 final class ExpirySpreader {
-    /** The revocations per second. Fewer leases than this cannot cause a backlog. */
+    /** The maximum number of revocations per second. Fewer leases than this cannot cause a backlog. */
     static final int FEW = Math.toIntExact(LeaseTiming.REVOKES_PER_TICK * LeaseTiming.SECOND / LeaseTiming.TICK);
 
     static final int MAX_PER_SECOND = FEW * 3 / 4;
 
     private final Map<Long, Integer> counts = new HashMap<>();
-    /** Maps a full second to a later one, which may also be full. All seconds in between are full. */
+    /**
+     * Maps each full second to a later second to try instead. A second is full once it has {@link #MAX_PER_SECOND}
+     * expiries. All seconds between the two are full, and the later second may be full too.
+     */
     private final Map<Long, Long> later = new HashMap<>();
 
     private int placed;

@@ -6,13 +6,14 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Holds renewals that arrived after a lease expired but before its revocation was applied. They complete once the lease
- * and its keys are deleted, so that a client that learns of the expiry finds none of the keys. Thread-safe.
+ * Holds renewals that arrived after a lease expired but before its revocation was applied. These renewals complete only
+ * after the lease and its keys are deleted. A client that learns of the expiry therefore finds none of the keys.
+ * Thread-safe.
  */
 final class LateRenewals {
     /**
-     * Each keep-alive stream has at most one waiting renewal, but streams can accumulate while an alarm blocks
-     * revocations.
+     * The maximum number of waiting renewals. Each keep-alive stream has at most one, but waiting streams can
+     * accumulate while an alarm blocks revocations.
      */
     private static final int MAX_WAITING = 1 << 16;
 

@@ -3,11 +3,15 @@ package dev.quoin.core.lease;
 import dev.quoin.api.host.Clock;
 
 /**
- * The monotonic clock that times leases. It stops while a batch takes longer than {@link LeaseTiming#TICK} to apply.
+ * The monotonic clock that times leases. If applying a batch takes longer than {@link LeaseTiming#TICK}, the clock
+ * stops until the batch is committed.
  *
- * <p>Some renewals wait for the apply thread: all on a shared log, those that clear a checkpoint, and those behind them
- * in the same stream. Their leases must not expire meanwhile. No revocation could be applied in that time anyway. The
- * clock never runs faster than the host's, so it cannot end a lease early.
+ * <p>The clock stops because some renewals have to wait for the apply thread, and their leases must not expire during
+ * that wait. If the cluster uses a shared log, every renewal waits. In any cluster, a renewal waits if it clears a
+ * checkpoint. A waiting renewal also delays the later renewals in its stream.
+ *
+ * <p>No revocation could be applied while the clock is stopped anyway. The clock never runs faster than the host's
+ * clock, so it cannot make a lease expire early.
  *
  * <p>The apply thread is the only writer. Any thread may read the time.
  */
@@ -33,7 +37,8 @@ final class LeaseClock {
     }
 
     long now() {
-        // Read the host time first. A state older than the time could miss a stop, and leases would expire.
+        // Read the host time before the state. In the opposite order, the clock could stop between the two reads. The
+        // result would then be too high, and leases would expire early.
         long hostNanos = host.nanoTime();
         return hostNanos - state.stoppedUntil(hostNanos);
     }

@@ -22,7 +22,8 @@ public interface LeaseProposals {
     /**
      * Proposes a checkpoint of remaining TTLs.
      *
-     * @param done called on any thread with null once it is applied, or with the error if it failed or may have failed
+     * @param done called on any thread. It receives null once the checkpoint is applied, or the error if the proposal
+     *     failed or may have failed
      */
     void checkpoint(LeaseCheckpointRequest request, Consumer<@Nullable EtcdError> done);
 }

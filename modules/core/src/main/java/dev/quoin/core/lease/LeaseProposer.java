@@ -29,8 +29,9 @@ public final class LeaseProposer implements LeaseProposals {
     }
 
     /**
-     * Confirms leadership, checks the expiry again, and then proposes the revocations. A member that was paused may not
-     * know that it lost leadership. Its proposals would then reach the new leader, which may have renewed the lease.
+     * Confirms leadership, checks the expiry again, and then proposes the revocations. The confirmation is needed
+     * because a member that was paused may not know that it has lost leadership. Its proposals would then reach the new
+     * leader, which may have renewed the leases.
      */
     @Override
     public void revoke(List<Expired> leases) {

@@ -23,7 +23,10 @@ import dev.quoin.protocol.rpc.LeaseTimeToLiveRequest;
 import dev.quoin.protocol.rpc.LeaseTimeToLiveResponse;
 import java.util.function.Consumer;
 
-/** Serves lease renewals and TTL queries. Only the leader times leases, so other members forward to it. Thread-safe. */
+/**
+ * Serves lease renewals and TTL queries. Only the leader tracks lease expiry, so other members forward these requests
+ * to the leader. Thread-safe.
+ */
 public final class LeaseQueries {
     private static final String RENEW = "lease-keep-alive";
     private static final String TIME_TO_LIVE = "lease-time-to-live";
@@ -39,8 +42,9 @@ public final class LeaseQueries {
     /**
      * Creates the service.
      *
-     * @param renewals the barrier for renewing leases that this member knows; other leases use {@code reads}, because
-     *     their existence is certain only after all committed entries are applied
+     * @param renewals the barrier for renewing a lease that this member already knows. Renewals of other leases use
+     *     {@code reads}, because this member can tell whether such a lease exists only after it has applied all
+     *     committed entries
      */
     public LeaseQueries(
             LinearizableReads reads, LinearizableReads renewals, Lessor lessor, LocalState state, LeaderCalls leader) {
@@ -87,14 +91,18 @@ public final class LeaseQueries {
         }
     }
 
-    /** Selects a renewal's barrier. A known lease does not wait for the apply thread, as that may exceed its TTL. */
+    /**
+     * Selects the barrier for a renewal. The renewal of a known lease does not wait for the apply thread, because that
+     * wait could exceed the lease's TTL.
+     */
     private LinearizableReads barrierFor(LeaseKeepAliveRequest request) {
         return lessor.knows(request.getID()) ? renewals : reads;
     }
 
     /** Renews a lease. Runs on the call's event loop. */
     public void renew(Call call, LeaseKeepAliveRequest request, Consumer<byte[]> renewed) {
-        // Read the revision first, so that a lease never appears renewed at a revision after its revocation.
+        // Read the revision before renewing. If it were read afterwards, the response could report a successful renewal
+        // at a revision at which the lease is already revoked.
         long revision = store.revision();
         leader.query(
                 call,
@@ -113,7 +121,8 @@ public final class LeaseQueries {
 
     /**
      * Responds with the remaining time and the keys of a lease. Runs on the call's event loop. Only the time comes from
-     * the leader. The keys are a linearizable read of this member's store, so no large message passes between members.
+     * the leader. The keys come from a linearizable read of this member's store, so that no large message passes
+     * between members.
      */
     public void timeToLiveWithKeys(Call call, long id, LeaseScans.Permission permission) {
         queryTimeToLive(call, id, time -> {
@@ -155,7 +164,8 @@ public final class LeaseQueries {
             LeaseTable.Row row = LeaseTable.find(view.backend(), id);
             long left = row == null ? -1 : lessor.secondsLeft(row.id());
             if (row == null || left < 0) {
-                // Reported only after the revocation is applied, so the client finds neither the lease nor its keys.
+                // A TTL of -1 is reported only after the revocation is applied, so a client that sees it finds neither
+                // the lease nor its keys.
                 return response.setTTL(-1).build();
             }
             response.setTTL(left).setGrantedTTL(row.ttlSeconds());
@@ -164,8 +174,9 @@ public final class LeaseQueries {
     }
 
     /**
-     * Responds as the leader. Waits if the leases are not taken over yet, starts again if they were taken over again
-     * meanwhile, and fails if leadership is lost.
+     * Responds as the leader. If this member has not taken over the leases yet, the response waits for the take-over.
+     * If a new take-over starts while the response is being computed, the response is computed again. The request fails
+     * if this member loses leadership.
      */
     private <T> void stillLeading(LocalHandler<T> here, Completion<T> done) {
         PrimaryLessor primary = lessor.primary();

@@ -28,15 +28,15 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
- * Builds the responses that grow with the data: the list of leases, and the keys of a lease.
+ * Builds the responses whose size grows with the data: the list of leases, and the keys of a lease.
  *
- * <p>One reader thread builds them, one at a time, so that concurrent requests do not add up on the heap. Responses to
- * clients are encoded into the transport's memory, which has its own limit.
+ * <p>One reader thread builds these responses one at a time, so that heap use does not grow with the number of
+ * concurrent requests. Responses to clients are encoded into the transport's memory, which has its own limit.
  */
 public final class LeaseScans {
     /** The maximum response size for which the event loop lists the keys of a lease itself. */
     private static final int MAX_LOOP_BYTES = 8 << 10;
-    /** The maximum size of a response to a peer, which is one array on the heap. */
+    /** The maximum size of a response to a peer. Such a response is built as a single array on the heap. */
     private static final int MAX_PEER_BYTES = 8 << 20;
 
     private static final int CHUNK_BYTES = 240 << 10;
@@ -54,7 +54,7 @@ public final class LeaseScans {
         /** Checks one key. */
         void requireRead(byte[] key);
 
-        /** Checks that the rules have not changed. Called before keys are sent. */
+        /** Checks that the auth rules have not changed. Called before keys are sent. */
         void requireUnchanged();
     }
 
@@ -65,7 +65,10 @@ public final class LeaseScans {
         this.reader = lessor.reader();
     }
 
-    /** Responds with all leases, the first to expire first. The caller must be allowed to read all leased keys. */
+    /**
+     * Responds with all leases, ordered by expiry time, earliest first. The caller must be allowed to read all leased
+     * keys.
+     */
     public void list(Call call, Permission permission) {
         onReader(call, this::openOnReader, view -> {
             if (permission.isRestricted()) {
@@ -102,7 +105,9 @@ public final class LeaseScans {
         };
         boolean checked;
         try (StoreView view = store.openView()) {
-            // Renewals must not wait for a large request. A key that it has deleted needs no permission.
+            // This view may show a large request that is only partly applied. That is accepted here, because renewals
+            // must not wait for the large request. Keys that the large request has already deleted need no permission
+            // check.
             checked = fewKeys(view, id) && LeaseKeys.forEach(view.backend(), id, visitor);
         }
         if (checked) {
@@ -115,7 +120,10 @@ public final class LeaseScans {
         }
     }
 
-    /** Adds the keys in this member's store to the leader's response, and sends it. Runs on the call's event loop. */
+    /**
+     * Completes the leader's response with the lease's keys, and sends the response. The keys are read from this
+     * member's store. Runs on the call's event loop.
+     */
     void sendWithKeys(Call call, LeaseTimeToLiveResponse time, Permission permission) {
         try (StoreView view = store.openView()) {
             if (view.isHead(view.revision()) && fewKeys(view, time.getID())) {
@@ -146,7 +154,10 @@ public final class LeaseScans {
         response.send();
     }
 
-    /** Adds the keys to a response for a peer that does not read them from its own store, such as an etcd member. */
+    /**
+     * Adds the lease's keys to a response for a peer. Some peers, such as etcd members, ask the leader for the keys
+     * instead of reading them from their own store.
+     */
     void replyWithKeys(LeaseTimeToLiveResponse time, Completion<byte[]> reply) {
         if (!reader.offer(() -> replyWithKeysOnReader(time, reply))) {
             reply.failed(new ClusterException(Reason.OVERLOADED, "too many lease scans are pending"));
@@ -174,7 +185,10 @@ public final class LeaseScans {
         }
     }
 
-    /** Returns the fields before the keys. The lease may have been revoked since the leader read its time. */
+    /**
+     * Returns the response fields that precede the keys. Reports a TTL of -1 if the lease has been revoked since the
+     * leader read its remaining time.
+     */
     private static LeaseTimeToLiveResponse.Builder head(StoreView view, LeaseTimeToLiveResponse time) {
         return LeaseTable.find(view.backend(), time.getID()) == null
                 ? LeaseTimeToLiveResponse.newBuilder().setID(time.getID()).setTTL(-1)
@@ -204,7 +218,10 @@ public final class LeaseScans {
         }
     }
 
-    /** Opens a view with no partly applied request, because the lease key index has no history. May block. */
+    /**
+     * Opens a view in which no request is partly applied. Such a view is needed because the index from leases to keys
+     * has no history: in any other view, the index would expose the changes of a partly applied request. May block.
+     */
     private StoreView openOnReader() {
         StoreView view = store.openView();
         if (view.isHead(view.revision())) {
@@ -224,7 +241,7 @@ public final class LeaseScans {
         }
     }
 
-    /** A response that moves from a small heap buffer into the transport's memory, chunk by chunk. */
+    /** A response that is encoded into a small heap buffer and copied to the transport's memory, chunk by chunk. */
     private final class Response {
         private final Call call;
         private final WireBuffer buffer = new WireBuffer(256);

@@ -20,13 +20,17 @@ import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Times the leases on the leader, proposes their revocation when they expire, and checkpoints long ones. Any thread may
- * renew a lease.
+ * Times the leases on the leader, proposes their revocation when they expire, and checkpoints leases with long TTLs.
+ * Any thread may renew a lease.
  *
- * <p>A new leader takes the leases over only after a read barrier, when its store has everything that earlier leaders
- * acknowledged. Before that, the store may lack a lease, which would never expire, or hold a checkpoint that a renewal
- * has cleared, which would end the lease early. The take-over runs in the background, in steps. Each lease gets its TTL
- * or its checkpointed time, plus one election timeout. A lease that a client asks for is taken over at once.
+ * <p>A new leader takes over the leases, which means that it starts to time them. It first waits for a read barrier, so
+ * that its store has everything that earlier leaders acknowledged. Without the barrier, the take-over could miss a
+ * lease that is not in the store yet, and that lease would never expire. The take-over could also use a checkpoint that
+ * a renewal has already cleared, and the renewed lease would expire early.
+ *
+ * <p>The take-over runs in the background, in steps. Each lease restarts with its checkpointed time, or with its full
+ * TTL if it has no checkpoint. One election timeout is added in both cases. If a client asks for a lease, that lease is
+ * taken over at once.
  */
 public final class Lessor implements AutoCloseable {
     private static final int INBOX = 1 << 16;
@@ -46,9 +50,15 @@ public final class Lessor implements AutoCloseable {
     private volatile Barrier barrier = (passed, refused) -> passed.run();
     /** Written under this object's lock. */
     private volatile boolean leading;
-    /** Null on a follower, and on a leader until its barrier has passed. Written under this object's lock. */
+    /**
+     * The primary lessor. It is null on a follower. On a leader, it is null until the read barrier has passed. Written
+     * under this object's lock.
+     */
     private volatile @Nullable PrimaryLessor primary;
-    /** Counts restarts, so that the barrier of an earlier one has no effect. Guarded by this object's lock. */
+    /**
+     * Incremented whenever leadership changes or the store is replaced. A barrier that was requested in an earlier
+     * epoch has no effect. Guarded by this object's lock.
+     */
     private long epoch;
     /** Requests that wait for the take-over. Guarded by this object's lock. */
     private final List<Runnable> deferred = new ArrayList<>();
@@ -81,12 +91,14 @@ public final class Lessor implements AutoCloseable {
         this.reader = new Readers(host, "lease-reader", 1);
     }
 
-    /** Sets the path for proposals. Must be called before this member becomes the leader. */
+    /**
+     * Sets the object that proposes revocations and checkpoints. Must be called before this member becomes the leader.
+     */
     public void proposeThrough(LeaseProposals leaseProposals) {
         proposals = leaseProposals;
     }
 
-    /** Sets the barrier that precedes each take-over. Required unless the store never lags behind the log. */
+    /** Sets the barrier that precedes each take-over. A barrier is required if the store can lag behind the log. */
     public void catchUpThrough(Barrier readBarrier) {
         barrier = readBarrier;
     }
@@ -102,7 +114,10 @@ public final class Lessor implements AutoCloseable {
         restart();
     }
 
-    /** Takes the leases over again, if this member leads, after a snapshot replaced the store. Apply thread only. */
+    /**
+     * Reports that a snapshot has replaced the store. If this member is the leader, it takes over the leases again.
+     * Apply thread only.
+     */
     public void storeReplaced() {
         restart();
     }
@@ -116,7 +131,8 @@ public final class Lessor implements AutoCloseable {
             started = ++epoch;
         }
         if (before != null) {
-            // Ending it completes late renewals, which must see that it is no longer the primary.
+            // The primary field must be cleared before this call. end() completes the renewals that wait for a
+            // revocation, and those renewals must see that the old lessor is no longer the primary.
             before.end();
         }
         releaseDeferred();
@@ -125,7 +141,8 @@ public final class Lessor implements AutoCloseable {
 
     private void awaitBarrier(long started) {
         if (isCurrent(started)) {
-            // Retry after any error: an engine that is still starting reports STOPPED. Closing drops the timer.
+            // Retry after any error, even STOPPED, which an engine also reports while it is starting. The retries end
+            // when the agent is closed.
             barrier.await(
                     () -> takeOver(started), error -> agent.schedule(LeaseTiming.TICK, () -> awaitBarrier(started)));
         }
@@ -188,7 +205,10 @@ public final class Lessor implements AutoCloseable {
         return leading;
     }
 
-    /** Returns the primary lessor, or null. A response is valid only if this did not change while it was built. */
+    /**
+     * Returns the primary lessor, or null. A response to a client is valid only if the primary lessor did not change
+     * while the response was built.
+     */
     @Nullable
     PrimaryLessor primary() {
         return primary;
@@ -200,7 +220,9 @@ public final class Lessor implements AutoCloseable {
         return current == null ? 0 : current.count();
     }
 
-    /** Returns the thread for long scans. It is not the agent, so that a scan does not delay expiry. */
+    /**
+     * Returns the thread for long scans. This thread is separate from the agent, so that a scan does not delay expiry.
+     */
     Readers reader() {
         return reader;
     }
@@ -219,8 +241,9 @@ public final class Lessor implements AutoCloseable {
     /**
      * Passes the grants and revocations of a committed batch to the primary lessor. Apply thread only.
      *
-     * <p>This must follow the commit. Otherwise a take-over that starts in between would neither be notified of a new
-     * lease nor find it in the store, and would give a revoked lease its full TTL again.
+     * <p>This method must be called after the commit. If it were called first, a take-over could start between the call
+     * and the commit. That take-over would miss a new lease, because it would neither be notified of the lease nor find
+     * it in the store. It would also give a revoked lease its full TTL again.
      */
     public void committed() {
         clock.batchCommitted();
@@ -261,8 +284,8 @@ public final class Lessor implements AutoCloseable {
     }
 
     /**
-     * Renews a lease. If it has a checkpoint, that is first cleared through the log. If it has expired, the response
-     * waits for its revocation.
+     * Renews a lease. If the lease has a checkpoint, the checkpoint is first cleared through the log. If the lease has
+     * expired, the response is delayed until the lease is revoked.
      *
      * @param renewed receives the TTL in seconds, or 0 if the lease is missing or expired; may run on another thread
      * @param failed receives the error if the checkpoint could not be cleared
@@ -320,7 +343,7 @@ public final class Lessor implements AutoCloseable {
         return lease == null ? -1 : Math.max(0, Math.floorDiv(lease.expiresAt() - now(), LeaseTiming.SECOND));
     }
 
-    /** Returns the IDs of all leases, the first to expire first. Scans the lease table. */
+    /** Returns the IDs of all leases, ordered by expiry time, earliest first. Scans the lease table. */
     static long[] list(StoreView view, Lessor lessor) {
         PrimaryLessor current = lessor.primary;
         long now = lessor.now();

@@ -65,7 +65,10 @@ final class PrimaryLessor {
         takeOver(null);
     }
 
-    /** Stops all work and completes the late renewals, after leadership is lost or the store is replaced. */
+    /**
+     * Stops all work, and completes the renewals that wait for the revocation of an expired lease. Called after
+     * leadership is lost or the store is replaced.
+     */
     void end() {
         over = true;
         lateRenewals.completeAll();
@@ -123,8 +126,8 @@ final class PrimaryLessor {
     }
 
     /**
-     * Drops revoked leases from the queues once they are the majority. They would otherwise stay until their TTL ends,
-     * and a client that grants and revokes long leases would fill the heap.
+     * Drops revoked leases from the queues once they outnumber the live leases. Otherwise they would stay queued until
+     * their TTL ends, and a client that grants and revokes leases with long TTLs would fill the heap.
      */
     private void dropRevoked() {
         if (queue.size() > 2L * leases.size() + LEASES_PER_STEP) {
@@ -189,7 +192,10 @@ final class PrimaryLessor {
         expireDue(0);
     }
 
-    /** Expires the due leases in bounded steps, because many queue entries may have been renewed meanwhile. */
+    /**
+     * Expires the leases that are due. The queue may hold many entries that only appear due, because their leases were
+     * renewed after being queued. Each step therefore examines a limited number of entries.
+     */
     private void expireDue(int revokedBefore) {
         if (over) {
             return;
@@ -235,7 +241,10 @@ final class PrimaryLessor {
         return ended;
     }
 
-    /** Drops a lease that is no longer in the store, which happens if its take-over raced with its revocation. */
+    /**
+     * Returns true if the lease is no longer in the store, and in that case stops timing the lease. A timed lease can
+     * be missing from the store if it was revoked while it was being taken over.
+     */
     private boolean isGone(TimedLease lease) {
         try (StoreView view = store.openView()) {
             if (LeaseTable.find(view.backend(), lease.id) != null || !leases.remove(lease.id, lease)) {

@@ -1,8 +1,9 @@
 package dev.quoin.core.lease;
 
 /**
- * A lease that the leader is timing. The next leader starts from the checkpoint in the log. So while a checkpoint
- * exists or is in flight, a renewal must clear it first, or the next leader would expire the lease too early.
+ * A lease that the leader is timing. After a leader change, the new leader resumes from the lease's checkpoint in the
+ * log. A renewal must therefore first clear any checkpoint that exists or is in flight, or the new leader would expire
+ * the lease too early.
  */
 final class TimedLease {
     final long id;
@@ -44,8 +45,9 @@ final class TimedLease {
     }
 
     /**
-     * Returns true if the lease may be revoked. From then on it cannot be renewed, even by a delayed thread that read
-     * the clock earlier, because that renewal would be acknowledged after the lease's keys were deleted.
+     * Returns true if the lease has expired and may be revoked. Once this method has returned true, the lease cannot be
+     * renewed, even by a delayed thread that read the clock before the expiry. If that renewal were allowed, it could
+     * be acknowledged after the lease's keys were deleted.
      */
     synchronized boolean end(long now) {
         ending |= hasExpired(now);
@@ -87,7 +89,10 @@ final class TimedLease {
         return left;
     }
 
-    /** Ends a checkpoint. If {@code applied} is false, its outcome is unknown, so it is assumed to exist. */
+    /**
+     * Ends an attempt to checkpoint the lease. If {@code applied} is false, the outcome is unknown, so the checkpoint
+     * is assumed to exist.
+     */
     synchronized void endCheckpoint(boolean applied) {
         checkpointInFlight = false;
         checkpointed |= !applied;

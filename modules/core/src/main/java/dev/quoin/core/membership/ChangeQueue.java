@@ -16,7 +16,8 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Submits membership changes. A change that arrives while another is pending is retried until its timeout. Thread-safe.
+ * Submits membership changes. If another change is still pending, the new change is retried until it times out.
+ * Thread-safe.
  */
 public final class ChangeQueue {
     private static final long RETRY = 50_000_000L;

@@ -60,7 +60,8 @@ public final class LeadershipTransfers {
             @Override
             public void failed(ClusterException cause) {
                 LOG.atWarn().addKeyValue("error", cause.getMessage()).log("leadership transfer failed");
-                // The target is known to be a voter, so it did not catch up in time or is unreachable.
+                // The target is known to be a voter. BAD_TRANSFEREE therefore means that the target is unreachable or
+                // did not catch up in time.
                 done.accept(
                         cause.reason() == Reason.BAD_TRANSFEREE
                                 ? EtcdError.TIMEOUT
@@ -70,8 +71,8 @@ public final class LeadershipTransfers {
     }
 
     /**
-     * Transfers leadership to the most up-to-date reachable voter. Runs the task afterwards, or immediately if no
-     * transfer is needed or possible.
+     * Transfers leadership to the most up-to-date reachable voter. Runs {@code done} afterwards, or immediately if a
+     * transfer is unnecessary or impossible.
      */
     public void leave(Runnable done) {
         ConsensusStatus status = consensus.status();

@@ -11,8 +11,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Rejects membership changes that would endanger the quorum, based on which members have started and which have been
- * connected to this member for 5 seconds. The rules and their order match etcd's.
+ * Rejects membership changes that would endanger the quorum. The decision depends on which members have started, and on
+ * which members have been connected to this member for at least 5 seconds. The rules and their order match etcd's.
  */
 public final class QuorumGuard {
     private static final Logger LOG = LoggerFactory.getLogger(QuorumGuard.class);
@@ -45,7 +45,8 @@ public final class QuorumGuard {
         }
         List<Member> voters = voters(members);
         long started = started(voters);
-        // A cluster is restored from a single member, which may always add a second.
+        // A cluster with a single voter may always add a second one, because restoring a cluster starts from one
+        // member.
         boolean restoring = started == 1 && voters.size() == 1;
         if (!learner && !restoring && started < quorum(voters.size() + 1)) {
             throw refused("member add", EtcdError.MEMBER_NOT_ENOUGH_STARTED);

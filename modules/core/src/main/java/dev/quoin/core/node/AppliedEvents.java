@@ -40,7 +40,10 @@ final class AppliedEvents implements ApplyListener {
         this.ownId = ownId;
     }
 
-    /** Sets the proposer. It is created late because it needs the engine, which needs the state machine. */
+    /**
+     * Sets the proposer. The proposer is created after this object, because it needs the engine, and the engine needs
+     * the state machine.
+     */
     void proposer(Proposer made) {
         proposer = made;
     }
@@ -58,7 +61,8 @@ final class AppliedEvents implements ApplyListener {
 
     @Override
     public void committed(List<RevisionEvents> revisions) {
-        // Update leases before watches: a client that has seen a lease's keys deleted must not be able to renew it.
+        // Update leases before watches. Once a client has seen the deletion of a lease's keys, it must not be able to
+        // renew the lease.
         storage.lessor.committed();
         if (!revisions.isEmpty()) {
             storage.watches.published(revisions);
@@ -71,7 +75,7 @@ final class AppliedEvents implements ApplyListener {
         storage.lessor.applying();
     }
 
-    // One thread at a time writes the volatile count.
+    // The non-atomic update is safe, because only one thread at a time writes the count.
     @SuppressWarnings("NonAtomicVolatileUpdate")
     @Override
     public void leaderChanged(long term, long leaderId) {

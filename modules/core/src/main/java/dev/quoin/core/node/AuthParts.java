@@ -35,7 +35,8 @@ final class AuthParts {
                 options.tokens().open(host, host.secrets(), rules.now().enabled()));
         passwords = parts.add(new Passwords(host, host.secrets(), options.passwords()));
         authentication = new Authentication(rules, tokens);
-        // Under etcd's rules, a token holds the index of the entry before its login, so it is valid one entry later.
+        // Under etcd's rules, a token holds the index of the login entry minus 1. A token with index N therefore
+        // becomes valid only when entry N + 1 is applied.
         arriving = parts.add(new PendingLogins(
                 authentication,
                 () -> backend.appliedIndex() - (stateRules.isEtcdCompatible() ? 1 : 0),

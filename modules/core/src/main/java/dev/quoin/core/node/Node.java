@@ -95,8 +95,9 @@ public final class Node implements AutoCloseable {
     }
 
     /**
-     * Checks this member's membership and, if configured, compares its data with that of its peers. The caller must
-     * wait for the result before it calls {@link #start}.
+     * Checks whether this member may start. Verifies its stored membership and, if the initial corruption check is
+     * enabled, compares its data with the data of its peers. The caller must wait for the result before it calls
+     * {@link #start}.
      *
      * @param done receives null if the member may start, or else a one-line reason; must not block
      */
@@ -166,7 +167,8 @@ public final class Node implements AutoCloseable {
     }
 
     /**
-     * Runs a task when this member learns that its peers know it by another data directory ID and drop its messages.
+     * Runs a task when this member learns of a data directory ID mismatch. In a mismatch, peers have recorded an ID for
+     * this member that differs from its current ID. Those peers drop this member's messages.
      */
     public void onDirectoryIdMismatch(Runnable task) {
         log.directoryIdGuard.onDirectoryIdMismatch(task);

@@ -14,8 +14,8 @@ import org.jspecify.annotations.Nullable;
  *
  * @param host the clock, threads, randomness and meters
  * @param home the location of the storage backend
- * @param peers the peer transport; the engine shares it and starts it
- * @param known other members that the state does not list yet
+ * @param peers the peer transport; the consensus engine also uses it, and starts it
+ * @param known other members that are not in the stored member list yet
  * @param audit receives every client request and its outcome
  * @param tracing traces individual requests; null disables tracing
  */

@@ -14,10 +14,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Detects members that have lost or replaced their data directory. Each directory gets an ID when it is created. A
- * member without its data has forgotten its vote and the entries that it acknowledged, so its messages must be dropped
- * and it must exit. Each message starts with the sender's directory ID and the ID that the sender has on record for the
- * receiver. Thread-safe.
+ * Detects members that have lost or replaced their data directory. Such a member has forgotten its vote and the entries
+ * that it acknowledged. Its peers must therefore drop its messages, and the member must exit.
+ *
+ * <p>Each directory gets an ID when it is created. Each message starts with two directory IDs. The first is the
+ * sender's own ID. The second is the ID that the sender has recorded for the receiver. Thread-safe.
  */
 public final class DirectoryIdGuard {
     /** An instance without stored IDs, which accepts every sender. */
@@ -29,7 +30,8 @@ public final class DirectoryIdGuard {
     private final @Nullable Store store;
     private final long own;
     /**
-     * Caches the stored IDs. A member's first ID is valid for as long as it is a member, so entries never become stale.
+     * The stored directory IDs, cached by member ID. The first directory ID that a member publishes stays valid until
+     * the member is removed, so entries never become stale.
      */
     private final Map<Long, Long> known = new ConcurrentHashMap<>();
 
@@ -47,7 +49,8 @@ public final class DirectoryIdGuard {
     }
 
     /**
-     * Runs a task when a peer is found to have a different directory ID on record for this member. It must not block.
+     * Runs a task when this member learns that a peer has recorded a different directory ID for this member. The task
+     * must not block.
      */
     public void onDirectoryIdMismatch(Runnable task) {
         idMismatch.thenRun(task);
@@ -77,7 +80,10 @@ public final class DirectoryIdGuard {
         return Arrays.copyOfRange(message, STAMP_BYTES, message.length);
     }
 
-    /** Returns true if the directory IDs in the message's header match, so that it is accepted. */
+    /**
+     * Returns true if the message is accepted. Its header holds the directory IDs of the sender and the receiver. Each
+     * ID must match the ID that this member has on record, if there is one.
+     */
     boolean admits(long sender, byte[] message) {
         if (message.length < STAMP_BYTES) {
             return false;
@@ -96,7 +102,10 @@ public final class DirectoryIdGuard {
         return true;
     }
 
-    /** Returns true if a message from an early version, which has no directory ID, is accepted. */
+    /**
+     * Returns true if this member accepts a message that has no directory IDs. Early Quoin versions send such messages.
+     * They are accepted only if no directory ID is on record for the sender.
+     */
     boolean admitsWithoutDirectoryId(long sender) {
         if (known(sender) != 0) {
             refuse(sender);

@@ -19,8 +19,8 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The peer HTTP endpoints that an etcd member calls on a Quoin leader, for leases and learner promotion. They delegate
- * to the handlers of Quoin's peer RPCs and convert the responses to etcd's format.
+ * The peer HTTP endpoints for leases and learner promotion. An etcd member calls these endpoints on a Quoin leader.
+ * Each endpoint delegates to the handler of a Quoin peer RPC, and converts the response to etcd's format.
  */
 public final class EtcdPages implements Pages {
     private static final String PROMOTE = "/members/promote/";
@@ -91,7 +91,10 @@ public final class EtcdPages implements Pages {
                 : new Page(200, PROTOBUF, Map.of(), reply);
     }
 
-    /** Converts a time-to-live response. etcd exits if the response has no header; an empty one is enough. */
+    /**
+     * Converts a time-to-live response and adds a header. etcd exits if the response has no header, but an empty header
+     * is enough.
+     */
     private static Page timeToLive(byte[] reply) throws InvalidProtocolBufferException {
         LeaseTimeToLiveResponse found = LeaseTimeToLiveResponse.parseFrom(reply);
         byte[] withHeader = found.toBuilder()

@@ -181,8 +181,8 @@ final class EtcdPeerRpcs {
     }
 
     /**
-     * Converts a hash response. etcd keeps the hash computed at a compaction; a hash with another compacted revision is
-     * not comparable.
+     * Converts a hash response. etcd may return the hash that it computed during a compaction. If the response's
+     * compacted revision differs from {@code compacted}, its hash cannot be compared with the local hash.
      */
     private static byte[] hash(PeerResponse response, long compacted) {
         if (response.status() == BAD_REQUEST) {

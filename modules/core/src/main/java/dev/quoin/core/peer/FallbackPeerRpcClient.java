@@ -9,8 +9,8 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * Sends an RPC to a peer URL with Quoin's protocol, and falls back to etcd's. A URL found to be an etcd member is
- * remembered until a request to it fails with an I/O error. Thread-safe.
+ * Sends an RPC to a peer URL. Tries Quoin's protocol first, and falls back to etcd's protocol. If a URL turns out to
+ * belong to an etcd member, the client remembers this until a request to that URL fails with an I/O error. Thread-safe.
  */
 public final class FallbackPeerRpcClient {
     private static final int MAX_REMEMBERED = 1024;
@@ -57,8 +57,9 @@ public final class FallbackPeerRpcClient {
     }
 
     /**
-     * Returns true if the failure may come from etcd. Depending on its version and on TLS, etcd reports an unknown
-     * service or path, or closes the connection.
+     * Returns true if the failure suggests that the peer may be an etcd member. When etcd receives a Quoin RPC, it
+     * reports an unknown service or path, or closes the connection, depending on its version and on whether TLS is
+     * used.
      */
     private static boolean mayBeEtcd(ClusterException cause) {
         return cause.reason() == Reason.IO

@@ -9,10 +9,13 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * Translates messages for members of an early Quoin version, to allow a rolling upgrade. Their messages have no data
- * directory IDs, and two {@code raft} message types lack their last field, which is taken as 0. A member counts as
- * early from its first such message until its connection is lost, because it may return upgraded.
- * docs/internals/formats.md describes the format. Thread-safe.
+ * Translates messages to and from members that run an early Quoin version, to allow a rolling upgrade. The early format
+ * has no data directory IDs. In that format, two {@code raft} message types also lack their last field, which is taken
+ * as 0.
+ *
+ * <p>Once a peer has sent a message in the early format, this member uses that format for the peer. It stops doing so
+ * when the connection is lost, because the peer may be upgraded before it reconnects. docs/internals/formats.md
+ * describes the format. Thread-safe.
  */
 final class LegacyMembers {
     private static final byte VERSION = 1;
@@ -24,8 +27,8 @@ final class LegacyMembers {
     private final Set<Long> seen = ConcurrentHashMap.newKeySet();
 
     /**
-     * Returns true if a message has the early format. At the offset of its sender ID, the current format has random
-     * bytes.
+     * Returns true if a message has the early format. That format has the sender's ID at a fixed offset, where the
+     * current format has random bytes.
      */
     static boolean isEarly(long sender, byte[] message) {
         return message.length > TERM_AT

@@ -22,12 +22,14 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Compares an imported member's membership with that of its peers, etcd or Quoin, before the member votes or serves.
+ * Compares this member's member list with the lists of its peers, after this member's data was imported. The check runs
+ * before this member votes or serves clients. The peers may run etcd or Quoin.
  *
  * <p>A member list carries no log index, and either side may lag, so different lists prove nothing by themselves. But
- * member IDs are never reused: a peer that lists an ID unknown here is ahead, and one that lists a removed ID is
- * behind. The member refuses to start if a peer is both, if a peer is ahead and no longer lists this member, or if so
- * many voters belong to another cluster that the others are no quorum.
+ * member IDs are never reused. A peer is therefore ahead if it lists an ID that this member does not know. A peer is
+ * behind if it lists an ID that this member knows to be removed. This member refuses to start if a peer is both ahead
+ * and behind, or if a peer is ahead and no longer lists this member. It also refuses to start if so many voters belong
+ * to another cluster that the remaining voters cannot form a quorum.
  *
  * <p>Peers that do not respond are ignored. They may be running the same check, during which they do not respond.
  *
@@ -49,7 +51,7 @@ public final class MembershipCheck {
 
     private record Query(Member peer, URI url, CompletableFuture<KnownCluster> response) {}
 
-    /** Reads the local membership; does not keep the view. */
+    /** Creates a check and reads the local member list from {@code state}. Keeps no reference to {@code state}. */
     public MembershipCheck(Host host, MemberIdentity self, ReadView state) {
         this.host = host;
         this.self = self;

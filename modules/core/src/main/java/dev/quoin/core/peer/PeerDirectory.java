@@ -19,8 +19,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps the transport's peers in sync with the members. A peer is removed only if it was a member and no longer is.
- * Other peers stay, because this member may not have applied their addition yet. Used by one thread at a time.
+ * Keeps the transport's peers in sync with the member list. A peer is removed only if it was in the list and has left
+ * the list. A peer that was never in the list is kept. Such a peer may be a new member whose log entry this member has
+ * not applied yet. Used by one thread at a time.
  */
 public final class PeerDirectory {
     private static final Logger LOG = LoggerFactory.getLogger(PeerDirectory.class);

@@ -101,7 +101,7 @@ public final class PeerHub implements PeerTransport {
         return transport.language(memberId);
     }
 
-    /** Sends a message. Messages to etcd members get no directory IDs and no early-format conversion. */
+    /** Sends a message. A message to an etcd member is sent unchanged, without directory IDs or format conversion. */
     @Override
     public boolean send(long memberId, Lane lane, PeerLanguage language, List<byte[]> message) {
         return language == PeerLanguage.OWN

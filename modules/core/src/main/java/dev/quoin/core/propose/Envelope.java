@@ -12,8 +12,9 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The command in a log entry: an encoded {@code InternalRaftRequest} with one operation. A client's request is wrapped
- * without decoding. It follows a header with the user and a request ID that only the proposer recognizes.
+ * The command in a log entry: an encoded {@code InternalRaftRequest} with one operation. The command starts with a
+ * header that holds the user and a request ID. Only the proposer recognizes that ID. The client's request follows the
+ * header, and is wrapped without being decoded.
  */
 public final class Envelope {
     private static final int HEADER_TAG = Wire.tag(InternalRaftRequest.HEADER_FIELD_NUMBER, Wire.LENGTH);
@@ -31,7 +32,10 @@ public final class Envelope {
     private ByteBuffer content = ByteBuffer.allocate(0);
     private byte @Nullable [] mark;
 
-    /** Wraps a request with one copy of its bytes, after a header with the ID and the user, if there is one. */
+    /**
+     * Wraps a request in an envelope, copying its bytes only once. The header holds {@code id} and, if the request has
+     * a user, that user.
+     */
     static byte[] wrap(long id, Proposal proposal) {
         byte[] user = proposal.caller().headerFields();
         ByteBuffer request = proposal.request();

@@ -7,27 +7,35 @@ import java.util.concurrent.atomic.AtomicLong;
 /**
  * Limits the requests that this member has proposed and not yet applied.
  *
- * <p>Each request has a cost that is at least its size, so the limit bounds memory. The limit also follows the cost
- * that was applied recently, so that a slow backend gets less work in flight and admitted requests do not time out.
+ * <p>The limit applies to the total cost of these requests. The cost of a request is at least its size, so the limit
+ * bounds memory. The limit also adapts to the total cost of the recently applied requests. A slow backend thus has less
+ * work in flight, and admitted requests do not time out.
  *
- * <p>Invariant: a request is admitted only while the cost in flight is below the limit. A request of any size is thus
- * admitted in the end, and the limit is exceeded by at most one request, apart from those added with {@link #force}.
- * Any thread may acquire and release; one thread calls {@link #adapt}.
+ * <p>Invariant: a request is admitted only while the cost in flight is below the limit. The request's own cost is not
+ * considered, so a request of any size is eventually admitted. The limit is therefore exceeded by at most one request,
+ * not counting requests that were added with {@link #force}. Any thread may acquire and release; one thread calls
+ * {@link #adapt}.
  */
 final class InFlightLimit {
 
-    /** Leaves room for one more request within the 16 MiB that a leader accepts from each member. */
+    /**
+     * The upper bound of the limit. A leader accepts 16 MiB from each member, and the limit plus one more request must
+     * fit in that amount.
+     */
     private static final long MAX_LIMIT = 12 << 20;
 
     private static final long MIN_LIMIT = 2 << 20;
 
-    /** Keeps the number of small requests in flight below the capacity of the consensus engine's queue. */
+    /**
+     * The fixed cost of each request. It keeps the number of small requests in flight below the capacity of the
+     * consensus engine's queue.
+     */
     private static final int REQUEST_COST = 2048;
 
     /** The fixed cost of each operation in a transaction, because even a small key takes time to apply. */
     private static final int OPERATION_COST = 512;
 
-    /** The limit aims at a latency of the request timeout divided by this. */
+    /** The target latency is the request timeout divided by this value. */
     private static final int TIMEOUT_DIVISOR = 5;
 
     private final long max;
@@ -72,7 +80,7 @@ final class InFlightLimit {
         return false;
     }
 
-    /** Counts a request that must not wait. */
+    /** Adds the cost of a request that must not wait, even if the limit has been reached. */
     void force(long cost) {
         inFlight.addAndGet(cost);
     }
@@ -89,7 +97,10 @@ final class InFlightLimit {
         return lastProgress;
     }
 
-    /** Sets the limit to a decaying sum of the applied cost, which approximates throughput times target latency. */
+    /**
+     * Sets the limit to a decaying sum of the costs of applied requests. This sum approximates the throughput
+     * multiplied by the target latency.
+     */
     void adapt(long nowNanos) {
         long applied = appliedSinceAdapt.getAndSet(0);
         if (applied > 0) {

@@ -7,7 +7,7 @@ import java.util.function.LongPredicate;
 
 /**
  * Queues the commands that arrive while there is no leader, for as long as their requests are pending. Elections end
- * long before clients time out, so most of them are eventually applied. Thread-safe.
+ * long before clients time out, so most queued commands are eventually applied. Thread-safe.
  */
 final class LeaderlessQueue {
     private final LongPredicate isPending;

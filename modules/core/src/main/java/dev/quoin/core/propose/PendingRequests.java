@@ -7,19 +7,23 @@ import java.util.concurrent.atomic.AtomicReferenceArray;
 import org.jspecify.annotations.Nullable;
 
 /**
- * This member's proposed requests that await their outcome, by ID. The low bits of an ID index a fixed-size ring, so
- * removal needs no search. Requests are refused while the ring is full. Thread-safe.
+ * The requests that this member has proposed and that still await their outcome. They are stored in a fixed-size ring.
+ * The low bits of a request ID select the slot, so removal needs no search. Requests are refused while the ring is
+ * full. Thread-safe.
  */
 public final class PendingRequests {
     private static final int MEMBER_SHIFT = 48;
     private static final int TIME_SHIFT = 8;
-    /** The number of slots to try before the ring counts as full, because slow requests may still occupy some. */
+    /**
+     * The number of slots to try before the ring counts as full. One try is not enough, because a slow request may
+     * still occupy a slot.
+     */
     private static final int TRIES = 64;
     /** The mask for the sequence number in an ID. */
     private static final long COUNT = ~(-1L << MEMBER_SHIFT);
     /**
-     * The number of expiry passes between full scans. A full scan finds a request whose thread was paused between
-     * taking its sequence number and filling its slot.
+     * The number of expiry passes between full scans of the ring. A normal pass can miss a request if the adding thread
+     * was paused after it took a sequence number and before it filled the slot. A full scan finds such a request.
      */
     private static final int FULL_SCAN_INTERVAL = 64;
 
@@ -28,8 +32,8 @@ public final class PendingRequests {
     private final long prefix;
     private final AtomicLong sequence;
     /**
-     * All requests up to this sequence number had completed at the last pass. Only {@link #expire} uses this field and
-     * the next two.
+     * All requests up to this sequence number had completed when {@link #expire} last ran. Only that method uses this
+     * field and the next two.
      */
     private long settled;
 
@@ -54,8 +58,8 @@ public final class PendingRequests {
     }
 
     /**
-     * Creates an empty ring. An ID consists of the member ID's low 16 bits and a sequence number seeded from the wall
-     * clock, so that it differs from the IDs of other members and earlier runs.
+     * Creates an empty ring. A request ID consists of the member ID's low 16 bits and a sequence number. The sequence
+     * is seeded from the wall clock. Request IDs therefore differ between members, and between runs of the same member.
      *
      * @param capacity the maximum number of pending requests, a power of two
      */
@@ -139,9 +143,9 @@ public final class PendingRequests {
     }
 
     /**
-     * Fails the requests whose deadline has passed, although they may still be applied. Normally scans only the slots
-     * from the oldest request that was pending at the last pass, so that an idle member does almost no work. Called by
-     * one thread.
+     * Fails the requests whose deadline has passed, although they may still be applied. The scan normally starts at the
+     * oldest request that was still pending during the previous call, so that an idle member does almost no work.
+     * Called by one thread.
      */
     public void expire(long nowNanos) {
         listener.tick(nowNanos);
@@ -175,9 +179,9 @@ public final class PendingRequests {
     }
 
     /**
-     * Fails the requests sent to earlier leaders, once the first entry of a new term is applied. No entry of an earlier
-     * term can follow, so such a request is lost unless it is still in transit to another member. The error therefore
-     * reports an unknown outcome.
+     * Fails the requests that were sent to earlier leaders. Called when the first entry of a new term is applied. No
+     * entry of an earlier term can follow that entry, so those requests are normally lost. However, a request may still
+     * be in transit to another member, and may be applied later. The error therefore reports an unknown outcome.
      */
     public void termBegun(long term) {
         long last;

@@ -19,7 +19,10 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Proposer {
 
-    /** An urgent request of up to this size does not wait. Their number is bounded by {@link PendingRequests}. */
+    /**
+     * An urgent request of up to this size bypasses the in-flight limit. {@link PendingRequests} bounds the number of
+     * such requests.
+     */
     private static final int MAX_URGENT_BYTES = 256;
 
     private final ConsensusNode consensus;
@@ -39,8 +42,9 @@ public final class Proposer {
      *
      * @param timeoutNanos the request timeout
      * @param maxRequestBytes the maximum command size
-     * @param heapBytes the heap for waiting requests; requests in flight take at most half as much
-     * @param urgentRevokes whether lease revocations are accepted while other requests are refused for overload
+     * @param heapBytes the heap budget for waiting requests; the in-flight limit is at most half of this value
+     * @param urgentRevokes whether lease revocations are accepted even while other requests are refused because of
+     *     overload
      * @param tracing null if tracing is off
      */
     public Proposer(
@@ -91,9 +95,9 @@ public final class Proposer {
     }
 
     /**
-     * Proposes a decision that is valid only while this member leads, such as the expiry of a lease. The request waits
-     * neither for capacity nor for a leader, and is never proposed again: a later leader may have renewed the lease.
-     * The caller bounds the number of such requests.
+     * Proposes a decision that is valid only while this member is the leader, such as the expiry of a lease. The
+     * request does not wait for capacity or for a leader, and is never retried. A later attempt could be wrong: for
+     * example, a new leader may have renewed the lease by then. The caller must limit the number of such requests.
      */
     public void proposeAsLeader(Proposal proposal, Waiter waiter) {
         long cost = InFlightLimit.cost(proposal);
@@ -101,7 +105,7 @@ public final class Proposer {
         send(proposal, waiter, cost, clock.nanoTime() + timeoutNanos, false);
     }
 
-    /** Proposes a request whose cost has been added to the in-flight limit. */
+    /** Proposes a request whose cost already counts against the in-flight limit. */
     private void send(Proposal proposal, Waiter waiter, long cost, long deadlineNanos, boolean waitsForLeader) {
         long id = pending.add(waiter, deadlineNanos, cost);
         if (id == 0) {
@@ -114,7 +118,9 @@ public final class Proposer {
 
     /**
      * Proposes waiting requests while there is capacity. Called after each addition to the queue and after each release
-     * of capacity. Both are volatile writes that precede the read of the other, so no request is overlooked.
+     * of capacity. An adding thread writes the queue size and then reads the capacity. A releasing thread writes the
+     * capacity and then reads the queue size. Both values are volatile, so at least one thread sees the other's write,
+     * and no request is overlooked.
      */
     private void admitWaiting() {
         if (waiting.size() > 0) {
@@ -181,8 +187,8 @@ public final class Proposer {
     }
 
     /**
-     * Proposes the queued requests again once a leader is known. They get new IDs, because the IDs that were issued
-     * under earlier leaders are about to be failed.
+     * Proposes the queued requests again once a leader is known. The requests get new IDs, because all requests with
+     * IDs issued under earlier leaders are about to fail.
      */
     public void leaderFound() {
         Envelope envelope = new Envelope();

@@ -12,12 +12,15 @@ public interface Waiter {
     /** Delivers the outcome. */
     void done(Outcome outcome);
 
-    /** Keeps a request that has to wait in its transport's memory, or returns null. See {@link Call#hold}. */
+    /**
+     * Asks the transport to keep a waiting request in the transport's own memory. Returns null if the transport does
+     * not keep it. See {@link Call#hold}.
+     */
     default @Nullable HeldRequest hold(ByteBuffer request) {
         return null;
     }
 
-    /** Returns true if the client has gone, so that a request that still waits need not be proposed. */
+    /** Returns true if the client has gone. If its request is still waiting, the request then need not be proposed. */
     default boolean isCancelled() {
         return false;
     }

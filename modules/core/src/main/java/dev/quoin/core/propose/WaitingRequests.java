@@ -76,8 +76,9 @@ final class WaitingRequests {
     /**
      * Removes requests from the head while {@code admits} accepts them, and passes each to {@code action}.
      *
-     * <p>One thread drains at a time, which keeps the order and prevents recursion from {@code action}. A call that
-     * finds another one draining may return at once, because that one tests the head again before it stops.
+     * <p>Only one thread drains at a time, which preserves the order and prevents recursion from {@code action}. If a
+     * drain is already in progress, this method may return at once, because the draining thread tests the head again
+     * before it stops.
      */
     void drain(Predicate<Request> admits, Consumer<Request> action) {
         for (Request request = next(admits); request != null; request = next(admits)) {

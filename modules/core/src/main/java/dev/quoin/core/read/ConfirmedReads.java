@@ -7,9 +7,9 @@ import java.util.List;
 import java.util.Queue;
 
 /**
- * Holds reads whose read index a quorum has confirmed, until the store has applied that index. The apply thread
- * releases them itself, before it responds to the writes of a batch, so no other thread is woken and write responses do
- * not delay them. Thread-safe.
+ * Holds reads until the store has applied their read index. A quorum has already confirmed that index. The apply thread
+ * releases the reads itself, so that no other thread has to be woken. It releases them before it responds to the writes
+ * of a batch, so that those responses do not delay the reads. Thread-safe.
  */
 public final class ConfirmedReads {
     private final Queue<Round> rounds = new ArrayDeque<>();
@@ -37,7 +37,7 @@ public final class ConfirmedReads {
         if (index <= applied) {
             reads.forEach(WaitingRead::begin);
         } else if (enqueue(new Round(index, reads))) {
-            // The apply thread may have reached the index before it could see the waiting reads.
+            // Check again: the apply thread may have applied the index just before these reads were queued.
             release();
         } else {
             reads.forEach(read -> read.refuse(EtcdError.STOPPED));

@@ -20,14 +20,16 @@ import java.util.function.Consumer;
  * Delays reads until they are linearizable, using ReadIndex (Raft thesis, section 6.4). Thread-safe.
  *
  * <p>If the consensus engine reports that reading is already safe, a read starts immediately on its event loop.
- * Otherwise all waiting reads share a round, in which a quorum confirms the leader. The next round starts once the
- * previous one is confirmed, even if its reads still wait for the store. A round that fails because of a leader change
- * is retried until the reads time out, which is safe because reads are idempotent.
+ * Otherwise all waiting reads share a round, in which a quorum confirms the leader. The next round starts as soon as
+ * the previous round is confirmed, even if the reads of the previous round still wait for the store. If a round fails
+ * because of a leader change, it is retried until the reads time out. Retrying is safe, because reads are idempotent.
  */
 public final class LinearizableReads implements AutoCloseable {
     private static final int INBOX = 1024;
     private static final int MAX_WAITING = 1 << 16;
-    /** Reserves capacity for the member's own probes when clients have filled the queue. */
+    /**
+     * The higher limit for urgent reads, so that the member's own probes still fit when clients have filled the queue.
+     */
     private static final int MAX_WAITING_URGENT = MAX_WAITING + 1024;
 
     private static final long RETRY = 50_000_000L;
@@ -82,9 +84,9 @@ public final class LinearizableReads implements AutoCloseable {
     }
 
     /**
-     * Runs a read for a call once it is linearizable. A refusal or an exception from the read fails the call.
+     * Runs a call's read once it is linearizable. The call fails if the read is refused or throws an exception.
      *
-     * @param call the call, on whose event loop both the caller and the read run
+     * @param call the call; this method must be invoked on the call's event loop, and the read also runs there
      */
     public void begin(Call call, Runnable read) {
         begin(call.loop(), Priority.NORMAL, guarded(call, read), error -> CallResponses.fail(call, error));
@@ -121,8 +123,9 @@ public final class LinearizableReads implements AutoCloseable {
     }
 
     /**
-     * Runs an internal task once a quorum has confirmed the leader and all entries committed by then are applied. This
-     * also waits in a single-member cluster. Both callbacks run on any thread, and must neither block nor throw.
+     * Runs an internal task once a quorum has confirmed the leader and all entries committed by then are applied.
+     * Unlike {@code begin}, this method never skips the wait, even in a single-member cluster. Both callbacks may run
+     * on any thread, and must neither block nor throw.
      */
     public void barrier(Priority priority, Runnable passed, Consumer<EtcdError> refused) {
         await(Runnable::run, priority, passed, refused);
@@ -158,8 +161,9 @@ public final class LinearizableReads implements AutoCloseable {
     /** Runs rounds. Each starts on the thread that completes the previous one, so that no other thread is woken. */
     private void round() {
         while (beginRound()) {
-            // The return from readIndex races with its callback. The second to finish starts the next round, so the
-            // stack does not grow if callbacks are synchronous.
+            // readIndex may return before or after its callback runs. The return and the callback each set this flag,
+            // and the later of the two starts the next round. The stack therefore does not grow if callbacks are
+            // synchronous.
             AtomicBoolean oneIsDone = new AtomicBoolean();
             consensus.readIndex(new Completion<>() {
                 @Override
@@ -195,7 +199,8 @@ public final class LinearizableReads implements AutoCloseable {
     }
 
     /**
-     * Times out overdue reads. A round can last a full timeout, so a read queued for the next could wait twice as long.
+     * Fails the reads whose deadline has passed. A round can last for a full timeout, so without this check a read that
+     * is queued for the next round could wait for two timeouts.
      */
     private void expire() {
         long now = host.clock().nanoTime();

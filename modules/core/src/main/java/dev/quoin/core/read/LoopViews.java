@@ -6,8 +6,8 @@ import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Lends views to short reads on event loops. Reads in one pass of a loop share a view unless a commit intervenes. The
- * view is closed after the loop has run its queued tasks, so an idle loop holds none.
+ * Lends store views to short reads on event loops. Reads in the same iteration of a loop share a view, unless the store
+ * commits between them. The view is closed after the loop has run its queued tasks, so an idle loop holds no view.
  */
 public final class LoopViews {
     private final Store store;
@@ -54,7 +54,8 @@ public final class LoopViews {
             held = store.openView();
             view = held;
             if ((commits & 1) != 0) {
-                // A commit is in progress. The view is consistent, but the counter does not identify it.
+                // A commit is in progress. The view is consistent, but the counter does not tell whether it includes
+                // that commit, so the view must not be reused.
                 commits = -1;
             }
             scheduleRelease(loop);

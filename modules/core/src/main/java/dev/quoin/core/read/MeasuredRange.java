@@ -16,11 +16,15 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Streams a range response whose size is known but which is not in memory. It sends the buffered part, and then reads
- * the rest again from the same view as the client consumes it. Used by one thread at a time. Closes the view.
+ * Streams a range response that is only partly in memory. The total size of the response has already been measured.
+ * This object first sends the beginning, which is in memory. It then reads the remaining records again from the same
+ * view, as fast as the client consumes them. This object closes the view. Used by one thread at a time.
  */
 final class MeasuredRange implements PacedStream.ChunkSource {
-    /** Leaves slack at the end of a chunk, so that the last record rarely needs another one. */
+    /**
+     * The target size of a chunk. It is smaller than the chunk's buffer, so that the last record rarely overflows into
+     * another buffer.
+     */
     private static final int CHUNK_BYTES = ResponseChunks.LARGEST - (8 << 10);
 
     private final Call call;
@@ -92,7 +96,8 @@ final class MeasuredRange implements PacedStream.ChunkSource {
 
     @Override
     public void close() {
-        // If the client has canceled, it never sees this status, but closing counts the call and frees its buffers.
+        // Close the call even if the client has cancelled and will never see this status. Closing counts the call in
+        // the metrics and frees its buffers.
         call.close(StatusCode.CANCELLED, "");
         view.close();
     }

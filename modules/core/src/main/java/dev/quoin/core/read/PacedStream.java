@@ -46,7 +46,7 @@ public final class PacedStream implements CallListener, Runnable {
         void open(Call call, ByteBuffer request, Consumer<ChunkSource> begin);
     }
 
-    /** Waits for the one request. */
+    /** Creates a stream that waits for the call's only request. */
     public PacedStream(Call call, Readers readers, Opener opener) {
         this.call = call;
         this.readers = readers;
@@ -89,7 +89,8 @@ public final class PacedStream implements CallListener, Runnable {
     @Override
     public void run() {
         boolean over = sendChunks();
-        // Another thread may take over only from here on. The check below catches readiness that arrived meanwhile.
+        // Once the flag is cleared, another thread may run this stream. The check below reschedules the stream if the
+        // call became ready while the flag was set.
         scheduled.set(false);
         if (!over && (call.isReady() || call.isCancelled())) {
             schedule();
@@ -129,7 +130,7 @@ public final class PacedStream implements CallListener, Runnable {
         schedule();
     }
 
-    /** Leaves the cleanup to a reader thread, so that the producer is never closed while it runs. */
+    /** Leaves the cleanup to a reader thread, so that the {@link ChunkSource} is never closed while it is sending. */
     @Override
     public void onCancel() {
         schedule();

@@ -23,15 +23,15 @@ import java.util.List;
  * one thread at a time.
  */
 final class RangeChunks implements PacedStream.ChunkSource {
-    /** Two buffers, less the space that a record at their boundary may waste. */
+    /** The size of two buffers, minus the space that may be wasted if a record does not fit at the end of a buffer. */
     private static final long CHUNK_BYTES = 2 * ResponseChunks.LARGEST - (8 << 10);
     /**
-     * Chunks per run. A connection writes about this much at once, and resuming costs a view, a cursor and a thread
-     * switch.
+     * The number of chunks sent per call to {@link #send}. A connection writes about this much at once. Sending fewer
+     * would be wasteful, because each call costs a new view, a new cursor and a thread switch.
      */
     private static final int BURST = 4;
 
-    /** The first buffer is small, because most responses are. */
+    /** The size of the first buffer. It is small because most responses are small. */
     private static final int FIRST_BYTES = 4 << 10;
 
     private final Store store;
@@ -44,7 +44,7 @@ final class RangeChunks implements PacedStream.ChunkSource {
     private long revision;
     private long count;
     private long sent;
-    /** True if the current scan has sent records that {@link #from} has not been advanced past. */
+    /** True if the current scan has sent records, and {@link #from} has not been advanced past them yet. */
     private boolean passing;
 
     RangeChunks(Store store, RangeQuery query, ResponseHeaders headers, Call call) {
@@ -77,7 +77,10 @@ final class RangeChunks implements PacedStream.ChunkSource {
         return false;
     }
 
-    /** Fixes the revision at the first chunk. Later chunks fail if it has been compacted since. */
+    /**
+     * Pins the revision when the first chunk is read. A later chunk fails if that revision has been compacted in the
+     * meantime.
+     */
     private void pin(StoreView view) {
         revision = view.checkRevision(revision);
         if (headerRevision == 0) {

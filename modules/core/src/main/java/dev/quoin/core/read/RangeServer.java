@@ -16,9 +16,10 @@ import java.nio.ByteBuffer;
 import java.util.List;
 
 /**
- * Serves range requests. A short range completes on the event loop that received it. A long one continues in slices on
- * a reader thread, so that it blocks neither the loop nor other long ranges. If the transport runs low on memory, the
- * rest is only measured, and then read again as the client consumes it.
+ * Serves range requests. A short range completes on the event loop that received it. A long range continues in slices
+ * on a reader thread, so that it blocks neither the loop nor other long ranges. If the transport runs low on memory,
+ * the remaining records are scanned only to compute the response size. Those records are then read again as the client
+ * consumes the response.
  */
 public final class RangeServer {
     /** The maximum number of bytes that an event loop reads for one range. */
@@ -50,8 +51,9 @@ public final class RangeServer {
     }
 
     /**
-     * Serves a range on the call's event loop, and throws the client's error if the revision is unavailable or access
-     * is denied. Permissions are checked after the view is opened, so that they are never older than the view.
+     * Serves a range on the call's event loop. If the revision is unavailable or access is denied, throws an exception
+     * with the error for the client. Permissions are checked after the view is opened, so that the check never uses
+     * permissions that are older than the view.
      */
     public void serve(Call call, RangeQuery query) {
         counts.ranges.increment();
@@ -68,7 +70,8 @@ public final class RangeServer {
         StoreView view = views.current(call.loop());
         rules.requireRead(call, query.range());
         RangeRead read = new RangeRead(view, query, headers.encode(view.revision()), call::allocate, heap);
-        // A scan of the past skips deleted keys, so the number of keys that it returns does not bound its work.
+        // A scan at a past revision has to step over deleted keys, so it can do a lot of work even if it returns few
+        // keys.
         boolean isBounded = query.range().single() || view.isHead(view.checkRevision(query.revision()));
         if (isBounded && tuning.loopKeys() > 0 && stepOnLoop(read)) {
             finish(call, query, read, begun);

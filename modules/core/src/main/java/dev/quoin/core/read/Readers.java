@@ -58,7 +58,10 @@ public final class Readers implements AutoCloseable {
         return waiting.get() > 0;
     }
 
-    /** Returns true once these threads are shutting down. A read that is not sliced must poll this. */
+    /**
+     * Returns true once the reader threads are shutting down. A read that runs as one long task, instead of in slices,
+     * must poll this method.
+     */
     public boolean isClosing() {
         return closing;
     }

@@ -49,7 +49,10 @@ public final class Recorder {
         };
     }
 
-    /** Ends all recordings after a snapshot has replaced the state, because the requests that it covers are unknown. */
+    /**
+     * Ends all recordings after a snapshot has replaced the state. The recordings cannot continue, because this member
+     * never sees the requests that the snapshot covers.
+     */
     public void stateReplaced(long index) {
         running.forEach(recording -> recording.lose(index));
     }

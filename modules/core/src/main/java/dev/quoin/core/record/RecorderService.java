@@ -50,7 +50,8 @@ public final class RecorderService {
                 call.close(StatusCode.RESOURCE_EXHAUSTED, "too many active recordings on this member");
                 return;
             }
-            // After the barrier, the batch that was in progress when the recording was activated has been committed.
+            // A batch may have been in progress when the recording was activated. The barrier waits until that batch is
+            // committed.
             reads.barrier(Priority.NORMAL, () -> recording.begin(store.revision()), error -> {
                 recorder.end(recording);
                 CallResponses.fail(call, error);

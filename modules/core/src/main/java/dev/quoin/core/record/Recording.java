@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The recording for one client. Unsent requests are buffered up to a limit. If the client falls further behind, its
- * stream is ended, because the log does not wait for it.
+ * stream is ended, because the apply thread never waits for a client.
  */
 final class Recording {
     private static final int MAX_BYTES = 32 << 20;
@@ -50,7 +50,9 @@ final class Recording {
         schedule();
     }
 
-    /** Starts the stream. It contains every request after this revision, and possibly some earlier ones. */
+    /**
+     * Starts the stream. The stream contains every request after {@code revision}, and possibly some earlier requests.
+     */
     void begin(long revision) {
         call.loop().execute(() -> {
             send(RecordResponse.newBuilder().setBeginRevision(revision).build());

@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 public final class ApiMeters {
     private static final String VERSION = "client-api-version";
     private static final String UNKNOWN = "unknown";
-    /** Bounds the label cardinality, because clients can send any version and each creates a series. */
+    /** Bounds the label cardinality. Clients can send any version, and each distinct version creates a time series. */
     private static final int MAX_VERSIONS = 16;
 
     final Clock clock;

@@ -36,13 +36,13 @@ public final class ApiMethods implements ApiHandler {
     private final RequestCopies copies = new RequestCopies();
 
     /**
-     * Creates an empty registry with the checks that every call passes.
+     * Creates an empty registry. The arguments are the checks and observers that apply to every call.
      *
      * @param eligibility rejects calls that this member cannot serve now
      * @param authorizer identifies the caller and checks permissions
-     * @param arriving delays calls whose login this member has not applied yet
-     * @param observers audit and trace calls
-     * @param meters count every call
+     * @param arriving delays a call until this member has applied the caller's login
+     * @param observers the observers that audit and trace calls
+     * @param meters the metrics that count every call
      */
     public ApiMethods(
             CallAdmission eligibility,
@@ -98,7 +98,8 @@ public final class ApiMethods implements ApiHandler {
                     return;
                 }
                 case USER -> {
-                    // This member may not have applied the user's creation yet.
+                    // This member may not have applied the entry that creates the user yet, so a denial is checked
+                    // again after a read barrier.
                     if (caller.isFromProvider()) {
                         authorizer.check(
                                 call,

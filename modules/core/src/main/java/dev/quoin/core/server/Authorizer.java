@@ -17,8 +17,9 @@ import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
 /**
- * Authorizes requests before they are proposed; they are checked again when they are applied. This member's auth state
- * may be stale, so a denied request is checked again after a read barrier before it is rejected.
+ * Authorizes requests before they are proposed. Requests are authorized a second time when they are applied. This
+ * member's auth state may be stale, so a failed check does not reject a request at once. The check is first repeated
+ * after a read barrier.
  */
 public final class Authorizer {
     private static final int MAX_EARLY_KEYS = 256;
@@ -45,8 +46,9 @@ public final class Authorizer {
     }
 
     /**
-     * Returns the first keys of each lease, for the early check of a write on its event loop. The check of all keys
-     * follows when the write is applied. Valid until the caller returns to its loop.
+     * Returns a lookup that yields only the first keys of a lease. The lookup is used for the early permission check of
+     * a write, which runs on the call's event loop. All keys are checked later, when the write is applied. The lookup
+     * is valid until the caller returns to its loop.
      */
     KeysOfLease keysOfLease(Call call) {
         return (lease, visitor) -> {
@@ -64,11 +66,11 @@ public final class Authorizer {
     }
 
     /**
-     * Passes a request on if it is permitted, and otherwise fails the call.
+     * Passes a request to {@code then} if it is permitted, and otherwise fails the call.
      *
      * @param request valid until this method returns
      * @param needs throws if the request is not permitted
-     * @param then receives the caller and the request, which is valid until it returns
+     * @param then receives the caller and the request; that request is valid only until {@code then} returns
      */
     void check(
             Call call, Caller caller, ByteBuffer request, Consumer<Access> needs, BiConsumer<Caller, ByteBuffer> then) {

@@ -12,8 +12,9 @@ import dev.quoin.protocol.method.EtcdMethods;
 import java.nio.ByteBuffer;
 
 /**
- * The admission check before every handler. A learner serves only its status and its local data, and a client may
- * require a member that knows a leader. Costs one status read and one header lookup.
+ * The admission check that runs before every handler. On a learner, the check admits only requests for the status and
+ * for local data. If a client requires a leader and this member knows no leader, the check rejects the call. The check
+ * costs one status read and one header lookup.
  */
 public final class CallAdmission {
     private static final String HAS_LEADER = "hasleader";
@@ -25,7 +26,7 @@ public final class CallAdmission {
     /**
      * Creates the check.
      *
-     * @param streams closes the streams that require a leader when it is lost
+     * @param streams tracks the streams that require a leader, and closes them when the leader is lost
      */
     public CallAdmission(ConsensusNode consensus, LeaderStreams streams) {
         this.consensus = consensus;
@@ -48,8 +49,8 @@ public final class CallAdmission {
     }
 
     /**
-     * Wraps a stream handler with the admission check. A stream that requires a leader is also closed after a long time
-     * without one.
+     * Wraps a stream handler with the admission check. If a stream requires a leader, it is also closed when this
+     * member has had no leader for a long time.
      */
     StreamHandler admitting(EtcdMethods method, StreamHandler handler) {
         return call -> {

@@ -24,9 +24,9 @@ import java.nio.ByteBuffer;
 import java.util.regex.Pattern;
 
 /**
- * Handles downgrade requests. No Quoin version serves an older etcd API, so every target version is rejected. An etcd
- * member of the same cluster may have started a downgrade, which can be cancelled here. As in etcd, cancelling succeeds
- * even if no downgrade is in progress.
+ * Handles downgrade requests. No Quoin version serves an older etcd API, so every target version is rejected. However,
+ * an etcd member of the same cluster may have started a downgrade. A client can cancel that downgrade through this
+ * member. As in etcd, cancelling succeeds even if no downgrade is in progress.
  */
 final class Downgrades {
     private static final Pattern VERSION = Pattern.compile("\\d+\\.\\d+(\\.\\d+)?([-+][0-9A-Za-z.+-]+)?");

@@ -14,8 +14,8 @@ import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A call that delegates to another call; subclasses override some methods. It is also the waiter for its own proposal,
- * which saves one allocation per put.
+ * A call that delegates to another call; subclasses override some methods. It also serves as the {@link Waiter} for the
+ * request that the call proposes, which saves one allocation per put.
  */
 abstract class ForwardedCall implements Call, Waiter {
     /** The delegate. */

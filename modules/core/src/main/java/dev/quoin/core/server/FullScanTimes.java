@@ -44,7 +44,7 @@ public final class FullScanTimes {
         return result;
     }
 
-    /** Starts timing a backup. Run the result after the backup has been sent. */
+    /** Starts timing a backup. The caller must run the returned task after the backup has been sent. */
     Runnable backup() {
         long begun = clock.nanoTime();
         return () -> backups.observeNanos(clock.nanoTime() - begun);

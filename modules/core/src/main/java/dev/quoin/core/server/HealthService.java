@@ -14,8 +14,8 @@ import dev.quoin.protocol.method.EtcdMethods;
 import java.nio.ByteBuffer;
 
 /**
- * The gRPC health service. The whole server, which has the empty name, is always SERVING. So is the service
- * {@code quoin}, which tools use to distinguish Quoin from etcd.
+ * The gRPC health service. It always reports SERVING for the empty service name, which stands for the whole server. It
+ * also reports SERVING for the name {@code quoin}, which tools query to distinguish Quoin from etcd.
  */
 public final class HealthService {
     private static final String QUOIN = "quoin";

@@ -16,8 +16,9 @@ import java.util.concurrent.atomic.LongAdder;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Counts requests by key prefix. A prefix ends at the second slash after the first character, which separates the
- * resource types of Kubernetes. A transaction counts for the key of its first comparison. Thread-safe.
+ * Counts requests by key prefix. A prefix ends at the key's second slash; a leading slash is not counted. Each
+ * Kubernetes resource type thus has its own prefix, such as {@code /registry/pods/}. A transaction is counted under the
+ * key of its first comparison. Thread-safe.
  */
 public final class KeyPrefixes {
     private static final int MAX_PREFIXES = 1024;

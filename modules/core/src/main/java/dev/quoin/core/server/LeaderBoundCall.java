@@ -12,9 +12,9 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A stream that can be closed when the leader is lost. Only one thread at a time may send on or close a call, and the
- * handler's thread may be sending at that moment. Both operations therefore hold a lock, which is otherwise
- * uncontended.
+ * A stream that can be closed when the leader is lost. Only one thread at a time may send on a call or close it, but
+ * the handler's thread may be sending when the leader is lost. Sending and closing therefore use a lock, which is
+ * uncontended at all other times.
  */
 final class LeaderBoundCall extends ForwardedCall implements CallListener {
     private final Consumer<LeaderBoundCall> onEnd;

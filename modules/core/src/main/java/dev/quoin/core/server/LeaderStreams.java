@@ -10,8 +10,9 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
- * The streams whose clients require a leader. They are closed after three consecutive election timeouts without one.
- * The delay allows for an election, because reopening a stream costs more than retrying a request. Thread-safe.
+ * The streams whose clients require a leader. The streams are closed after three consecutive election timeouts without
+ * a leader. This delay gives an election time to finish, which is worthwhile because reopening a stream costs more than
+ * retrying a request. Thread-safe.
  */
 public final class LeaderStreams {
     private static final int MAX_LEADERLESS_CHECKS = 3;

@@ -132,8 +132,8 @@ public final class LeaseService {
     }
 
     /**
-     * A keep-alive stream, whose renewals are processed one at a time. The last response may still be pending at the
-     * leader when the client half-closes.
+     * A keep-alive stream, whose renewals are processed one at a time. When the client half-closes the stream, the last
+     * renewal may still be waiting for the leader's response. The stream then stays open until that renewal completes.
      */
     private final class KeepAlives implements CallListener {
         private final Call call;

@@ -29,12 +29,14 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Authenticates users. The receiving member checks the password and then proposes the login without it, so that all
- * members know the token. If the auth revision changes in between, the password is checked again.
+ * Authenticates users. The member that receives a login checks the password. It then proposes the login, without the
+ * password, so that all members know the token. If the auth revision changes between these steps, the password is
+ * checked again.
  */
 public final class LoginHandler {
     /**
-     * etcd's message for a login as a user without a password. Unlike the other errors, it has no specific status code.
+     * etcd's error message for an attempt to log in as a user who has no password. Unlike the other errors, this error
+     * has no specific status code.
      */
     static final String NO_PASSWORD_USER = "auth: authentication failed, password was given for no password user";
 

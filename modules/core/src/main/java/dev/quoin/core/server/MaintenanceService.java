@@ -99,7 +99,8 @@ public final class MaintenanceService {
     }
 
     /**
-     * Handles an alarm request. A change is acknowledged after the quota is rechecked, so the next put sees the result.
+     * Handles an alarm request. If the request activates or deactivates an alarm, the quota is rechecked before the
+     * response is sent. The next put therefore sees the result of that check.
      */
     private void alarm(Call call, Caller caller, ByteBuffer message, PeriodicMaintenance maintenance) {
         AlarmRequest request = Decoding.parse(() -> AlarmRequest.parseFrom(message.duplicate()));

@@ -75,7 +75,10 @@ final class MeteredCall extends ForwardedCall {
         return bytes;
     }
 
-    /** Updates the metrics before closing the call, so a client that has the response also sees it counted. */
+    /**
+     * Updates the metrics and then closes the call. A client that has received the response therefore finds the call
+     * counted in the metrics.
+     */
     @Override
     public void close(StatusCode code, String message) {
         if (!ended) {
@@ -99,8 +102,8 @@ final class MeteredCall extends ForwardedCall {
     }
 
     /**
-     * Returns the status that the client saw. A client that cancelled or timed out never receives the handler's status,
-     * and the handler is not notified.
+     * Returns the status that the client saw. This may differ from the handler's status: a client that cancelled or
+     * timed out never receives that status, and the handler is not notified of the cancellation.
      */
     private StatusCode outcome(StatusCode code) {
         if (!call.isCancelled()) {

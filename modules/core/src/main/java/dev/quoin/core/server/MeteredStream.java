@@ -17,7 +17,10 @@ final class MeteredStream extends ForwardedCall {
     private final long begun;
     private final AtomicBoolean ended = new AtomicBoolean();
 
-    /** The bytes of a large message that are still to be sent. It counts as one message, with its last piece. */
+    /**
+     * The number of bytes of a large message that are still to be sent. The message is counted once, when its last
+     * piece is sent.
+     */
     private int unsentBytes;
 
     MeteredStream(Call call, ApiMeters meters, MethodMeter meter, @Nullable CallObserver observer) {

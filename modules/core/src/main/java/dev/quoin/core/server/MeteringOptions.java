@@ -5,8 +5,8 @@ import java.time.Duration;
 /**
  * Options for request metrics and slow-request logging.
  *
- * @param slowApply a request that takes longer to apply is logged
- * @param slowUnary a unary call that takes longer is logged; zero disables this
+ * @param slowApply a request that takes longer than this to apply is logged
+ * @param slowUnary a unary call that takes longer than this is logged; zero disables the logging
  * @param keyPrefixes the number of busiest key prefixes to report
  */
 public record MeteringOptions(Duration slowApply, Duration slowUnary, int keyPrefixes) {

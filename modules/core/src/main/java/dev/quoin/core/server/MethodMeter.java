@@ -9,8 +9,8 @@ import java.util.concurrent.atomic.LongAdder;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The metrics of one method, with the standard gRPC names and labels. All methods together have about 1,000 series, so
- * they are registered at the first scrape to keep startup fast. Thread-safe.
+ * The metrics of one method, with the standard gRPC names and labels. All methods together have about 1,000 series. To
+ * keep startup fast, the series are not registered until the first scrape. Thread-safe.
  */
 final class MethodMeter {
     private static final StatusCode[] CODES = StatusCode.values();
@@ -36,7 +36,8 @@ final class MethodMeter {
     }
 
     /**
-     * Registers all counters, including those still at zero, so that an alert sees the increase at the first failure.
+     * Registers all counters, including those that are still zero. An alert can see the first failure as an increase
+     * only if the counter was already exported with the value zero.
      */
     void register() {
         Label[] labels = labels();

@@ -29,7 +29,7 @@ public final class ReflectionService {
     /**
      * Creates the service.
      *
-     * @param methods the served methods; read only after all are registered
+     * @param methods the served methods; the service does not read them until all are registered
      */
     public ReflectionService(ApiMethods methods) {
         this.methods = methods;

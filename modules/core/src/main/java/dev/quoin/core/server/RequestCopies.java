@@ -4,7 +4,10 @@ import java.nio.ByteBuffer;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
-/** Bounds the heap for requests that wait until this member knows their token or their permissions. Thread-safe. */
+/**
+ * Limits the heap used by copies of waiting requests. A request waits if this member does not know the caller's token
+ * or permissions yet. Thread-safe.
+ */
 final class RequestCopies {
     private static final long MAX_BYTES = 8 << 20;
 

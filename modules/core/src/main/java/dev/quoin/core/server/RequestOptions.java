@@ -9,7 +9,8 @@ import java.time.Duration;
  * @param maxBytes the maximum request size
  * @param maxTxnOps the maximum number of operations in a transaction
  * @param readerThreads the number of threads for long reads
- * @param heapBytes the heap budget for requests that wait for a leader; responses built on the heap get half as much
+ * @param heapBytes the heap budget for requests that wait for a leader; responses built on the heap have a separate
+ *     budget of half this size
  */
 public record RequestOptions(Duration timeout, int maxBytes, int maxTxnOps, int readerThreads, long heapBytes) {
     private static final long HEAP_BYTES = 64 << 20;

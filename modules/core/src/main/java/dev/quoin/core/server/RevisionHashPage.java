@@ -23,7 +23,8 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
 /**
- * etcd's {@code /members/hashkv} endpoint on the peer port, which an etcd leader uses to compare this member's hash.
+ * etcd's {@code /members/hashkv} endpoint on the peer port. An etcd leader calls it to compare this member's hash with
+ * its own.
  */
 public final class RevisionHashPage implements PageHandler {
     private static final String CLUSTER = "X-Etcd-Cluster-ID";
@@ -39,9 +40,9 @@ public final class RevisionHashPage implements PageHandler {
     /**
      * Creates the endpoint.
      *
-     * @param readers compute the hash, which scans the whole store
-     * @param timeout the time after which etcd abandons a request and retries; hashing stops then, or work would pile
-     *     up
+     * @param readers the threads that compute the hash, which requires a scan of the whole store
+     * @param timeout the time after which etcd abandons a request and retries. Hashing also stops after this time, so
+     *     that abandoned requests do not pile up
      */
     public RevisionHashPage(
             Store store, Readers readers, HashCache hashes, long clusterId, Clock clock, Duration timeout) {

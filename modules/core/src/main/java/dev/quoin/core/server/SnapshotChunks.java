@@ -13,8 +13,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The response stream of {@code Maintenance.Snapshot}. As in etcd, the backup is sent in chunks of at most 32 KiB, and
- * the last chunk is the checksum. Starting a backup scans the store, so it happens with the first chunk, on a reader
- * thread.
+ * the last chunk is the checksum. Starting a backup scans the store, so the backup is not started until a reader thread
+ * produces the first chunk.
  */
 final class SnapshotChunks implements PacedStream.ChunkSource {
     private static final int CHUNK_BYTES = 32 << 10;
@@ -53,7 +53,8 @@ final class SnapshotChunks implements PacedStream.ChunkSource {
                 return true;
             }
             left -= chunk.remaining();
-            // Remaining bytes exclude the checksum, so both the last database chunk and the checksum report 0.
+            // The count of remaining bytes excludes the checksum. The count is therefore 0 in both the last database
+            // chunk and the checksum chunk.
             send(chunk, Math.max(0, left - Backup.TRAILER));
         }
         return false;

@@ -23,7 +23,7 @@ import java.nio.ByteBuffer;
 
 /** The Status method of the Maintenance service. */
 public final class StatusService {
-    /** The minimum reported size in use, one page. A value of 0 would omit the field from the response. */
+    /** The smallest in-use size that is reported: one page. If the size were 0, the response would omit the field. */
     private static final long EMPTY_BYTES = 4096;
 
     private final Store store;

@@ -27,18 +27,22 @@ public interface BackendHome {
     interface Staged {
         StorageBackend backend();
 
-        /** Returns a scratch file for use while the backend is filled. Leftovers are removed at the next start. */
+        /**
+         * Returns a scratch file that may be used while the staged backend is being filled. A leftover scratch file is
+         * removed at the next start.
+         */
         default Path scratch() {
             return Path.of("snapshot.scratch");
         }
 
         /**
-         * Atomically and durably makes this the backend that {@link BackendHome#open} finds. Both backends stay open.
-         * The old one's files are removed by {@link BackendHome#forget}, or at the next start.
+         * Promotes the staged backend atomically and durably, so that {@link BackendHome#open} opens it from now on.
+         * The old and the new backend both stay open. The old backend's files are removed by
+         * {@link BackendHome#forget}, or at the next start.
          */
         void promote();
 
-        /** Closes it and removes its files. */
+        /** Closes the staged backend and removes its files. */
         void discard();
     }
 }

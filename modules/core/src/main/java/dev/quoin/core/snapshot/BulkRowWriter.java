@@ -30,7 +30,8 @@ final class BulkRowWriter {
         batchBytes += key.length + value.length;
         if (batchBytes > BATCH_BYTES) {
             endBatch(0);
-            // On a full volume a commit blocks indefinitely, whereas a sync fails.
+            // On a full volume, a commit blocks indefinitely but a sync fails. Sync when space is low, to fail instead
+            // of hanging.
             if (fresh.room() < 2L * BATCH_BYTES) {
                 fresh.sync();
             }

@@ -11,7 +11,10 @@ import java.nio.file.Path;
 
 /** Receives a snapshot from etcd: a database file, which can be read only once it is complete. */
 final class EtcdDatabaseReceiver implements StateReceiver {
-    /** The first byte of an etcd database, whose first page has ID 0. A Quoin snapshot starts with a letter. */
+    /**
+     * The first byte of an etcd database file. It is 0 because the file starts with the ID of page 0. A Quoin snapshot
+     * starts with a letter instead.
+     */
     static final byte FIRST_BYTE = 0;
 
     private final SnapshotMeta meta;
@@ -43,7 +46,7 @@ final class EtcdDatabaseReceiver implements StateReceiver {
         try {
             scratch.close();
         } catch (IOException e) {
-            // The next start removes it.
+            // The scratch file is removed at the next start.
         }
     }
 }

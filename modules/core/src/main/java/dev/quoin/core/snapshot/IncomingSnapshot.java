@@ -9,9 +9,9 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Installs an incoming snapshot. It fills a new backend next to the current one, and swaps them only after the snapshot
- * is complete and its checksum is verified. An earlier crash leaves the old state. The first byte shows whether Quoin
- * or etcd sent it. Used by one thread at a time.
+ * Installs an incoming snapshot. Fills a new backend next to the current one, and swaps the two only after the snapshot
+ * is complete and its checksum is verified. A crash before the swap leaves the old state intact. The snapshot's first
+ * byte shows whether Quoin or etcd sent it. Used by one thread at a time.
  */
 public final class IncomingSnapshot implements SnapshotSink {
     private final SnapshotMeta meta;
@@ -26,7 +26,7 @@ public final class IncomingSnapshot implements SnapshotSink {
     /**
      * Stages an empty backend.
      *
-     * @param install runs the given swap of the backends while no other thread writes
+     * @param install receives the task that swaps the backends, and runs it while no other thread writes
      * @param over runs when the snapshot is installed or aborted
      */
     public IncomingSnapshot(SnapshotMeta meta, ReplaceableBackend present, Consumer<Runnable> install, Runnable over) {

@@ -13,8 +13,9 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 
 /**
- * The node's backend, which a snapshot from another member may replace while reads continue. Reads that started earlier
- * keep the old backend, which is closed after a grace period. A read that is still running then fails.
+ * The node's backend. A snapshot from another member may replace the backend while reads continue. Reads that started
+ * before the replacement keep using the old backend. The old backend is closed after a grace period, and any read that
+ * still uses it fails.
  */
 public final class ReplaceableBackend implements StorageBackend {
     private static final int INBOX = 16;
@@ -122,7 +123,7 @@ public final class ReplaceableBackend implements StorageBackend {
     @Override
     public void close() {
         retirement.close();
-        // Their files are removed at the next start.
+        // The files of the retired backends are removed at the next start.
         retired.forEach(StorageBackend::close);
         current.close();
     }

@@ -16,7 +16,10 @@ final class RowReader {
         void row(Table table, byte[] key, byte[] value);
     }
 
-    /** The checksum comes last, so a damaged length must not be able to exhaust the heap before it. */
+    /**
+     * The maximum row size. The checksum is verified only at the end of the snapshot, so without this limit a corrupt
+     * row length could exhaust the heap before the corruption is detected.
+     */
     private static final long MAX_ROW =
             Math.min(SnapshotFormat.MAX_ROW, Runtime.getRuntime().maxMemory() / 4);
 

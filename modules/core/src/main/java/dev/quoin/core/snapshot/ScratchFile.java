@@ -129,7 +129,7 @@ final class ScratchFile implements DiskFile {
 
     @Override
     public void sync() {
-        // The file is never read after a crash.
+        // No sync is needed, because the file is never read after a crash.
     }
 
     @Override

@@ -14,7 +14,10 @@ final class SnapshotFormat {
      * Each row starts with the table's ordinal plus one (1 byte), the key size (4 bytes) and the value size (4 bytes).
      */
     static final int ROW_HEAD_SIZE = 1 + 2 * Integer.BYTES;
-    /** The table byte that marks the trailer. The row count (8 bytes) and a CRC-32C of all earlier bytes follow. */
+    /**
+     * The byte that marks the start of the trailer. It appears where a row would have its table number. The row count
+     * (8 bytes) and a CRC-32C of all earlier bytes follow this marker.
+     */
     static final byte END = 0;
 
     static final int END_SIZE = 1 + Long.BYTES + Integer.BYTES;

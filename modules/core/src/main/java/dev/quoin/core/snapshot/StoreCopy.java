@@ -13,7 +13,7 @@ public final class StoreCopy {
     private StoreCopy() {}
 
     /**
-     * Copies a backend, and verifies the row count and checksum of the stream.
+     * Copies a backend by streaming it as a snapshot. Verifies the row count and checksum of that stream.
      *
      * @param to an empty backend
      * @return the number of rows

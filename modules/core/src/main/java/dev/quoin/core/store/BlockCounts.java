@@ -11,9 +11,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * Counts the keys of the head table in blocks, so that counting a range sums blocks instead of scanning keys.
  *
- * <p>A block is a run of adjacent keys, and its row holds its first key and its key count. Oversized blocks are split
- * and empty ones are removed. Only key creation and deletion update a block, and adjacent keys in a batch share one
- * write. Used by the apply thread within a batch.
+ * <p>A block is a run of adjacent keys. Each block has a row that holds the block's first key and its key count.
+ * Oversized blocks are split and empty ones are removed. A block is updated only when a key is created or deleted.
+ * Consecutive updates of the same block in a batch share one write. Used by the apply thread within a batch.
  */
 final class BlockCounts {
     /** A block with more keys than this is split. */
@@ -32,7 +32,10 @@ final class BlockCounts {
         this.known = known;
     }
 
-    /** Returns the row key of a block. It has a one-byte prefix because the first block starts at the empty key. */
+    /**
+     * Returns the row key of a block: a one-byte prefix, followed by the block's first key. Without the prefix, the
+     * first block would have an empty row key.
+     */
     static byte[] row(byte[] firstKey) {
         byte[] row = new byte[firstKey.length + 1];
         System.arraycopy(firstKey, 0, row, 1, firstKey.length);
@@ -47,8 +50,9 @@ final class BlockCounts {
     }
 
     /**
-     * Recounts all blocks, unless that was done before. Earlier releases could count a key in the wrong half when they
-     * split a block. This scans the head table once, for a store or a snapshot from such a release.
+     * Recounts the keys of all blocks, unless the store records that this was already done. When earlier releases split
+     * a block, they could count a key in the wrong half. A store or snapshot from such a release therefore needs one
+     * scan of the head table.
      *
      * @param progress called after each block
      */

@@ -6,8 +6,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * One change in the revision log. A row holds two changes if its revision put a key and then deleted it.
  *
- * @param row the row
- * @param deletedPut the put if this is the first of two changes in the row, otherwise null
+ * @param row the revision log row that holds the change
+ * @param deletedPut the put, if this change is the first of two in the row; otherwise null
  */
 public record Change(LogRow row, LogRow.@Nullable DeletedPut deletedPut) {
     /** Returns the position of the change within its revision. */
@@ -21,15 +21,15 @@ public record Change(LogRow row, LogRow.@Nullable DeletedPut deletedPut) {
     }
 
     /**
-     * Reads the event for watchers.
+     * Reads this change as an event for watchers.
      *
-     * @param withPrevious whether to read the version from before the revision
+     * @param withPrevious whether to include the version that the key had before this revision
      */
     public Event event(StoreView view, boolean withPrevious) {
         return new Event(isDeletion(), row.key(), record(view), withPrevious ? previous(view) : null);
     }
 
-    /** Returns the length of the version from before the revision, or -1 if the key had none. */
+    /** Returns the length of the version that the key had before this revision, or -1 if it had none. */
     public int previousLength(StoreView view) {
         if (row.previous() != 0 && row.previousBytes() >= 0) {
             return row.previousBytes();

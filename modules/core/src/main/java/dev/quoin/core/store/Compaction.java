@@ -8,9 +8,10 @@ import java.nio.ByteBuffer;
 /**
  * Removes compacted versions in small steps, so that other writes can run in between.
  *
- * <p>It scans only the revision log rows since the last compaction. Each row names the version that it superseded, and
- * a deletion before the compacted revision is removed entirely. Steps are idempotent, so a crash costs at most a rescan
- * from the last finished compaction.
+ * <p>Only the revision log rows since the last compaction are scanned. Each row identifies the version that it
+ * superseded, and that version is removed. If the row records a deletion and its revision is below the compacted
+ * revision, the deletion itself is removed as well. Steps are idempotent, so a crash costs at most a rescan from the
+ * last finished compaction.
  */
 public final class Compaction {
     private final Store store;
@@ -24,7 +25,10 @@ public final class Compaction {
 
     private byte[] position = Keys.EMPTY;
     private long upTo;
-    /** True if a process exit interrupted this scan, so that some versions may already be removed. */
+    /**
+     * True if this scan resumes a compaction that a process exit interrupted. Some versions may then have been removed
+     * already.
+     */
     private boolean isResumed;
 
     /** Creates a compactor that processes {@code rowsPerStep} revision log rows per step. */
@@ -77,7 +81,8 @@ public final class Compaction {
         /** Runs the step, and returns true if all rows up to the compacted revision have been processed. */
         boolean run(WriteTxn txn) {
             stepBegan = clock.nanoTime();
-            // The store can be replaced until the step holds the writer's lock, so its state is read only now.
+            // Read the store's state only now that this step holds the writer's lock. Until the lock was taken, a
+            // snapshot could have replaced the store.
             if (generation != store.generation()) {
                 restart();
             }
@@ -96,7 +101,8 @@ public final class Compaction {
                     on = rows.next();
                 }
                 if (!on) {
-                    // The next compaction starts at this one's last revision, because deletions there were kept.
+                    // The next compaction must scan this compaction's last revision again, because the deletions at
+                    // that revision were kept.
                     position = LogRow.lowerBound(upTo);
                     isResumed = false;
                 }

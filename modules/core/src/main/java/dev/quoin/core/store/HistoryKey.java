@@ -4,11 +4,11 @@ import java.nio.ByteBuffer;
 import java.util.Arrays;
 
 /**
- * Encodes the keys of the history table: the user key, then the revision in descending order, so that one seek finds
- * the version visible at a revision.
+ * Encodes the keys of the history table. A history key consists of the user key and a revision. Revisions sort in
+ * descending order, so one seek finds the version that is visible at a given revision.
  *
- * <p>A zero byte in the user key is escaped as 00 FF and the key ends with 00 00, which preserves the order of
- * arbitrary user keys. The revision follows as the complement of 8 big-endian bytes.
+ * <p>A zero byte in the user key is escaped as 00 FF, and the user key is terminated by 00 00. This encoding preserves
+ * the order of arbitrary user keys. The bitwise complement of the revision follows, as 8 big-endian bytes.
  */
 public final class HistoryKey {
     private static final int TERMINATOR = 2;
@@ -59,7 +59,7 @@ public final class HistoryKey {
         return bytes;
     }
 
-    /** Returns true if a row belongs to the key of a {@link #lowerBound}. */
+    /** Returns true if a row belongs to the user key from which the given {@link #lowerBound} was built. */
     public static boolean belongsTo(ByteBuffer row, byte[] lowerBound) {
         return row.remaining() == lowerBound.length + Long.BYTES
                 && row.slice(row.position(), lowerBound.length).equals(ByteBuffer.wrap(lowerBound));

@@ -7,9 +7,10 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Counts the keys in a range without visiting them all. It sums the counts of whole blocks and scans only the blocks at
- * the edges. For a past revision it starts from the current count and reverses the later changes, unless a scan is
- * cheaper.
+ * Counts the keys in a range without visiting them all. This class sums the counts of the blocks that lie entirely in
+ * the range, and scans only the blocks at the edges of the range. For a past revision, it starts from the current count
+ * and corrects for the keys that were created or deleted after that revision. If scanning the range is cheaper than
+ * that correction, it scans instead.
  */
 final class KeyCount {
     private KeyCount() {}
@@ -23,7 +24,10 @@ final class KeyCount {
         return view.isHead(revision) ? now : inPast(view, range, revision, now);
     }
 
-    /** Reverses the changes since a revision, or scans the range if there are more changes than keys. */
+    /**
+     * Counts the keys at a past revision by correcting the current count, {@code now}, for the later changes. Scans the
+     * range instead if there are more changes than keys.
+     */
     private static long inPast(StoreView view, KeyRange range, long revision, long now) {
         long maxRows = now + BlockCounts.MAX_KEYS;
         if (view.revision() - revision < maxRows) {

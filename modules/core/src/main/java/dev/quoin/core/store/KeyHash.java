@@ -11,9 +11,10 @@ import java.util.zip.CRC32C;
 /**
  * Computes the hash of the keys and their history up to a revision, with the same result as etcd.
  *
- * <p>The hash is a CRC-32C over etcd's bucket name and then, in revision order, each revision and its version. A
- * version at or below the compacted revision counts only if it is still visible at the requested revision, whether or
- * not the others have been removed yet. Reads the whole store. Used by one thread.
+ * <p>The hash is a CRC-32C. Its input starts with etcd's bucket name. The stored versions follow in revision order,
+ * each preceded by its revision. A version at or below the compacted revision is included only if it is still visible
+ * at the requested revision. The hash is thus the same whether or not compaction has removed the other versions yet.
+ * Computing it reads the whole store. Used by one thread.
  */
 public final class KeyHash {
     private static final byte[] BUCKET = "key".getBytes(US_ASCII);
@@ -30,7 +31,10 @@ public final class KeyHash {
     private final boolean hasNoLiveKeys;
     private final CRC32C crc = new CRC32C();
     private final KvRecord fields = new KvRecord();
-    /** The revision bump, until it has been added to the hash. */
+    /**
+     * The revision of the {@link RevisionBump}. The value is {@code NONE} if the store has no bump, or if the bump has
+     * already been hashed.
+     */
     private long bump;
 
     private KeyHash(StoreView view, long revision, BooleanSupplier stop) {

@@ -4,9 +4,9 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The keys that a request selects with {@code key} and {@code range_end}. An empty end selects one key, and a single
- * zero byte selects all keys from {@code key} on. Any other end is exclusive, so the range is empty unless the end is
- * greater than the key.
+ * The keys that a request selects with {@code key} and {@code range_end}. If {@code range_end} is empty, the range is
+ * one key. If {@code range_end} is a single zero byte, the range has all keys from {@code key} on. Any other
+ * {@code range_end} is an exclusive end, so the range is empty unless that end is greater than {@code key}.
  *
  * @param from the first key
  * @param to the exclusive end, or null if unbounded

@@ -5,8 +5,8 @@ import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes the rows for a change of a key to all tables. A change begins with {@link #change} and ends with {@link #set}
- * or {@link #delete}. Used by one thread.
+ * Updates all affected tables when a key changes. A change begins with {@link #change} and ends with {@link #set} or
+ * {@link #delete}. Used by one thread.
  */
 final class KeyRows {
     private static final int ROW_OVERHEAD = 80;
@@ -52,12 +52,13 @@ final class KeyRows {
             txn.put(Tables.HISTORY, HistoryKey.of(key, previous.modRevision()), head);
             row = LogRow.change(sub, false, previous.modRevision(), head.length);
         } else {
-            // A key whose previous version was compacted is not a new key.
+            // A version above 1 means that the key is not new, although its previous version has been compacted away.
             row = version > 1 ? LogRow.change(sub, false, 0) : LogRow.creation(sub);
         }
         txn.put(Tables.HEAD, key, record);
         if (head == null) {
-            // Must follow the put, because a split counts the head rows and has to see this one.
+            // Count the key after the put: if this splits a block, the split counts the head rows and must see the new
+            // row.
             counts.created(key);
         }
         txn.put(Tables.LOG, LogRow.key(revision, key), row);
@@ -88,8 +89,9 @@ final class KeyRows {
     }
 
     /**
-     * Returns the log row for a key that was put and deleted in the same revision. Only watchers and hashes see the
-     * put's version, so the deletion's row carries it and inherits its link to the previous version.
+     * Returns the log row for a key that was put and then deleted in the same revision. The version that was put is
+     * visible only to watchers and hashes, so that version is stored inside the deletion's log row. The deletion's row
+     * also inherits the put's link to the previous version of the key.
      */
     private byte[] deletedPut(byte[] head) {
         addedBytes -= StoreSize.of(key.length, head.length);

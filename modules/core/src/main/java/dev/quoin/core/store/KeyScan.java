@@ -12,10 +12,10 @@ public interface KeyScan extends AutoCloseable {
     boolean next();
 
     /**
-     * Passes the following records to {@code taker} until it returns false or the scan ends. A new scan starts at the
-     * first record.
+     * Passes the records after the current one to {@code taker}, until {@code taker} returns false or the scan ends. If
+     * the scan has not moved yet, the first record of the range is passed first.
      *
-     * @return true if the scan is positioned on a record, which is then the last one passed
+     * @return true if the scan is positioned on a record; that record is the last one that was passed
      * @see dev.quoin.api.storage.Cursor#nextValues
      */
     default boolean nextRecords(ValueTaker taker) {

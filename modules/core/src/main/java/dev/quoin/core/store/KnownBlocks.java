@@ -6,8 +6,9 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Caches recently used blocks of {@link BlockCounts} across batches. Looking up a new key's block in the backend costs
- * more than all the store's other work for a put. Used by the writing thread.
+ * Caches recently used blocks of {@link BlockCounts} across batches. Without this cache, a put of a new key would look
+ * up the key's block in the backend. That lookup costs more than all the other work that the store does for a put. Used
+ * by the writing thread.
  */
 final class KnownBlocks {
 

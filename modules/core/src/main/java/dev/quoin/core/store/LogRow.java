@@ -7,10 +7,13 @@ import org.jspecify.annotations.Nullable;
 /**
  * A row of the revision log.
  *
- * <p>The row key is the revision (8 bytes) and the user key. The value holds flags (1 byte), the position within the
- * revision (4 bytes), the revision of the previous version (8 bytes, absent for a new key) and that version's length (4
- * bytes, absent in rows from early releases). The version itself is in the head or history table. If a transaction puts
- * a key and then deletes it, the single row also carries the put's version, which only watchers and hashes see.
+ * <p>The row key is the revision (8 bytes) followed by the user key. The value starts with flags (1 byte) and the
+ * position within the revision (4 bytes). Next come the revision of the previous version (8 bytes, absent for a new
+ * key) and the length of the previous version (4 bytes, absent in rows from early releases).
+ *
+ * <p>The versions themselves are stored in the head or history table, with one exception. If a transaction puts a key
+ * and then deletes it, both changes share one row, and that row carries the version that was put. Only watchers and
+ * hashes see that version.
  *
  * @param revision the revision
  * @param key the user key
@@ -82,7 +85,10 @@ public record LogRow(
         return value;
     }
 
-    /** Encodes a row value without the previous version's length, if that is unknown or the version is gone. */
+    /**
+     * Encodes a row value without the length of the previous version. Used if the length is unknown or that version no
+     * longer exists.
+     */
     static byte[] change(int sub, boolean deletion, long previous) {
         byte[] value = new byte[1 + Integer.BYTES + Long.BYTES];
         ByteBuffer.wrap(value).put((byte) (deletion ? DELETION : 0)).putInt(sub).putLong(previous);
@@ -107,7 +113,7 @@ public record LogRow(
                 .array();
     }
 
-    /** Returns true if a row value carries an {@link DeletedPut} version. */
+    /** Returns true if a row value carries a {@link DeletedPut} version. */
     public static boolean hasDeletedPut(ByteBuffer rowValue) {
         return (rowValue.get(rowValue.position()) & DELETED_PUT) != 0;
     }

@@ -7,8 +7,9 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Scans a past revision by merging the history table with the head versions that are old enough. Both tables are sorted
- * by user key, so each is traversed once. The scan seeks in the history only for keys that have history rows.
+ * Scans a past revision by merging the history table with the head versions that already existed at that revision. Both
+ * tables are sorted by user key, so each is traversed once. The scan seeks in the history table only for keys that have
+ * history rows.
  */
 final class PastScan implements KeyScan {
     private final long revision;
@@ -19,7 +20,10 @@ final class PastScan implements KeyScan {
     private byte @Nullable [] historyKey;
     private ByteBuffer record = ByteBuffer.allocate(0);
     private boolean begun;
-    /** True if the current record points into the head cursor, which must not move until the record is consumed. */
+    /**
+     * True if the current record points into the head cursor's buffer. The head cursor must then not move until the
+     * record is consumed.
+     */
     private boolean headHeld;
 
     PastScan(StoreView.Cursors cursors, KeyRange range, long revision) {
@@ -72,7 +76,10 @@ final class PastScan implements KeyScan {
         return Arrays.equals(key, historyKey) && tryHistory();
     }
 
-    /** Handles the case that the history cursor has the smallest key, and no head version of it is old enough. */
+    /**
+     * Handles the case that the history cursor has the smallest key, and that key has no head version at or before the
+     * scanned revision.
+     */
     private boolean tryHistory() {
         byte[] key = historyKey;
         if (key == null) {
@@ -96,7 +103,8 @@ final class PastScan implements KeyScan {
     }
 
     private void skipHistory(byte[] key) {
-        // Revision 0 never exists and sorts last, so this seeks past all rows of the key.
+        // Revisions sort in descending order, and no version has revision 0. Seeking to revision 0 therefore skips all
+        // rows of the key.
         historyKey = history.seek(HistoryKey.of(key, 0)) ? HistoryKey.userKey(history.key()) : null;
     }
 

@@ -7,11 +7,12 @@ import dev.quoin.api.storage.WriteTxn;
 import java.nio.ByteBuffer;
 
 /**
- * The revision that the last restore with {@code --bump-revision} created.
+ * The revision that was created by the last restore with {@code --bump-revision}.
  *
- * <p>etcd stores it as a row without a value in the key bucket, and indexes that row as a version of the empty key. No
- * request can change the empty key, so the row survives every compaction and is part of every hash. Only a later bump
- * supersedes it. Quoin keeps the revision in the meta table, and adds the row to hashes and to etcd database files.
+ * <p>etcd stores this revision in its key bucket, as a row that has no value. etcd indexes that row as a version of the
+ * empty key. No request can change the empty key, so the row survives every compaction and is part of every hash. Only
+ * a later bump supersedes the row. Quoin keeps the revision in the meta table, and adds etcd's row when it computes a
+ * hash or writes an etcd database file.
  */
 public final class RevisionBump {
     /** The store has never been bumped. */

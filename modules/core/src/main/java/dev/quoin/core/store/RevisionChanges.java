@@ -8,12 +8,13 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Iterates over the changes of one revision in the order in which they were made, with bounded memory.
+ * Iterates over the changes of one revision in the order in which they were made. Uses a bounded amount of memory.
  *
- * <p>The revision log sorts the rows of a revision by key. Each operation of a request changes its keys in ascending
- * order, so the rows form runs with consecutive positions, and the number of runs is proportional to the number of
- * operations and not of keys. A first pass finds the runs, and iteration reads them again in order. The first rows are
- * kept in memory, so that a small revision is read only once.
+ * <p>The revision log sorts the rows of a revision by key, not by their position within the revision. However, each
+ * operation of a request changes its keys in ascending order. The rows therefore form runs: sequences of adjacent rows
+ * with consecutive positions. The number of runs is proportional to the number of operations, not to the number of
+ * keys. A first pass finds the runs, and the iteration then reads the runs again in order of position. The first pass
+ * keeps the first few rows in memory, so that a small revision is read only once.
  *
  * <p>Used by one thread at a time. After {@link #close}, iteration can continue on another view.
  */
@@ -25,7 +26,10 @@ public final class RevisionChanges implements AutoCloseable {
     private final List<Run> runs = new ArrayList<>();
     private long revision;
 
-    /** The position: the index of a run, how many of its rows were returned, and the key of the last one. */
+    /**
+     * The index of the current run. {@code returned} counts the rows that have been returned from this run.
+     * {@code lastKey} is the key of the last returned row.
+     */
     private int current;
 
     private int returned;
@@ -40,7 +44,10 @@ public final class RevisionChanges implements AutoCloseable {
     private static final class Run {
         final int sub;
         final boolean deletedPut;
-        /** The only row of the run, or null if the rows must be read again. */
+        /**
+         * The run's single row, if that row is kept in memory. Null if the run must be read again from the revision
+         * log.
+         */
         final @Nullable LogRow buffered;
 
         final byte[] firstKey;
@@ -71,9 +78,10 @@ public final class RevisionChanges implements AutoCloseable {
     }
 
     /**
-     * Prepares to iterate over the revision whose first row is under a cursor, and moves the cursor past it.
+     * Prepares to iterate over a revision. The cursor must be on the revision's first row, and is moved past its last
+     * row.
      *
-     * @return true if the cursor is on a row of a later revision
+     * @return true if the cursor is then on a row of a later revision
      */
     public boolean load(Cursor rows) {
         runs.clear();
@@ -109,7 +117,7 @@ public final class RevisionChanges implements AutoCloseable {
         isPositioned = false;
     }
 
-    /** Returns the next change, or null after the last one. The view must be the same until {@link #close}. */
+    /** Returns the next change, or null after the last one. All calls must pass the same view until {@link #close}. */
     public @Nullable Change next(StoreView view) {
         if (current == runs.size()) {
             return null;

@@ -9,8 +9,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Loads imported versions into an empty store in revision order, in transactions of a few megabytes. Versions keep
- * their revisions and leases. The version that each one supersedes is looked up in the data loaded so far. Used by one
- * thread.
+ * their revisions and leases. For each version, the loader looks up the key's previous version in the data that it has
+ * loaded so far. Used by one thread.
  */
 public final class RevisionLoader implements AutoCloseable {
     private static final int BATCH_BYTES = 4 << 20;
@@ -35,7 +35,10 @@ public final class RevisionLoader implements AutoCloseable {
         StoreMeta.COUNTS_VERIFIED.write(txn, 1);
     }
 
-    /** Returns the open transaction, for rows of other tables. Call this again for each row, because it may commit. */
+    /**
+     * Returns the open transaction, for writing a row to another table. Call this method again for each row, because it
+     * may commit the transaction and begin a new one.
+     */
     public WriteTxn rows(int bytes) {
         grow(bytes);
         return txn;

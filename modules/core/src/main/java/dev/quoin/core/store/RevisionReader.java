@@ -12,7 +12,10 @@ import org.jspecify.annotations.Nullable;
  * the reader closes its view.
  */
 public final class RevisionReader implements AutoCloseable {
-    /** Each scanned row counts this much toward the limit, so that the limit bounds time as well as memory. */
+    /**
+     * The number of bytes that each scanned row counts toward {@code maxBytes}. With this fixed cost, the limit bounds
+     * time as well as memory.
+     */
     private static final int ROW_BYTES = 100;
 
     private final StoreView view;
@@ -29,7 +32,7 @@ public final class RevisionReader implements AutoCloseable {
     public RevisionReader(StoreView view, long from, long maxBytes) {
         this.view = view;
         this.maxBytes = maxBytes;
-        // The upper bound hides the parts of an unfinished revision.
+        // The upper bound hides any rows of the next revision, which may be only partly committed.
         rows = view.backend().cursor(Tables.LOG, LogRow.lowerBound(from), LogRow.lowerBound(view.revision() + 1));
         on = rows.first();
     }
@@ -40,8 +43,8 @@ public final class RevisionReader implements AutoCloseable {
     }
 
     /**
-     * Returns the events of the next revision whose keys are wanted, or null at the end. The list of events may be
-     * empty. The reader cannot continue after a large revision.
+     * Returns the events of the next revision, or null at the end. Only events whose keys match {@code wanted} are
+     * included, so the list of events may be empty. The reader cannot continue after it has returned a large revision.
      *
      * @param withPrevious whether the events carry the previous versions
      */

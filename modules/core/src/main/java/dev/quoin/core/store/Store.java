@@ -15,16 +15,18 @@ import java.util.function.BooleanSupplier;
 /**
  * The MVCC store: keys and their history on a storage backend.
  *
- * <p>One thread writes at a time: the apply thread, or the compactor between its batches. Any thread may read. Opening
- * normally scans no data, because the store keeps no index in memory.
+ * <p>One thread writes at a time: either the apply thread or the compactor. The compactor writes between the apply
+ * thread's batches. Any thread may read. Opening the store normally scans no data, because the store keeps no index in
+ * memory.
  */
 public final class Store {
     /** The table format version that this code writes. */
     public static final long FORMAT = 2;
 
     /**
-     * The same table format, for a state that follows newer state machine rules than the first release. That release
-     * rejects this number, so it cannot apply entries under its own rules.
+     * The format version of a store whose state machine rules are newer than the rules of the first Quoin release. The
+     * tables are the same as in {@link #FORMAT}. The first release refuses to open a store with this format version, so
+     * that release cannot apply entries under the old rules.
      */
     public static final long FORMAT_WITH_RULES = 3;
     /** The revision of a store without changes. */
@@ -48,7 +50,7 @@ public final class Store {
     /** The number of times that a snapshot has replaced the backend. */
     private volatile long generation;
 
-    /** True while the backend holds parts of the next revision. */
+    /** True while the next revision is only partly committed to the backend. */
     private volatile boolean hasUnfinished;
 
     private volatile long revision;
@@ -97,8 +99,8 @@ public final class Store {
      * Replaces the content of the backend, and reloads the state that is cached here. Called by the apply thread,
      * between batches.
      *
-     * <p>The swap runs under the writer's lock and counts as a commit. Otherwise a compaction step could write the old
-     * revision into the new content, and a reader could pair the new rows with the old revision.
+     * <p>The swap runs under the writer's lock, so that a compaction step cannot write the old revision into the new
+     * content. The swap also counts as a commit, so that a reader cannot pair the new rows with the old revision.
      *
      * @param swap puts the new content in place; if it throws, the old content must still be there
      */
@@ -173,8 +175,8 @@ public final class Store {
     }
 
     /**
-     * Returns the size of all versions of all keys in bytes, which is exact and equal on all members and backends.
-     * Until that size is known, returns the size that the backend reports.
+     * Returns the total size of all versions of all keys, in bytes. This size is exact, and is the same on all members
+     * and backends. If the size has not been computed yet, returns the size that the backend reports instead.
      */
     public long inUseBytes() {
         long known = size.bytes();
@@ -182,9 +184,9 @@ public final class Store {
     }
 
     /**
-     * Computes the size with a scan if it is unknown. Writes continue during the scan.
+     * Computes the store's size if the size is unknown. This requires a scan, during which writes continue.
      *
-     * @param isWanted polled during the scan; false cancels it without a result
+     * @param isWanted polled during the scan; if it returns false, the scan ends without a result
      */
     public void findSize(BooleanSupplier isWanted) {
         if (size.bytes() >= 0) {
@@ -213,7 +215,10 @@ public final class Store {
         }
     }
 
-    /** Returns a counter that changes with every commit and is odd during one. Equal even values mean equal views. */
+    /**
+     * Returns a counter that changes with every commit, and is odd while a commit is in progress. Two views that were
+     * opened at the same even value have the same content.
+     */
     public long commits() {
         return commits.get();
     }
@@ -301,10 +306,11 @@ public final class Store {
     }
 
     /**
-     * Commits the ended requests of a batch, and a part of the current one. The caller keeps the writer's lock.
+     * Commits the finished requests of a batch, and the writes that the current request has made so far. The caller
+     * keeps the writer's lock.
      *
      * @param appliedIndex the last log entry before the current request
-     * @return the revisions of the ended requests
+     * @return the revisions of the finished requests
      */
     List<RevisionEvents> commitPart(StoreTxn batch, long appliedIndex) {
         return commit(batch, appliedIndex, true);
@@ -328,7 +334,10 @@ public final class Store {
         }
     }
 
-    /** Discards the uncommitted writes of a batch. Committed parts of a request are rolled back at the next open. */
+    /**
+     * Discards the uncommitted writes of a batch. If a request was partly committed, its committed writes remain for
+     * now. They are rolled back the next time the store is opened.
+     */
     public void rollback(StoreTxn batch) {
         try {
             blocks.clear();

@@ -11,13 +11,19 @@ import org.jspecify.annotations.Nullable;
 enum StoreMeta {
     /** The version of the tables' format. */
     FORMAT("format"),
-    /** The format that the tables return to after an {@link UnfinishedRevision}; absent otherwise. */
+    /**
+     * The format version to restore when an {@link UnfinishedRevision} ends. Present only while a revision is
+     * unfinished.
+     */
     FORMAT_BEFORE("format_before"),
     /** Present once the {@link BlockCounts} are known to be exact. */
     COUNTS_VERIFIED("counts_verified"),
     /** The term of the last applied entry. */
     TERM("term"),
-    /** The revision of the last change. {@link StoreSize} appends the size and the compaction that it is valid for. */
+    /**
+     * The revision of the last change. {@link StoreSize} appends two numbers to this value. The first is the store's
+     * size. The second is the revision up to which compaction had finished. Both numbers are written at the same time.
+     */
     REVISION("revision"),
     /** The compacted revision. */
     COMPACTED("compacted"),

@@ -8,14 +8,14 @@ import java.nio.ByteBuffer;
 import java.util.function.BooleanSupplier;
 
 /**
- * Tracks the size of all versions of all keys, which is equal on every member and backend.
+ * Tracks the total size of all versions of all keys. The total is the same on every member and backend.
  *
- * <p>Each change adds its size, and compaction subtracts the versions that it removes. The sum is stored after the
- * revision, which every change writes anyway. If a store from an early release has no sum, a scan computes it. Updated
- * under the store's writer lock.
+ * <p>Each change adds its size, and compaction subtracts the versions that it removes. The total is stored in the same
+ * row as the revision, because every change writes that row anyway. If a store from an early release has no total, a
+ * scan computes it. Updated under the store's writer lock.
  */
 final class StoreSize {
-    /** The overhead of a version in rows and pages, in addition to its record and two copies of its key. */
+    /** The space that a version takes in rows and pages, not counting its record and the two copies of its key. */
     private static final int VERSION_BYTES = 48;
 
     private static final int STORED_BYTES = 3 * Long.BYTES;
@@ -71,7 +71,10 @@ final class StoreSize {
         isScanned = true;
     }
 
-    /** Adds the result of a scan of the view from {@link #beginScan}, unless the store was replaced meanwhile. */
+    /**
+     * Adds the size that a scan found, unless the store was replaced during the scan. The scan must have read the state
+     * as of {@link #beginScan}.
+     */
     void endScan(long found) {
         if (isScanned) {
             add(found);

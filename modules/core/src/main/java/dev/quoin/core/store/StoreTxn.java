@@ -12,13 +12,16 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The writes of a batch of requests. Each request that changes keys makes one revision, which {@link #endRequest}
- * closes. Reads through this view see all writes so far. Used by the apply thread.
+ * The writes of a batch of requests. Each request that changes keys creates one revision, which ends with
+ * {@link #endRequest}. Reads through this view see all writes so far. Used by the apply thread.
  *
- * <p>A batch is normally one transaction of the backend. A request that writes more than fits in memory is committed in
- * parts, which readers do not see and which a crash rolls back (see {@link UnfinishedRevision}). This imposes two rules
- * on callers. Any change of a key can replace {@link #tables}, so no cursor may be open during one. And a request
- * writes to other tables only after its last change of a key, because only changes of keys can be rolled back.
+ * <p>A batch is normally one backend transaction. If the writes of a request do not fit in memory, the request is split
+ * across several backend transactions, called parts. Readers see none of the parts until the last part is committed. If
+ * the member crashes before that, the committed parts are rolled back (see {@link UnfinishedRevision}).
+ *
+ * <p>Splitting imposes two rules on callers. First, no cursor may be open while a key is changed, because the change
+ * can replace the transaction that {@link #tables} returns. Second, a request may write to other tables only after its
+ * last change to a key, because only changes to keys can be rolled back.
  */
 public final class StoreTxn extends StoreView {
     /** The maximum number of bytes that a deletion reads at a time. */
@@ -33,23 +36,26 @@ public final class StoreTxn extends StoreView {
     private BlockCounts counts;
     private KeyRows rows;
 
-    /** The revisions of the ended requests that are not committed. */
+    /** The revisions of the requests that have ended but are not committed yet. */
     private List<RevisionEvents> revisions = new ArrayList<>();
 
     private long current;
     private long compacted;
     private long appliedIndex;
 
-    /** The change in the store's size from the ended requests that are not committed. */
+    /** The number of bytes that ended but uncommitted requests have added to the store's size. */
     private long addedBytes;
 
     /** The heap size of the uncommitted writes of the ended requests. */
     private long batchBytes;
 
-    /** The events of the current request; empty once it has committed a part. */
+    /** The events of the current request. Empty once the request has been partly committed. */
     private List<Event> events = new ArrayList<>();
 
-    /** The positions in {@link #events} by key, without the first event. */
+    /**
+     * Maps each key to the index of its event in {@link #events}. The key of the first event is not stored, so a key
+     * that is missing from this map has index 0.
+     */
     private final Map<ByteBuffer, Integer> eventIndexes = new HashMap<>();
 
     private int changes;
@@ -66,14 +72,14 @@ public final class StoreTxn extends StoreView {
 
     private byte @Nullable [] lastHead;
 
-    /** Receives notice that a request is large. */
+    /** Notified when a request is too large for memory, and the first part of its writes has been committed. */
     @FunctionalInterface
     public interface Listener {
         /**
-         * Called on the apply thread, and must not write to the store. The earlier requests of the batch, if there are
-         * any, were committed together with the first part.
+         * Reports that the first part of a large request has been committed, together with any earlier requests of the
+         * batch. Called on the apply thread. Must not write to the store.
          *
-         * @param revisions the revisions of those requests
+         * @param revisions the revisions of those earlier requests
          * @param appliedIndex the last log entry before the large request
          */
         void firstPartCommitted(List<RevisionEvents> revisions, long appliedIndex);
@@ -92,7 +98,9 @@ public final class StoreTxn extends StoreView {
         this.compacted = store.compacted();
     }
 
-    /** Returns the revision of the ended requests, or the next one if the current request has changed a key. */
+    /**
+     * Returns the revision reached by the requests that have ended, plus 1 if the current request has changed a key.
+     */
     @Override
     public long revision() {
         return changes == 0 ? current : current + 1;
@@ -108,7 +116,10 @@ public final class StoreTxn extends StoreView {
         return txn;
     }
 
-    /** Returns the backend's transaction, for tables other than those of keys. Valid until the next change of a key. */
+    /**
+     * Returns the backend's transaction, for access to the tables that do not store keys. The transaction is valid
+     * until a key is next changed.
+     */
     public WriteTxn tables() {
         return txn;
     }
@@ -312,7 +323,8 @@ public final class StoreTxn extends StoreView {
         }
         revisions.add(isLarge ? RevisionEvents.large(current) : new RevisionEvents(current, events));
         addedBytes += requestAddedBytes + rows.takeAddedBytes();
-        // Readers take a slower path until the last part is committed, so a large request fills the batch.
+        // After a large request, mark the batch as full, so that the batch is committed right away. Committing soon
+        // matters because readers take a slower path until the last part of the request is committed.
         batchBytes += isLarge ? partBytes + 1L : requestBytes;
         events = new ArrayList<>();
         eventIndexes.clear();
@@ -371,7 +383,7 @@ public final class StoreTxn extends StoreView {
         return current;
     }
 
-    /** Prepares a commit: writes the deferred rows, and hands over the revisions of the ended requests. */
+    /** Prepares a commit. Writes the deferred rows, and returns the revisions of the requests that have ended. */
     List<RevisionEvents> finish() {
         counts.flush();
         counts.close();
@@ -380,7 +392,10 @@ public final class StoreTxn extends StoreView {
         return ended;
     }
 
-    /** Returns and resets the change in the store's {@linkplain StoreSize size} from the ended requests. */
+    /**
+     * Returns the number of bytes that ended requests have added to the store's {@linkplain StoreSize size}, and resets
+     * that number.
+     */
     long takeAddedBytes() {
         long added = addedBytes;
         addedBytes = 0;

@@ -22,7 +22,9 @@ public class StoreView implements AutoCloseable {
     }
 
     /**
-     * Creates a view that may hold parts of the next revision. It hides them by reading its own revision as a past one.
+     * Creates a view of {@code revision}. The backend may already contain some writes of the next revision, if that
+     * revision is partly committed. The view hides those writes by reading {@code revision} as if it were a past
+     * revision.
      */
     StoreView(ReadView view, long revision, long compacted, boolean hasUnfinished) {
         this.hasUnfinished = hasUnfinished;
@@ -56,7 +58,10 @@ public class StoreView implements AutoCloseable {
         return StoreMeta.TERM.read(backend(), 0);
     }
 
-    /** Returns the backend's view. Its tables of keys may hold parts of a later revision; see {@link #isHead}. */
+    /**
+     * Returns the backend's view. The key tables in it may contain a partly committed later revision; see
+     * {@link #isHead}.
+     */
     public ReadView backend() {
         return view;
     }

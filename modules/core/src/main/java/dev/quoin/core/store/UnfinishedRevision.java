@@ -12,15 +12,15 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Marks a store that holds some parts of a large revision, and rolls those parts back after a crash.
+ * Marks a store in which a large revision is only partly committed, and rolls that revision back after a crash.
  *
- * <p>Invariant: while the mark is set, the stored revision, size and applied index are those before the unfinished
- * request, and that request has changed only the rows of keys. Each changed key has a row in the revision log that
- * names its previous version, so the changes can be undone without a separate undo log. The consensus engine then
- * applies the entry again.
+ * <p>Two invariants hold while the mark is set. First, the stored revision, size and applied index still have their
+ * values from before the unfinished request. Second, that request has changed only the tables that store keys. Each
+ * changed key has a row in the revision log, and that row identifies the key's previous version. The changes can
+ * therefore be undone without a separate undo log. After the rollback, the consensus engine applies the entry again.
  *
- * <p>The mark is a format number of its own, so that earlier releases refuse the store instead of serving a partial
- * revision.
+ * <p>The mark is a special format version, so that earlier releases refuse to open the store instead of serving a
+ * partial revision.
  */
 final class UnfinishedRevision {
     private static final Logger LOG = LoggerFactory.getLogger(UnfinishedRevision.class);

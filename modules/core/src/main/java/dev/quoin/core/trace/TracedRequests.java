@@ -30,7 +30,10 @@ public final class TracedRequests {
         }
     }
 
-    /** Reports the spans of a finished batch, given the times at which it started, was committed and had responded. */
+    /**
+     * Reports the spans of a finished batch. The arguments are the times at which the batch started, was committed, and
+     * finished sending its responses.
+     */
     public void report(long begun, long stored, long ended) {
         if (tracing == null || marks.isEmpty()) {
             return;

@@ -9,7 +9,10 @@ import dev.quoin.core.caller.CallObserver;
 import dev.quoin.core.caller.Caller;
 import org.jspecify.annotations.Nullable;
 
-/** Observes one traced call. Its request carries a trace mark, by which other members recognize it. */
+/**
+ * Observes one traced call. The call's request carries a trace mark, so that other members can recognize the request as
+ * traced.
+ */
 public final class TracingObserver implements CallObserver {
     private final Tracing tracing;
     private final Clock clock;

@@ -3,20 +3,22 @@ package dev.quoin.core.tuning;
 import dev.quoin.api.host.Knobs;
 
 /**
- * The settings of this module's optimizations. Zero or false disables one; benchmarks/tricks measures the effect.
+ * The settings of this module's optimizations. A value of zero or false disables the optimization. The benchmarks in
+ * {@code benchmarks/tricks} measure the effect of each setting.
  *
- * @param knownBlocks the number of cached key count blocks. The default covers 10 million keys in 1 MiB, and saves a
- *     lookup when a put creates a key
- * @param loopKeys the number of keys of a range that the event loop reads itself. Short reads avoid a thread switch,
- *     but delay the loop's other connections
- * @param shareViews whether reads in one pass of an event loop share a view. A get then opens no view, but the shared
- *     one stays open until the loop is idle
- * @param sweepBytes the size above which a range bypasses the backend's cache. The cache keeps other data, but the next
- *     long range reads the files again
- * @param compactionRest the compactor's pause under write load, as a multiple of its working time. Writes wait less,
- *     but compaction takes longer
- * @param partBytes the heap size of uncommitted writes at which the store commits, even in the middle of a batch or a
- *     request. This is a memory bound and cannot be switched off: at zero, each change is committed separately
+ * @param knownBlocks the number of {@code BlockCounts} blocks to cache. The cache saves a lookup when a put creates a
+ *     key. The default covers 10 million keys in 1 MiB
+ * @param loopKeys the maximum number of keys that the event loop reads itself for one range. Short reads then avoid a
+ *     thread switch, but they delay the loop's other connections
+ * @param shareViews whether reads in one iteration of an event loop share a view. A get then does not need to open its
+ *     own view, but the shared view stays open until the loop is idle
+ * @param sweepBytes the size above which a range bypasses the backend's cache. The range then does not evict other
+ *     data, but the next long range has to read the files again
+ * @param compactionRest the compactor's pause under write load, as a multiple of its working time. With a longer pause,
+ *     writes wait less but compaction takes longer
+ * @param partBytes the limit on the heap size of uncommitted writes. At this limit the store commits, even in the
+ *     middle of a batch or a request. This is a memory bound and cannot be switched off: at zero, each change is
+ *     committed separately
  */
 public record Tuning(
         int knownBlocks, int loopKeys, boolean shareViews, int sweepBytes, int compactionRest, int partBytes) {

@@ -17,8 +17,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Compacts the history automatically while this member leads, on etcd's periodic or revision schedule. Used by one
- * agent.
+ * Compacts the history automatically while this member is the leader. The schedule follows etcd's periodic mode or
+ * revision mode. Used by one agent.
  */
 public final class AutoCompactor {
     private static final Logger LOG = LoggerFactory.getLogger(AutoCompactor.class);
@@ -41,7 +41,10 @@ public final class AutoCompactor {
     /** The time between compactions: the whole period at first, then at most 1 hour. */
     private long interval;
 
-    /** Creates the compactor. Followers only sample revisions, so that they can continue after becoming leader. */
+    /**
+     * Creates the compactor. On a follower it only samples revisions, so that it can continue the schedule if the
+     * member becomes the leader.
+     */
     public AutoCompactor(MemberContext context, Proposer proposer, CompactionOptions options) {
         this.agent = context.agent();
         this.clock = context.clock();

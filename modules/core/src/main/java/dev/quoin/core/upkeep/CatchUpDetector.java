@@ -10,10 +10,11 @@ import dev.quoin.core.read.LinearizableReads;
 /**
  * Detects when this member has caught up after a restart. Used by one agent.
  *
- * <p>One completed read barrier is not enough. If the member receives a snapshot, the barrier may predate it, and all
- * entries committed during the transfer remain to be applied. So the barrier is repeated until one completes quickly,
- * which shows that little was missing. The apply backlog must also be small, or the consensus engine would refuse
- * client requests.
+ * <p>One completed read barrier is not enough. If the member receives a snapshot, the barrier's read index may be older
+ * than the snapshot. The barrier then completes as soon as the snapshot is installed. At that point, the member has not
+ * yet applied the entries that were committed during the transfer. The barrier is therefore repeated until it completes
+ * quickly, which shows that the member was only slightly behind. The apply backlog must also be small, or the consensus
+ * engine would refuse client requests.
  */
 final class CatchUpDetector {
     /** Well below the apply backlog at which a consensus engine refuses proposals. */

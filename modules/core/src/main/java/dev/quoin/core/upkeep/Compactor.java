@@ -36,7 +36,10 @@ public final class Compactor implements AutoCloseable {
     private volatile long lastCommit;
     private volatile boolean closing;
 
-    /** Creates the compactor. While the store is busy, it pauses for {@code restFactor} times each step's duration. */
+    /**
+     * Creates the compactor. While the store is busy, the compactor pauses after each step for the step's duration
+     * multiplied by {@code restFactor}.
+     */
     public Compactor(Host host, Store store, int restFactor) {
         this.clock = host.clock();
         this.lastCommit = clock.nanoTime() - BUSY;

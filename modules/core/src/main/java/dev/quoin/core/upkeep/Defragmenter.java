@@ -19,8 +19,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Reclaims the disk space of deleted data while reads and writes continue. Callers get a response when it is done. All
- * calls that arrive during a run share the next one, so at most one run is queued.
+ * Reclaims the disk space of deleted data while reads and writes continue. Callers get a response when the run is done.
+ * All calls that arrive during a run share the next run, so at most one run is queued.
  */
 public final class Defragmenter implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Defragmenter.class);

@@ -11,8 +11,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Periodically syncs the store to disk, and compacts the consensus log up to the durable index. Limits on time, entries
- * and bytes between syncs bound how much of the log is replayed after a crash.
+ * Periodically syncs the store to disk, and compacts the consensus log up to the durable index. A sync is triggered by
+ * the elapsed time, the number of applied entries or the number of applied bytes. These triggers bound the log replay
+ * after a crash.
  */
 public final class LogTrimmer implements AutoCloseable {
     private static final int INBOX = 16;
@@ -23,8 +24,9 @@ public final class LogTrimmer implements AutoCloseable {
     private static final long PAUSE_ENDS_AT = 4;
 
     /**
-     * On a nearly full volume, the data applied between syncs is limited to 1/16 of the free space, but to no less than
-     * {@link #MIN_BYTES}. The sync then still fits, and the log can be compacted.
+     * Limits the data that is applied between syncs on a nearly full volume. The limit is 1/16 of the free space, or
+     * {@link #MIN_BYTES} if that is larger. The sync then has enough disk space to succeed, so the log can still be
+     * compacted.
      */
     private static final long FREE_SPACE_DIVISOR = 16;
 
@@ -82,7 +84,7 @@ public final class LogTrimmer implements AutoCloseable {
     private void tick() {
         if (isDue()) {
             lastSync = host.clock().nanoTime();
-            // Read before the sync, so that entries applied during it count toward the next one.
+            // Read the byte count before the sync, so that entries applied during this sync count toward the next sync.
             lastBytes = appliedBytes.getAsLong();
             sync();
         }

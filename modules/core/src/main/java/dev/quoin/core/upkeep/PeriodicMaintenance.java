@@ -100,7 +100,8 @@ public final class PeriodicMaintenance {
         }
         if (published) {
             quota.poll();
-            // Attributes published before a restart do not show that this member is ready for clients.
+            // Published attributes do not prove that this member is up to date, because they may have been published
+            // before a restart. The member must also catch up before it serves clients.
             catchingUp.poll();
         }
         boolean idle = status.lastIndex() == seenIndex;

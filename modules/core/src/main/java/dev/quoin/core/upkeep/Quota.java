@@ -12,10 +12,10 @@ import org.slf4j.LoggerFactory;
 /**
  * Enforces the storage quota and the capacity of the volumes. The quota counts the size of live records, not of files.
  *
- * <p>A member that exceeds the quota or has a full volume raises the NOSPACE alarm. Until it is cleared, every member
- * refuses requests that add data. The member that raised it clears it once space is available again: after a
- * compaction, deletions or a restart with a larger quota, or when its volume has free space. An operator may also clear
- * it, and only an operator can clear an alarm that an operator raised.
+ * <p>A member that exceeds the quota or has a full volume raises the NOSPACE alarm. Until the alarm is cleared, every
+ * member refuses requests that add data. The member that raised the alarm clears it once space is available again.
+ * Space can become available through a compaction, deletions, a restart with a larger quota, or free space on the
+ * volume. An operator may also clear the alarm. An alarm that an operator raised is never cleared automatically.
  */
 public final class Quota {
     private static final Logger LOG = LoggerFactory.getLogger(Quota.class);
@@ -68,8 +68,8 @@ public final class Quota {
         boolean large = quotaBytes > 0 && used > quotaBytes;
         boolean over = large || full;
         boolean raised = isRaised();
-        // Refusals start only after the alarm is raised, so that it explains them, and stop as soon as space is
-        // available.
+        // Start refusing requests only after the alarm is raised, so that the alarm explains the refusals. Stop
+        // refusing as soon as space is available.
         exceeded = over && (exceeded || raised);
         if (over != raised && !proposed && (over || mayClear(used))) {
             propose(over, large, used, seen);

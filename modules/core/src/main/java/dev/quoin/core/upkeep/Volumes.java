@@ -5,9 +5,13 @@ import dev.quoin.core.store.Store;
 
 /** Tracks whether the volumes of the store and the log can take more data. Used by one thread. */
 final class Volumes {
-    /** A full volume accepts data again above this much free space, so that the state does not flap. */
+    /** A full volume counts as full until its free space exceeds this threshold, so that its state does not flap. */
     private static final long RESUME_BYTES = 16 << 20;
-    /** The minimum threshold. A small store uses its own size as the threshold, so that a small volume can recover. */
+    /**
+     * The minimum of the free space threshold at which a volume stops counting as full. The threshold is normally
+     * {@link #RESUME_BYTES}. If the store is smaller than that, the threshold is the store's size, so that a small
+     * volume can also recover.
+     */
     private static final long MIN_BYTES = 1 << 20;
 
     private final Store store;

@@ -9,8 +9,8 @@ import java.util.HashSet;
 import java.util.Set;
 
 /**
- * Exports the cluster version, which is below this member's in a cluster with older etcd members. Used by one thread at
- * a time.
+ * Exports the cluster version as a metric. The cluster version is lower than this member's version if the cluster has
+ * older etcd members. Used by one thread at a time.
  */
 public final class VersionGauge {
     private final Meters meters;

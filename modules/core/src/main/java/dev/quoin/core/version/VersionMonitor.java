@@ -28,7 +28,7 @@ import org.slf4j.LoggerFactory;
 /**
  * Maintains the cluster version. As in etcd, the leader sets it to the version that all members serve. The leader also
  * switches the state machine to the newest rules after all members support them. An etcd leader does not know these
- * rules, so then the Quoin member with the lowest ID proposes them. Confined to one agent.
+ * rules, so under an etcd leader the Quoin member with the lowest ID proposes the switch. Confined to one agent.
  */
 public final class VersionMonitor {
     private static final Logger LOG = LoggerFactory.getLogger(VersionMonitor.class);
@@ -36,9 +36,12 @@ public final class VersionMonitor {
     private static final long EVERY = 4 * SECOND;
     /** The tick interval while the cluster has no version. */
     private static final long SOON = SECOND / 20;
-    /** The tick interval with no version and no leader. A new member cannot serve clients until it has both. */
+    /**
+     * The tick interval while the cluster has neither a version nor a leader. It is short because a new member cannot
+     * serve clients until both exist.
+     */
     private static final long AT_ONCE = SECOND / 500;
-    /** The maximum wait for RPCs or a proposal. Both time out earlier. */
+    /** The maximum time to wait for a round of RPCs or for a proposal. Their own timeouts are shorter than this. */
     private static final long TIMEOUT_NANOS = 30 * SECOND;
 
     private final Agent agent;
@@ -152,8 +155,9 @@ public final class VersionMonitor {
     }
 
     /**
-     * Returns true if the agreed version can safely be proposed again. An older etcd member, such as one that joined
-     * during a rollback from Quoin, would exit on it.
+     * Returns true if all members support the agreed cluster version, so that this version can safely be proposed
+     * again. An etcd member with a lower version would exit when it applied that proposal. Such a member may have
+     * joined during a rollback from Quoin to etcd.
      */
     private static boolean allSupportAgreed(@Nullable String agreed, @Nullable String lowest) {
         return lowest != null && (agreed == null || !ClusterVersion.isAbove(agreed, lowest));
@@ -179,7 +183,7 @@ public final class VersionMonitor {
 
     private void decide(Agreed agreed, @Nullable String lowest, boolean raises, boolean behind) {
         if (agreed.version == null && lowest == null && clock.nanoTime() - begun < EVERY) {
-            // The others may be about to start.
+            // Wait before choosing the first version, because the members that did not respond may be about to start.
             return;
         }
         String next = ClusterVersion.next(agreed.version, lowest, agreed.downgrade);

@@ -30,7 +30,8 @@ final class VersionRound {
     /**
      * Starts a round.
      *
-     * @param ownVersion this member's API version, which is assumed for early members that lack the RPC
+     * @param ownVersion this member's API version. A member that runs an early Quoin release lacks the version RPC, and
+     *     is assumed to serve this version too
      * @param done receives the versions by member ID, on any thread
      */
     static void query(

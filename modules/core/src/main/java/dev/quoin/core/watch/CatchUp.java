@@ -8,14 +8,15 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Brings watches that are behind (etcd's unsynced watchers) up to date, in turns of bounded work. Events come from the
- * ring if it reaches back far enough, and otherwise from the revision log, which another agent reads. Watches on a
- * stream under backpressure are parked at their position. Used by the hub.
+ * Catches up the watches that are behind, which etcd calls unsynced watchers. Each turn of the hub does a bounded
+ * amount of this work. Events come from the {@link Ring} of recent revisions if the ring reaches back far enough. Older
+ * events come from the revision log, which another agent reads. If a stream is under backpressure, its watches are
+ * parked and keep their position. Used by the hub.
  */
 final class CatchUp {
     /** The maximum number of queued watches examined per turn. */
     private static final int EXAMINED = 4096;
-    /** Up to this many ranges, testing each range for a key is cheaper than an index lookup. */
+    /** With at most this many ranges, testing a key against each range is cheaper than an index lookup. */
     private static final int FEW = 8;
 
     private final Ring ring;
@@ -30,7 +31,9 @@ final class CatchUp {
     private final List<SharedRevision> stretch = new ArrayList<>();
     /** Watches whose next revision was in the ring when they were added. */
     private final ArrayDeque<Watcher> near = new ArrayDeque<>();
-    /** Watches that need the log. */
+    /**
+     * The watches whose next revision is too old to be in the ring. Their events must be read from the revision log.
+     */
     private final ArrayDeque<Watcher> far = new ArrayDeque<>();
 
     private @Nullable CatchUpBatch reading;

@@ -20,7 +20,8 @@ final class CatchUpBatch {
     }
 
     /**
-     * Adds a watch that starts at or shortly after {@link #from}. Returns false for others, or if the batch is full.
+     * Adds a watch whose next revision is at or shortly after {@link #from}. Returns false if its next revision is
+     * outside that window, or if the batch is full.
      */
     boolean join(Watcher watcher) {
         boolean near = watcher.next >= from && watcher.next - from < limits.catchUpRevisions();

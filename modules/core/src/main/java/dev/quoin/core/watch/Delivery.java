@@ -5,7 +5,10 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The ordered events for some watches of one range, and their shared encoding. Valid for one turn. Used by the hub. */
+/**
+ * An ordered list of events to send to one or more watches of the same range. The watches share the encoded events. An
+ * instance is valid for one turn of the hub. Used by the hub.
+ */
 final class Delivery {
     /** Events of at least this size are sent without a copy. Smaller ones are coalesced. */
     private static final int SHARED_FROM = 1024;
@@ -39,7 +42,10 @@ final class Delivery {
         this.size = size;
     }
 
-    /** Returns true if this delivery also serves a watch with these options that starts at this index. */
+    /**
+     * Returns true if another watch can share this delivery. That watch starts at the event index {@code start} and has
+     * the options {@code other}.
+     */
     boolean suits(int start, Watcher.Options other) {
         return from == start && options.selectsAs(other);
     }
@@ -60,7 +66,8 @@ final class Delivery {
 
     /** Returns an event encoded as a field of a response. */
     byte[] encoded(int index) {
-        // At or below the compacted revision, previous versions count as compacted even if they are still available.
+        // An event at or below the compacted revision is sent without its previous version. That version counts as
+        // compacted, even if it is still available.
         boolean previous = options.previous() && revision(index) > compacted;
         return revisions[index].encoded(events[index], previous);
     }

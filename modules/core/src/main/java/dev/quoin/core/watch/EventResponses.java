@@ -8,14 +8,14 @@ import java.util.List;
 import java.util.function.LongSupplier;
 
 /**
- * Sends event responses. The events of one revision share a response, which may hold several revisions. A large
- * response is split only if the watch requested fragments. Per-watch fields precede the events, so that the encoded
- * events can be shared. Used by the hub.
+ * Sends event responses. All events of a revision go into the same response, and a response may hold several revisions.
+ * A large response is split only if the watch requested fragments. Per-watch fields precede the events, so that watches
+ * can share the encoded events. Used by the hub.
  */
 final class EventResponses {
     /** Below this size, copying the events is cheaper than sending them as a separate buffer. */
     private static final int COPIED = 2048;
-    /** The fragment flag as a field: tag and value. */
+    /** The encoded size of the fragment flag: its tag and its value. */
     private static final int FRAGMENT_SIZE = 2;
 
     private final Responses responses;
@@ -42,7 +42,8 @@ final class EventResponses {
     /**
      * Sends a delivery to a watch.
      *
-     * @param through the header revision of the last response; the watch has then received all events up to it
+     * @param through the revision for the header of the last response. After that response, the watch has received all
+     *     events up to this revision
      * @return false if a revision exceeds the maximum response size; the earlier responses have been sent
      */
     boolean send(Watcher watcher, Delivery delivery, long through) {

@@ -7,9 +7,9 @@ import org.jctools.queues.SpscArrayQueue;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The bounded queue of applied revisions from the apply thread to the hub. If a batch does not fit, it is dropped, and
- * the hub detects the gap and reads it from the revision log. The feed is closed while there are no watches, so that an
- * offer costs one flag read.
+ * The bounded queue that carries applied revisions from the apply thread to the hub. If a batch does not fit, it is
+ * dropped. The hub then detects the gap and reads the missing revisions from the revision log. The feed is closed while
+ * there are no watches. Offering a batch to a closed feed costs only the read of one flag.
  */
 final class Feed {
     private final SpscArrayQueue<Batch> queue;

@@ -13,10 +13,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Reads one watch's events from the store page by page, for a revision that is too large for memory.
+ * Reads a revision that is too large for memory. The events for one watch are read from the store page by page.
  *
  * <p>The {@code watch-log} thread runs {@link #readPage}, and the hub calls the other methods between two reads. No
- * view stays open between pages, because a slow client would pin the backend's memory and disk space.
+ * view stays open between pages. An open view would let a slow client pin the backend's memory and disk space.
  */
 final class LargeRevision {
     private static final Logger LOG = LoggerFactory.getLogger(LargeRevision.class);
@@ -38,7 +38,7 @@ final class LargeRevision {
     private long compacted = -1;
     private @Nullable String failure;
 
-    /** Creates a reader whose pages hold at most {@code pageBytes}, or else a single event. */
+    /** Creates a reader whose pages hold at most {@code pageBytes}. A larger event gets a page of its own. */
     LargeRevision(Watcher watcher, long revision, int pageBytes) {
         this.watcher = watcher;
         this.revision = revision;
@@ -121,7 +121,10 @@ final class LargeRevision {
         return revision;
     }
 
-    /** Returns the size of all events as fields of a response. Valid after the first page. */
+    /**
+     * Returns the total size that the events take when they are encoded in a response. Valid after the first page has
+     * been read.
+     */
     long size() {
         return size;
     }

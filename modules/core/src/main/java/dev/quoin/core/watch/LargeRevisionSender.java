@@ -18,13 +18,13 @@ import org.jspecify.annotations.Nullable;
 /**
  * Sends revisions that are too large for memory, as fast as each client reads them. Used by the hub.
  *
- * <p>Clients see what etcd would send: fragments if the watch asked for them, and otherwise one response. That response
- * is streamed if the transport can do so. If it cannot, the response is collected in memory up to a limit, and a watch
- * with a larger one is canceled.
+ * <p>Clients see what etcd would send. A watch that asked for fragments gets fragments, and any other watch gets a
+ * single response. A single response is streamed in pieces if the transport supports that. If the transport does not,
+ * the whole response is collected in memory first, and the watch is canceled if the response exceeds a size limit.
  *
  * <p>Invariant: from the first fragment or piece until the last, the stream {@linkplain WatchStream#isReserved is
- * reserved} and carries nothing else. Another response would corrupt a streamed message, and clients expect fragments
- * to be adjacent.
+ * reserved} and carries nothing else. Another response in between would corrupt a streamed response, or would separate
+ * fragments that clients expect to be adjacent.
  */
 final class LargeRevisionSender {
     private final Store store;
@@ -35,7 +35,7 @@ final class LargeRevisionSender {
     private final Agent logAgent;
     private final Runnable wake;
 
-    /** The streams that have large revisions to send, or that hold a collected one. */
+    /** The streams that have large revisions to send, or that still hold a response that was collected in memory. */
     private final Map<WatchStream, Queue> queues = new HashMap<>();
 
     /** Streams take turns, one page at a time. */
@@ -43,7 +43,10 @@ final class LargeRevisionSender {
 
     private final Set<Queue> awaitingMemory = new LinkedHashSet<>();
 
-    /** The size of the responses that are being collected, or that their clients have not read yet. */
+    /**
+     * The total size of the responses collected in memory, including those that are sent but not yet read by the
+     * client.
+     */
     private long collectedBytes;
 
     private @Nullable Queue reading;
@@ -115,7 +118,7 @@ final class LargeRevisionSender {
     /**
      * Sends the page that was read, and requests the next one.
      *
-     * @param sent receives each watch that has been sent its revision
+     * @param sent called for each watch whose large revision has been sent completely
      */
     void turn(ObjLongConsumer<Watcher> sent) {
         Queue read = reading;
@@ -155,7 +158,10 @@ final class LargeRevisionSender {
         }
     }
 
-    /** Returns false if the response must be collected, and other streams hold the memory for that. */
+    /**
+     * Reserves memory if the response must be collected in memory before it is sent. Returns false if other streams
+     * hold too much of that memory.
+     */
     private boolean reserveMemory(Queue queue) {
         if (queue.mode != Mode.COLLECTED || queue.collectedBytes > 0) {
             return true;
@@ -185,7 +191,8 @@ final class LargeRevisionSender {
         if (watcher.state == Watcher.State.CLOSED) {
             finish(queue);
         } else if (queue.mode == Mode.STREAMED && (failure != null || revision.compacted() >= 0)) {
-            // No response can follow half a message. The client reconnects, and then learns the reason.
+            // A message is partly sent, so no other response can follow it. Fail the stream; the client learns the
+            // reason after it reconnects.
             queue.revisions.clear();
             queue.stream.fail(failure == null ? "etcdserver: the revision was compacted while it was sent" : failure);
         } else if (failure != null) {

@@ -90,7 +90,10 @@ final class LiveDispatcher {
         }
     }
 
-    /** Handles a gap in the feed up to a revision: live watches fall behind, and catch up from the revision log. */
+    /**
+     * Handles a gap in the feed that ends at revision {@code to}. Live watches that have missed revisions are now
+     * behind, and catch up from the revision log.
+     */
     private void skipTo(long to) {
         long seen = ring.last();
         if (to <= seen) {

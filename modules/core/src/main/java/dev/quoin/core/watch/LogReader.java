@@ -78,8 +78,9 @@ final class LogReader {
     }
 
     /**
-     * Strips the previous versions. The compacted revision can be watched, but every member treats the versions that it
-     * replaced as gone as soon as the compaction is applied.
+     * Strips the previous versions from a revision's events. This is needed when a watch starts at the compacted
+     * revision. The events of that revision can still be read, but their previous versions count as deleted once a
+     * member has applied the compaction.
      */
     private static RevisionEvents bare(RevisionEvents source) {
         return new RevisionEvents(

@@ -10,8 +10,9 @@ import java.util.random.RandomGenerator;
 /**
  * Sends progress notifications: periodically to idle watches, and to a whole stream on request.
  *
- * <p>Invariant: a reported revision has been seen by the hub, and all events up to it have been sent to every watch
- * concerned. Otherwise a client that resumes from that revision would miss events. Used by the hub.
+ * <p>Invariant: a notification reports a revision only after the hub has seen that revision, and has sent all events up
+ * to that revision to every notified watch. If a revision were reported earlier, a client that resumes from it would
+ * miss events. Used by the hub.
  */
 final class Progress {
     /** Intervals vary by up to 1/JITTER, so that streams opened together are not all notified at once. */
@@ -35,8 +36,8 @@ final class Progress {
     }
 
     /**
-     * Registers a progress request. One response serves all pending ones. As in etcd, a stream without watches gets no
-     * response.
+     * Registers a progress request. One response serves all pending requests of the stream. As in etcd, a stream
+     * without watches gets no response.
      */
     void request(WatchStream stream) {
         stream.progressWantedAt = store.revision();

@@ -6,9 +6,9 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An interval tree that finds the watched ranges that contain a key. It is a treap (C. Aragon and R. Seidel,
- * "Randomized search trees") ordered by range start, in which each node stores the greatest end in its subtree. Used by
- * the hub.
+ * An interval tree of the watched ranges. Given a key, it finds the ranges that contain the key. The tree is a treap
+ * (C. Aragon and R. Seidel, "Randomized search trees") ordered by range start. Each node stores the greatest range end
+ * in its subtree. Used by the hub.
  */
 final class RangeTree {
     private @Nullable Node root;

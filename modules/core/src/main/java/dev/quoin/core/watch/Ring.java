@@ -4,8 +4,9 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A bounded ring buffer of the most recent revisions, without gaps. It keeps few while no watch is behind, because
- * objects that live for about a second are the most expensive for the garbage collector. Used by the hub.
+ * A bounded ring buffer of the most recent revisions, without gaps. While no watch is behind, the ring keeps only a few
+ * revisions. A full ring would keep each revision alive for about a second, and objects with that lifetime are the most
+ * expensive for the garbage collector. Used by the hub.
  */
 final class Ring {
     private static final int FIRST_CAPACITY = 64;
@@ -24,7 +25,8 @@ final class Ring {
      * Creates an empty ring.
      *
      * @param maxBytes the size limit while a watch is behind
-     * @param idleBytes the size limit otherwise, which serves watches that start in the recent past
+     * @param idleBytes the size limit while no watch is behind. The ring still keeps some revisions in that state, for
+     *     new watches that start in the recent past
      */
     Ring(int maxRevisions, long maxBytes, long idleBytes) {
         this.maxRevisions = maxRevisions;
@@ -55,7 +57,7 @@ final class Ring {
         last = newLast;
     }
 
-    /** Appends the revision after the last. */
+    /** Appends a revision, which must directly follow the last one. */
     void add(SharedRevision revision) {
         if (size == slots.length) {
             grow();

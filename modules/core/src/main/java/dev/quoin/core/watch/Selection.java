@@ -6,7 +6,10 @@ import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** The events of one turn within one range, in order. The hub reuses instances for other ranges. */
+/**
+ * The ordered events that fall in one watched range during the hub's current turn. The hub reuses instances for other
+ * ranges.
+ */
 final class Selection {
     private static final int FIRST_CAPACITY = 8;
     /** A selection that has grown beyond this capacity is not reused. */

@@ -13,7 +13,7 @@ final class SharedRevision {
     private static final int TYPE = 1;
     private static final int KV = 2;
     private static final int PREV_KV = 3;
-    /** A deletion's type as a field: tag and value. */
+    /** The encoded size of a deletion's type field: its tag and its value. */
     private static final int TYPE_SIZE = 2;
 
     private final long revision;

@@ -22,11 +22,12 @@ import org.jctools.queues.MpscLinkedQueue;
 /**
  * Serves {@code /etcdserverpb.Watch/Watch}.
  *
- * <p>Applied revisions and client requests are handed to the {@code watch} agent, which owns all watches. The
- * {@code watch-log} agent reads past revisions for watches that are behind.
+ * <p>Applied revisions and client requests are handed to the {@code watch} agent, called the hub, which owns all
+ * watches. The {@code watch-log} agent reads past revisions for watches that are behind.
  *
- * <p>A watch receives its events in revision order, exactly once and without gaps, and the events of one revision
- * together. A slow stream does not delay others, and the hub keeps only its position.
+ * <p>A watch receives its events in revision order, exactly once and without gaps. The events of one revision arrive
+ * together. A slow stream does not delay other streams. The hub buffers no events for a slow stream, and only remembers
+ * the position of each watch on that stream.
  */
 public final class WatchHub implements AutoCloseable {
     /** A small inbox suffices, because the wake-up is the only task. */
@@ -51,13 +52,15 @@ public final class WatchHub implements AutoCloseable {
     private final AtomicInteger open = new AtomicInteger();
     /** Streams that need attention. Each is queued at most once, so the number of streams bounds the queue. */
     private final MpscLinkedQueue<WatchStream> signals = new MpscLinkedQueue<>();
-    /** Pending requests to inspect the streams. Each belongs to an open call, which bounds the queue. */
+    /**
+     * Pending requests to inspect the streams. Each belongs to an open call, so the number of calls bounds the queue.
+     */
     private final MpscLinkedQueue<Consumer<Collection<WatchStream>>> viewers = new MpscLinkedQueue<>();
 
     private volatile boolean closed;
     /**
      * True once the agent has stopped. A stream that opens concurrently either sees this flag or is found by the final
-     * pass over the signals, so no stream is left open.
+     * pass over {@link #signals}, so no stream is left open.
      */
     private volatile boolean terminated;
 
@@ -84,9 +87,9 @@ public final class WatchHub implements AutoCloseable {
     }
 
     /**
-     * Publishes the revisions of a batch, after its commit and before the next one. Apply thread only. Never blocks,
-     * and costs almost nothing while there are no watches. Revisions that do not fit in the feed are read from the
-     * revision log later.
+     * Publishes the revisions of a batch. The apply thread calls this method after it commits the batch, and before it
+     * commits the next batch. No other thread may call it. It never blocks, and costs almost nothing while there are no
+     * watches. Revisions that do not fit in the feed are read from the revision log later.
      */
     public void published(List<RevisionEvents> revisions) {
         if (feed.offer(revisions)) {
@@ -94,7 +97,10 @@ public final class WatchHub implements AutoCloseable {
         }
     }
 
-    /** Signals that the store's content was replaced, so that some revisions were never published. Thread-safe. */
+    /**
+     * Signals that the store's content was replaced. The new content includes revisions that were never published to
+     * the hub. Thread-safe.
+     */
     public void storeReplaced() {
         feed.lose();
         wake();
@@ -140,7 +146,8 @@ public final class WatchHub implements AutoCloseable {
     /** Schedules a turn of the hub. Thread-safe. */
     private void wake() {
         if (!woken.get() && woken.compareAndSet(false, true)) {
-            // If the inbox is full, a batch of tasks is about to end, which also triggers a turn.
+            // A refused offer is harmless. A full inbox means that the agent is about to run a batch of tasks, and a
+            // turn follows each batch.
             agent.offer(this::turn);
         }
     }

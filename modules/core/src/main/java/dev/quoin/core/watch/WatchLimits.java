@@ -11,11 +11,11 @@ import java.time.Duration;
  * @param maxWatches the maximum number of watches on all streams; further ones are refused
  * @param fragmentBytes the size at which a response is split for watches that allow fragments
  * @param responseBytes the target size of a response that holds several revisions
- * @param maxResponseBytes the maximum response size; a larger revision that cannot be split cancels the watch
+ * @param maxResponseBytes the maximum response size; a watch is canceled if a revision is larger and cannot be split
  * @param ringRevisions the maximum number of recent revisions in memory
  * @param ringBytes the approximate size limit of those revisions
  * @param catchUpRevisions the maximum number of revisions per catch-up turn
- * @param catchUpBytes the size of events at which a catch-up turn ends
+ * @param catchUpBytes the total size of events after which a catch-up turn ends
  * @param catchUpWatches the maximum number of watches that share a catch-up turn
  * @param feedBatches the maximum number of applied batches queued for the hub
  * @param feedBytes the approximate size limit of those batches
@@ -43,7 +43,7 @@ public record WatchLimits(
 
     private static final Duration SHORTEST_INTERVAL = Duration.ofMillis(100);
 
-    /** Validates the limits, and raises the progress interval to its minimum. */
+    /** Validates the limits. A progress interval below the minimum is raised to the minimum. */
     public WatchLimits {
         if (progressInterval.compareTo(SHORTEST_INTERVAL) < 0) {
             progressInterval = SHORTEST_INTERVAL;
@@ -70,7 +70,8 @@ public record WatchLimits(
 
     /** Returns the limits for a maximum request size and a heap budget for events. */
     public static WatchLimits of(int maxRequestBytes, long heapBytes) {
-        // Every slow watcher may hold its own response in memory.
+        // Keep responses small relative to the heap budget, because every slow watcher may hold its own response in
+        // memory.
         int responseBytes = Math.clamp(heapBytes / 48, 64 << 10, 1 << 20);
         return new WatchLimits(
                 Duration.ofMinutes(10),
@@ -108,12 +109,18 @@ public record WatchLimits(
                 feedBytes);
     }
 
-    /** Returns the size above which a revision from the store is read page by page, separately for each watch. */
+    /**
+     * Returns the size above which a revision counts as large. A large revision is read from the store page by page,
+     * separately for each watch.
+     */
     long largeRevisionBytes() {
         return feedBytes / 8;
     }
 
-    /** Returns the heap for all large responses that are collected because their transport cannot stream them. */
+    /**
+     * Returns the total heap budget for large responses that are collected in memory. A response must be collected if
+     * its transport cannot stream it.
+     */
     long collectedBytes() {
         return feedBytes;
     }

@@ -46,7 +46,10 @@ public final class WatchLister {
         return list.setTotal(total).build();
     }
 
-    /** Returns the stream's user, or an empty string if its token is no longer valid. A stream outlives its token. */
+    /**
+     * Returns the stream's user, or an empty string if the stream's token is no longer valid. A stream can outlive its
+     * token.
+     */
     private String user(Call call) {
         try {
             return callers.of(call).username();

@@ -26,7 +26,7 @@ final class WatchSender {
         }
     }
 
-    /** Counts events that were sent to a watch by other means. */
+    /** Counts events that were sent to a watch without {@link #send}, such as the events of a large revision. */
     void sent(Watcher watcher, long count) {
         watcher.progressDue &= count == 0;
         events.count(count);

@@ -15,9 +15,9 @@ import org.jctools.queues.SpscArrayQueue;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One watch stream. The event loop records requests and connection events here and signals the hub, which owns all
- * other state. A client may send only a few requests ahead of the responses that it reads, which bounds memory. As in
- * etcd, a client that half-closes the stream still receives events.
+ * One watch stream. The event loop records requests and connection events in this object, and then signals the hub. The
+ * hub owns all other state. To bound memory, only a few requests are accepted from a client that is not reading its
+ * responses. As in etcd, a client that half-closes the stream still receives events.
  */
 final class WatchStream implements CallListener {
     /** The maximum number of queued requests. */
@@ -48,7 +48,10 @@ final class WatchStream implements CallListener {
     int progressWatches;
 
     Agent.@Nullable Timer progressTimer;
-    /** A progress request waits for the hub to have seen this revision; -1 for none. */
+    /**
+     * The revision that the hub must have seen before it responds to the pending progress request. The value is -1 if
+     * no request is pending.
+     */
     long progressWantedAt = -1;
 
     private long nextId;
@@ -147,7 +150,10 @@ final class WatchStream implements CallListener {
         return nextId++;
     }
 
-    /** Returns true if progress may be reported at a revision: no watch is behind, and none starts later. */
+    /**
+     * Returns true if progress may be reported at a revision. This requires that no watch is behind, and that no watch
+     * starts after that revision.
+     */
     boolean isInSync(long revision) {
         if (behind > 0) {
             return false;

@@ -10,8 +10,8 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The union of the keys that a set of watches covers. The set is fixed, but the shared probe limits it to one thread at
- * a time.
+ * The union of the keys that a set of watches covers. The keys never change, but lookups reuse one {@link KeyProbe}, so
+ * only one thread at a time may use an instance.
  */
 final class WatchedKeys {
     private final Set<KeyProbe> keys = new HashSet<>();

@@ -27,7 +27,10 @@ final class Watcher {
     private final Options options;
 
     State state = State.LIVE;
-    /** All events before this revision have been sent. A live watch also has all events that the hub has seen. */
+    /**
+     * The next revision to send. All events before this revision have been sent. If the watch is live, this field may
+     * lag: all later events that the hub has seen have been sent as well.
+     */
     long next;
     /** The requested start revision, or 0. */
     long start;
@@ -75,7 +78,10 @@ final class Watcher {
         return options;
     }
 
-    /** Returns the lowest revision at which progress can be reported without going backwards or preceding the start. */
+    /**
+     * Returns the lowest revision at which progress can be reported. A lower one would precede the watch's start
+     * revision or a revision that the watch has already received.
+     */
     long horizon() {
         return Math.max(start, next - 1);
     }

@@ -38,14 +38,14 @@ final class Watchers {
     }
 
     /**
-     * Adds a watch, live or behind.
+     * Adds a watch, which may be up to date or behind.
      *
-     * @return the revision of the store at that moment
+     * @return the revision of the store when the watch was added
      */
     long add(Watcher watcher, long start) {
         if (count++ == 0) {
-            // Order matters: later commits arrive through the open feed, and the revision read next covers all earlier
-            // ones.
+            // Open the feed before reading the store's revision, so that no commit is missed. Commits after the opening
+            // arrive through the feed. Commits before the opening are included in the revision that is read.
             feed.open();
             ring.restart(store.revision());
         }

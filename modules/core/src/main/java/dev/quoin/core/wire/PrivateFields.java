@@ -9,9 +9,9 @@ import com.google.protobuf.UnknownFieldSet.Field;
 import java.util.List;
 
 /**
- * Reads and writes the fields that Quoin adds to etcd's messages. etcd skips them as unknown fields. They are not in
- * any {@code .proto} file, because clients would see them in JSON and through reflection. A message has at most one,
- * and this is the complete list:
+ * Reads and writes the fields that Quoin adds to etcd's messages. etcd skips them as unknown fields. They are not
+ * declared in any {@code .proto} file, because clients would then see them in JSON and through reflection. Each message
+ * has at most one such field. The complete list is:
  *
  * <ul>
  *   <li>{@code ClusterMemberAttrSetRequest}, fixed64: the member's data directory ID

@@ -43,7 +43,7 @@ public final class WireBuffer {
         target.put(bytes, 0, size);
     }
 
-    /** Writes a varint field, unless it is 0 as proto3 omits it. */
+    /** Writes a varint field. As in proto3, the field is omitted if its value is 0. */
     public WireBuffer varint(int field, long value) {
         if (value != 0) {
             raw(Wire.tag(field, Wire.VARINT));
@@ -62,7 +62,7 @@ public final class WireBuffer {
         return value.length == 0 ? this : message(field, value, 0, value.length);
     }
 
-    /** Begins a message field whose content of this length is written next. */
+    /** Writes the tag and length of a message field. The caller must then write {@code length} bytes of content. */
     public WireBuffer begin(int field, int length) {
         raw(Wire.tag(field, Wire.LENGTH));
         raw(length);

@@ -1,4 +1,4 @@
-/** The protobuf wire format: encoding and decoding without message objects on hot paths, and Quoin's private fields. */
+/** The protobuf wire format. Hot paths use this package to encode and decode without creating message objects. The package also handles the private fields that Quoin adds to etcd's messages. */
 @NullMarked
 package dev.quoin.core.wire;
 

@@ -82,7 +82,8 @@ class BackupTest {
                 .as(seed)
                 .isEqualTo(before.backend().appliedIndex());
         for (Table table : Tables.ALL) {
-            // Key blocks are split differently, and a log row need not refer to a compacted version.
+            // Skip the tables that may differ. The restored store splits its key count blocks differently, and its log
+            // rows may lack the links to compacted versions.
             if (table != Tables.COUNT && !(compacted && table == Tables.LOG)) {
                 assertThat(rows(after, table)).as("%s %s", seed, table.name()).isEqualTo(rows(before, table));
             }

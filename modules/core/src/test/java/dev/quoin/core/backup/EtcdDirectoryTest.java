@@ -34,7 +34,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Tests directories whose log does not start at index 1: exported ones, and those of members that received a snapshot.
+ * Tests etcd data directories whose log does not start at index 1. This is the case if the directory was exported, or
+ * if its member received a snapshot.
  */
 class EtcdDirectoryTest {
     private static final int OWN = 20;
@@ -102,7 +103,7 @@ class EtcdDirectoryTest {
         return HardState.newBuilder().setCommit(index).setTerm(term).build();
     }
 
-    /** Returns the term and index of the imported state, followed by those of the later entries. */
+    /** Returns the term and index of the imported state, followed by the term and index of each later entry. */
     private List<String> begins() throws IOException {
         try (EtcdDirectory etcd = EtcdDirectory.open(directory, null)) {
             LogSeed seed = Restored.takeOver(etcd, RandomStore.backend(), bytes -> {});
@@ -136,7 +137,10 @@ class EtcdDirectoryTest {
         assertThat(begins()).containsExactly("3:20", "4:21", "4:22");
     }
 
-    /** With --force-new-cluster, or under a new leader, etcd overwrites uncommitted entries with fewer new ones. */
+    /**
+     * With --force-new-cluster, or under a new leader, etcd may replace uncommitted entries with a smaller number of
+     * new entries.
+     */
     @Test
     void omitsEntriesThatEtcdDiscarded() throws IOException {
         database(snap.resolve("db"), OWN);
@@ -191,7 +195,10 @@ class EtcdDirectoryTest {
                 .hasMessageContaining("has applied entries up to 20, expected 100 according to the WAL");
     }
 
-    /** Returns the member's directory ID in the store, and in the only entry after the database's index. */
+    /**
+     * Imports the directory, and returns two data directory IDs. The first is the member's ID in the imported store.
+     * The second is the ID in the only log entry that follows the database's index.
+     */
     private List<Long> directoryIds(long told) throws IOException {
         ClusterMemberAttrSetRequest request =
                 ClusterMemberAttrSetRequest.newBuilder().setMemberID(MEMBER).build();
@@ -221,7 +228,10 @@ class EtcdDirectoryTest {
         }
     }
 
-    /** Peers identify a member by its directory ID, even after etcd has run on the directory and published its name. */
+    /**
+     * Peers identify a member by its directory ID, so the ID must survive an export and a later import. In between,
+     * etcd may run on the exported directory and publish the member's name without the ID.
+     */
     @Test
     void reimportedMemberKeepsDirectoryId() throws IOException {
         database(snap.resolve("db"), OWN, 77);

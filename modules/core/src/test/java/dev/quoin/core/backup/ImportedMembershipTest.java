@@ -71,7 +71,7 @@ class ImportedMembershipTest {
         wal = Files.createDirectories(directory.resolve("member").resolve("wal"));
     }
 
-    /** The backup is of member 1 itself, or of a member on another machine. */
+    /** The backup was taken either on member 1 itself, or on a member on another machine (ID 9). */
     @ParameterizedTest
     @ValueSource(longs = {1, 9})
     void ignoresVotersOfBackupAfterRestore(long backupVoter) throws IOException {
@@ -125,7 +125,10 @@ class ImportedMembershipTest {
         assertImported(importAt(4), THREE, Set.of());
     }
 
-    /** etcd can save confState before it saves the change itself. The change is uncommitted, then committed. */
+    /**
+     * etcd can save the confState of a membership change before it saves the change itself. The change is at index 4,
+     * so it is uncommitted if {@code commit} is 3, and committed if {@code commit} is 4.
+     */
     @ParameterizedTest
     @ValueSource(longs = {3, 4})
     void leavesUnappliedChangeInTheLog(long commit) throws IOException {

@@ -26,7 +26,10 @@ import java.util.Random;
 import java.util.Set;
 import java.util.function.Consumer;
 
-/** A store with a random history: puts, deletions, both in one revision, leases and compactions. */
+/**
+ * A store with a random history of puts, deletions, leases and compactions. Some revisions put a key and then delete
+ * it.
+ */
 final class RandomStore {
     private final Random random;
     private final Store store = Store.open(backend());

@@ -20,7 +20,10 @@ import java.util.zip.CRC32C;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** etcd stores a revision bump as a row without a value, which it hashes and never compacts. Quoin must do the same. */
+/**
+ * etcd stores a revision bump as a row that has no value. etcd includes that row in hashes and never compacts it. Quoin
+ * must do the same.
+ */
 class RevisionBumpTest {
     private static final long BUMPED = 1002;
 
@@ -128,7 +131,7 @@ class RevisionBumpTest {
         assertThat(new Compaction(store, 100, new TestClock()).step()).isTrue();
     }
 
-    /** Returns etcd's hash of a key bucket in which every row counts. */
+    /** Returns etcd's hash of a key bucket, including all of its rows. */
     private static int hash(SmallBucket keys) {
         CRC32C crc = new CRC32C();
         crc.update(EtcdBuckets.KEY);

@@ -31,7 +31,10 @@ class StoreSizeTest {
         assertThat(found(random.store())).isEqualTo(before);
     }
 
-    /** Returns the size found by a scan. Forces the scan by storing only the revision, as an early version does. */
+    /**
+     * Returns the store's size as computed by a scan. To force the scan, this method first rewrites the revision row
+     * without the size, as an early Quoin version would.
+     */
     private static long found(Store store) {
         StorageBackend backend = store.backend();
         try (WriteTxn txn = backend.begin()) {

@@ -43,7 +43,7 @@ class ChangeContextTest {
         assertThat(forEtcd(new MemberChange(Kind.REMOVE, 5, new byte[0]))).isEmpty();
     }
 
-    /** An etcd proposal has no limit, so each member uses its own, as in etcd. */
+    /** A proposal from etcd carries no learner limit, so each member uses its own configured limit, as in etcd. */
     @Test
     void usesLocalLimitForLearnerProposedByEtcd() {
         assertThat(apply(2, learnerOfEtcd(1))).isNull();

@@ -26,7 +26,10 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 
-/** Tests that only a different hash at the same revision and compacted revision prevents a start. */
+/**
+ * Tests that a member refuses to start only if a peer has a different hash for the same revision and the same compacted
+ * revision.
+ */
 class InitialCheckTest {
     private static final long TIMEOUT = Duration.ofSeconds(7).toNanos();
 

@@ -9,7 +9,10 @@ import java.util.Random;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
-/** Expiries never exceed the revocation rate, in whatever order leases arrive, and no lease expires early. */
+/**
+ * Tests that leases never expire faster than the revocation rate, regardless of the order in which they are added, and
+ * that no lease expires early.
+ */
 class EndSpreadTest {
     private final ExpirySpreader spread = new ExpirySpreader();
 

@@ -40,13 +40,13 @@ class LeaderChangeTest {
         run(1000);
         assertThat(leader.secondsLeft(7)).isBetween(HOUR - 1001, HOUR - 999);
         elect();
-        // Checkpoints are 5 minutes apart, so the lease gains at most that much.
+        // Checkpoints are 5 minutes apart, so an election adds at most 5 minutes to the remaining TTL.
         assertThat(leader.secondsLeft(7)).isBetween(HOUR - 901, HOUR - 899);
         run(HOUR - 900 + 2);
         assertThat(log.revoked).containsExactly(7L);
     }
 
-    /** Other threads can query the lease after its revocation is applied but before it is committed. */
+    /** Other threads can query the lease while its revocation is applied but not yet committed to the store. */
     @Test
     void uncommittedRevocationDoesNotRestoreTtl() {
         leader.leading(true);

@@ -53,7 +53,8 @@ class TakeOverTest {
                 .runUntil(
                         "all taken over",
                         () -> {
-                            // Runs after every task, which adds at most one step's leases or one granted lease.
+                            // This check runs after every task. A task either runs one take-over step or grants one
+                            // lease, so it adds at most LEASES_PER_STEP leases.
                             assertThat(lessor.count() - before[0]).isBetween(0, PrimaryLessor.LEASES_PER_STEP);
                             before[0] = lessor.count();
                             return lessor.count() >= MANY;
@@ -115,7 +116,7 @@ class TakeOverTest {
         StoreTxn txn = store.begin();
         writes.grant(txn, 1, TTL);
         txn.endRequest();
-        // The take-over does not find it in the store yet.
+        // The grant is not committed yet, so the take-over does not find the lease in the store.
         lessor.leading(true);
         host.simulation().runFor(Duration.ofSeconds(1));
         store.commit(txn, store.backend().appliedIndex() + 1);

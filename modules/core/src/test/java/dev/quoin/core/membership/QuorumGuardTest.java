@@ -58,7 +58,8 @@ class QuorumGuardTest {
     }
 
     /**
-     * Returns a learner and voters with these names and IDs from 1. An empty name means that the voter has not started.
+     * Returns one learner, followed by one voter per name. The voters' IDs start at 1. An empty name means that the
+     * voter has not started.
      */
     private static List<Member> members(String... names) {
         Member learner = Member.newBuilder().setID(LEARNER).setIsLearner(true).build();

@@ -10,7 +10,7 @@ import dev.quoin.protocol.rpc.WatchCreateRequest;
 import dev.quoin.protocol.rpc.WatchRequest;
 import org.junit.jupiter.api.Test;
 
-/** Calls are counted by method and outcome, as gRPC's usual metrics count them. */
+/** Tests that calls are counted by method and outcome, as in the standard gRPC metrics. */
 class CallMetersTest {
     private static final ByteString KEY = ByteString.copyFromUtf8("k");
     private static final String PUT = "grpc_method=\"Put\",grpc_service=\"etcdserverpb.KV\",grpc_type=\"unary\"}";

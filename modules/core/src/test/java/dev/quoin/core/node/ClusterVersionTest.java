@@ -9,7 +9,10 @@ import dev.quoin.core.cluster.ClusterVersion;
 import dev.quoin.core.node.NodeFixture.SimulatedHome;
 import org.junit.jupiter.api.Test;
 
-/** Tests that a cluster that starts with an older etcd's data upgrades to the version that its members serve. */
+/**
+ * Tests a cluster that starts from the data of an older etcd release. The cluster version must rise to the version that
+ * the members serve.
+ */
 class ClusterVersionTest {
     private static void rises(String stored) {
         SimulatedHome slot = new SimulatedHome(txn -> ClusterTable.version(txn, stored));
@@ -52,7 +55,7 @@ class ClusterVersionTest {
     void downgradeLowersOneMinorVersion() {
         assertThat(ClusterVersion.next("3.7.0", "3.7.1", "3.6.0")).isEqualTo("3.6.0");
         assertThat(ClusterVersion.next("3.7.0", "3.7.1", "3.5.0")).isNull();
-        // The version has reached the target and stays there while members are replaced.
+        // The cluster version has reached the downgrade target, and stays there while members are replaced.
         assertThat(ClusterVersion.next("3.6.0", "3.6.14", "3.6.0")).isNull();
         assertThat(ClusterVersion.next("3.6.0", "3.7.1", "3.6.0")).isNull();
     }

@@ -25,7 +25,7 @@ import java.util.stream.LongStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** Tests that lease responses that grow with the data are complete, and are not built on the event loop. */
+/** Tests the lease responses whose size grows with the data. They must be complete, and not built on the event loop. */
 class LargeLeaseResponsesTest {
     private static final long COUNT = 20_000;
     private static final long LEASE_WITH_KEYS = 1;
@@ -65,7 +65,8 @@ class LargeLeaseResponsesTest {
     }
 
     private ByteString callOffEventLoop(EtcdMethods method, MessageLite request) {
-        // Without a read barrier to wait for, a handler that stays on the loop responds before it returns.
+        // Skip the read barrier. A handler that wrongly does its work on the event loop then responds before handle()
+        // returns, which this test detects.
         fixture.log().readSafe(true);
         ApiMethod.Unary unary =
                 (ApiMethod.Unary) Objects.requireNonNull(fixture.node.api().method(method.path()));

@@ -19,7 +19,7 @@ import java.util.List;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;
 
-/** Tests that the remaining TTL that a client sees only decreases until the lease is gone. */
+/** Tests that a lease's remaining TTL, as seen by a client, never increases before the lease is gone. */
 class LeaseEndTest {
     @Test
     void remainingTtlDecreasesUntilExpiry() throws Exception {

@@ -13,7 +13,8 @@ import dev.quoin.protocol.rpc.MemberRemoveRequest;
 import org.junit.jupiter.api.Test;
 
 /**
- * Tests that responses to membership changes are built on the call's event loop and report the state machine's veto.
+ * Tests the responses to membership changes. They must be built on the call's event loop, and must give the reason if
+ * the state machine vetoed the change.
  */
 class MemberChangeAnswersTest {
     @Test

@@ -26,7 +26,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** A whole node over a scripted engine and a backend in memory, in one thread and virtual time. */
+/** A whole node with a scripted engine and an in-memory backend. Runs on one thread, in virtual time. */
 final class NodeFixture implements AutoCloseable {
     static final InitialMembers FOUNDERS =
             new InitialMembers(Map.of("default", List.of("http://localhost:2380")), "etcd-cluster");
@@ -50,7 +50,11 @@ final class NodeFixture implements AutoCloseable {
             this(nothing -> {});
         }
 
-        /** @param content writes the initial content of the backend */
+        /**
+         * Creates a simulated machine.
+         *
+         * @param content writes the initial content of the backend
+         */
         SimulatedHome(Consumer<WriteTxn> content) {
             this.content = content;
         }

@@ -77,7 +77,9 @@ class QuotaAlarmTest {
         }
     }
 
-    /** An operator's script does not wait between its commands. */
+    /**
+     * An operator's script may delete, compact, defragment and clear the alarm without waiting between the commands.
+     */
     @Test
     void cleanupSucceedsWithoutPausesBetweenSteps() throws Exception {
         try (NodeFixture fixture = new NodeFixture(SMALL, AuditHook.NONE)) {
@@ -114,7 +116,7 @@ class QuotaAlarmTest {
         }
     }
 
-    /** Raising an active automatic alarm manually makes it a manual alarm. */
+    /** If an operator raises an alarm that the member has already raised automatically, it becomes a manual alarm. */
     @Test
     void automaticAlarmRaisedAgainManuallyStaysActive() throws Exception {
         try (NodeFixture fixture = new NodeFixture(SMALL, AuditHook.NONE)) {

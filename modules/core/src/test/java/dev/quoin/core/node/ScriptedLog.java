@@ -18,7 +18,8 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * An in-memory consensus engine of one member. A test can make it lose its leader, reject proposals or delay barriers.
+ * An in-memory consensus engine for a single member. A test can make it lose its leader, reject proposals or delay
+ * barriers.
  */
 final class ScriptedLog implements ConsensusNode {
     private static final long TERM = 2;
@@ -28,7 +29,7 @@ final class ScriptedLog implements ConsensusNode {
     /** True while the engine's thread runs a callback. */
     boolean onEngineThread;
 
-    /** Runs between a veto and its response. */
+    /** Runs after the state machine has vetoed a membership change, and before the caller is notified. */
     Runnable afterVeto = () -> {};
 
     boolean loseLeadershipAtNextProposal;

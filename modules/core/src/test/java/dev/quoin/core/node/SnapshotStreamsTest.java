@@ -11,7 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Tests that clients that do not read their snapshots block only other snapshot requests. */
+/** Tests that a client that stops reading its snapshot blocks nothing except other snapshot requests. */
 class SnapshotStreamsTest {
     private static final int MAX = 16;
 

@@ -11,7 +11,7 @@ import java.util.Objects;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
-/** A member does not start if Raft would count other voters than the member table lists. */
+/** Tests that a member refuses to start if Raft's voters differ from the voters in the member table. */
 class StoredMembershipTest {
     private static final long SELF = NodeFixture.IDENTITY.memberId();
 
@@ -31,7 +31,10 @@ class StoredMembershipTest {
         assertThat(check(Set.of(SELF, 2L), voter(SELF), voter(2), learner(3))).isEmpty();
     }
 
-    /** Some etcd 3.5 releases did not save promotions in the members bucket. Raft's quorum is right in this case. */
+    /**
+     * Some etcd 3.5 releases did not save promotions in the members bucket, so it may list a voter as a learner. Raft's
+     * voters are still correct in this case.
+     */
     @Test
     void startsIfTableListsVoterAsLearner() {
         assertThat(check(Set.of(SELF, 2L), voter(SELF), learner(2))).isEmpty();

@@ -17,7 +17,10 @@ import java.util.HexFormat;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Tests messaging in both directions with an early member, whose messages have no data directory IDs. */
+/**
+ * Tests messaging in both directions with a member that runs an early Quoin version, whose messages have no data
+ * directory IDs.
+ */
 class EarlyMembersTest {
     private static final long OWN = 1;
     private static final long EARLY = 2;
@@ -49,7 +52,8 @@ class EarlyMembersTest {
         simulation.runFor(ON_THE_WAY);
         assertThat(ownEngine.received).containsExactly(text(EARLY_APPEND) + "00");
 
-        // An engine sends large entries as separate parts. The omitted field is in the last part.
+        // An engine sends a message with large entries as several byte arrays. The field that the early format omits is
+        // in the last array.
         own.send(EARLY, Lane.BULK, List.of(bytes(OWN_APPEND), bytes("01")));
         own.send(EARLY, Lane.URGENT, List.of(bytes(OWN_READ + "8501")));
         own.send(EARLY, Lane.URGENT, List.of(bytes(OWN_HEARTBEAT)));

@@ -164,7 +164,10 @@ class EtcdPeerRpcsTest {
         });
     }
 
-    /** etcd keeps the hash of a compaction, which is valid for only one compacted revision. */
+    /**
+     * etcd may return the hash that it computed during a compaction. That hash is valid for only one compacted
+     * revision.
+     */
     @Test
     void comparesHashesOnlyAtSameCompactedRevision() {
         servePage(200, "1", "{\"hash\":4294967295,\"compact_revision\":10,\"hash_revision\":20}");

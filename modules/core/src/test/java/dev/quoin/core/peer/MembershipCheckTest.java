@@ -28,7 +28,9 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Member 1 was imported with the members 1, 2 and 3. Member 7 had been removed before. */
+/**
+ * Tests the membership check of member 1. Its imported data lists members 1, 2 and 3, and records member 7 as removed.
+ */
 class MembershipCheckTest {
     private static final long CLUSTER = 0xC1;
     private static final long OTHER_CLUSTER = 0xC2;

@@ -9,7 +9,7 @@ import dev.quoin.protocol.internal.RequestHeader;
 import java.nio.ByteBuffer;
 import org.junit.jupiter.api.Test;
 
-/** The log stores the caller in the same fields as etcd. */
+/** Tests that a log entry stores the caller in the same fields that etcd uses. */
 class EnvelopeTest {
     private static final int PUT = InternalRaftRequest.PUT_FIELD_NUMBER;
     private static final ByteBuffer NOTHING = ByteBuffer.allocate(0);

@@ -80,7 +80,10 @@ class MeasuredRangeTest {
         assertThat(client.bytes.size()).isEqualTo(client.announced);
     }
 
-    /** Closing the call frees the transport's buffers and counts the call. */
+    /**
+     * The server must close a canceled call, because closing frees the transport's buffers and updates the call
+     * metrics.
+     */
     @Test
     void closesCallAfterClientCancels() {
         Client client = new Client(true);

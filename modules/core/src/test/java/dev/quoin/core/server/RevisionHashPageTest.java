@@ -19,7 +19,10 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** An etcd leader retries hash requests regardless of how long they take. */
+/**
+ * Tests that hashing stops at a timeout or a shutdown. Hashing must stop because an etcd leader retries a hash request
+ * even if the previous request is still running.
+ */
 class RevisionHashPageTest {
     private static final Duration TIMEOUT = Duration.ofSeconds(7);
 

@@ -23,7 +23,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** A request that is committed in parts is atomic for readers and for crashes, and stores the same rows. */
+/**
+ * Tests a request that is committed in several backend transactions. It must be atomic for readers and across crashes,
+ * and must store the same rows as a single transaction would.
+ */
 @Tag("full")
 class LargeRequestTest {
     private static final int KEYS = 60;

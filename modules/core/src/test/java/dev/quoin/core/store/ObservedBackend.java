@@ -41,7 +41,7 @@ final class ObservedBackend implements StorageBackend {
         content = other.content;
     }
 
-    /** Returns what a crash would leave if the last commit was durable. */
+    /** Returns a copy of the state that would remain after a crash, assuming that the last commit was durable. */
     ObservedBackend copy() {
         ObservedBackend copy = new ObservedBackend();
         try (ReadView view = openView();

@@ -41,7 +41,7 @@ class CatchingUpTest {
     void waitsForEntriesCommittedDuringSnapshotTransfer() {
         log.put(10);
         poll();
-        // The snapshot takes 10 seconds, and is newer than the first barrier.
+        // The snapshot transfer takes 10 seconds, and the snapshot's index is above the first barrier's read index.
         host.simulation().runFor(Duration.ofMillis(500));
         long snapshot = log.put(1000);
         log.putEvery(Duration.ofMillis(1), 1);
@@ -83,7 +83,7 @@ class CatchingUpTest {
         assertThat(log.barriers()).isZero();
     }
 
-    /** Polls every 2 ms, as {@link PeriodicMaintenance} does. */
+    /** Polls every 2 ms, as {@link PeriodicMaintenance} does until the member has caught up. */
     private void run(Duration span) {
         for (long i = 0; i < span.toMillis(); i += 2) {
             poll();

@@ -25,7 +25,10 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** Tests version discovery, including early members that lack the RPC and block the new rules. */
+/**
+ * Tests version discovery. Some tests include members that run an early Quoin version. Such members lack the version
+ * RPC, and they prevent the switch to the new state machine rules.
+ */
 class VersionRoundTest {
     private static final String VERSION = "3.7.1";
 
@@ -91,7 +94,7 @@ class VersionRoundTest {
         return URI.create("http://m" + id + ":2380");
     }
 
-    /** Rejects RPCs with the same message as every version of the engine. */
+    /** Rejects RPCs with the error text that every version of the real engine uses. */
     private static final class Engine implements PeerHandler {
         @Override
         public void received(long from, byte[] message) {}

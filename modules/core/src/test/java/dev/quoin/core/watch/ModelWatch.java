@@ -19,7 +19,7 @@ final class ModelWatch {
     private final KeyRange range;
     private final List<Event> unfinished = new ArrayList<>();
     private long next;
-    /** The revision up to which the server has reported this watch as complete. */
+    /** The revision up to which the server claims to have sent all events for this watch. */
     private long reportedRevision;
 
     private boolean created;
@@ -117,8 +117,8 @@ final class ModelWatch {
     }
 
     /**
-     * Tolerates missing previous versions at or below the compacted revision, where the revision log no longer has
-     * them.
+     * Tolerates a missing previous version in events at or below the compacted revision. The revision log no longer has
+     * the previous versions of those events.
      */
     private void forgivePrevious(List<Event> expected, long compacted) {
         for (int i = 0; i < Math.min(expected.size(), unfinished.size()); i++) {

@@ -67,7 +67,7 @@ final class TestCall extends MemoryCall {
         clientReads(bytes);
     }
 
-    /** The client reads all that was sent. */
+    /** Makes the client read all responses sent so far. */
     synchronized void clientReads() {
         clientReads(window);
     }

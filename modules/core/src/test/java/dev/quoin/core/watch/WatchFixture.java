@@ -54,7 +54,7 @@ final class WatchFixture {
         this(limits, host, Tuning.DEFAULT.partBytes());
     }
 
-    /** Creates a fixture whose store commits requests in parts of {@code partBytes}. */
+    /** Creates a fixture whose store splits a large request into backend transactions of about {@code partBytes}. */
     WatchFixture(WatchLimits limits, SimHost host, int partBytes) {
         this.store = openStore(partBytes);
         this.host = host;
@@ -165,7 +165,7 @@ final class WatchFixture {
         return key(key).setRangeEnd(ByteString.copyFromUtf8(end));
     }
 
-    /** All keys. */
+    /** Returns a request to watch all keys. */
     static WatchCreateRequest.Builder everything() {
         return range("\0", "\0");
     }

@@ -14,13 +14,16 @@ import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-/** A revision that is too large for memory reaches watchers from the store, as fast as they read. */
+/**
+ * Tests revisions that are too large for memory. Such a revision must be read from the store, and must be sent to each
+ * watcher as fast as that watcher reads it.
+ */
 class WatchLargeRevisionTest {
     private static final int KEYS = 2000;
     private static final String VALUE = "v".repeat(300);
     private static final int PAGE_BYTES = 64 << 10;
 
-    /** The deletion makes about 650 KB of events with previous values. */
+    /** Deleting this fixture's keys produces about 650 KB of events, including previous values. */
     private final WatchFixture fixture = filled(1200 << 10);
 
     private static WatchFixture filled(long heapBytes) {

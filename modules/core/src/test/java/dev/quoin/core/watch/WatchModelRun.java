@@ -161,7 +161,10 @@ final class WatchModelRun {
         events.add(event.setKv(now).build());
     }
 
-    /** Sometimes delays publishing, as if the apply thread stalled after its commit while clients and the hub ran. */
+    /**
+     * Publishes the revisions, sometimes with a delay. The delay simulates an apply thread that stalls after its
+     * commit, while the clients and the hub keep running.
+     */
     private void publish(List<RevisionEvents> revisions) {
         unpublished.add(revisions);
         if (random.nextInt(3) > 0) {

@@ -17,7 +17,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Tests watches that start in the past or future, fall behind, or lose their next revision to a compaction. */
+/** Tests watches that start in the past or future, that fall behind, or whose next revision is compacted. */
 class WatchPastTest {
     private static final WatchLimits SMALL = new WatchLimits(
             LIMITS.progressInterval(), 10, 100, 100, 1000, 400, 1 << 20, 8, 1 << 20, 5, 2000, 3, 4, 1 << 20);
@@ -173,7 +173,7 @@ class WatchPastTest {
         fixture.create(stream, key("a"));
         TestCall late = fixture.stream();
         fixture.create(late, key("a").setStartRevision(40));
-        // The hub does not run in between, and its feed holds only four batches.
+        // The hub does not run between these puts, so they overflow its feed, which holds only four batches.
         for (int revision = 2; revision <= 50; revision++) {
             fixture.put("a", Integer.toString(revision));
         }

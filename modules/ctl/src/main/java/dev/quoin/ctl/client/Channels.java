@@ -27,7 +27,10 @@ final class Channels {
                 1, new DefaultThreadFactory("connections", true), NioIoHandler.newFactory());
     }
 
-    /** Stops the event loop thread. It blocks in native code, so the JVM would otherwise wait 300 ms for it on exit. */
+    /**
+     * Stops the event loop thread. That thread blocks in native code. If it were still running at exit, the JVM would
+     * wait 300 ms for it.
+     */
     static void stop() {
         if (opened) {
             Loop.GROUP.shutdownGracefully(0, STOP_MILLIS, TimeUnit.MILLISECONDS).awaitUninterruptibly(STOP_MILLIS);

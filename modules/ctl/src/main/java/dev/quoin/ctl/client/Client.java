@@ -172,7 +172,7 @@ public final class Client implements AutoCloseable {
         return limit.isBounded() ? options.withDeadlineAfter(limit.nanosLeft(), TimeUnit.NANOSECONDS) : options;
     }
 
-    /** Backs off after every n-th attempt, where n is a majority of the endpoints. */
+    /** Backs off after every n-th attempt, where n is the number of endpoints that form a majority. */
     private void pause(int attempt, Deadline limit) {
         int quorum = config.endpoints().size() / 2 + 1;
         if (attempt % quorum != 0) {

@@ -10,7 +10,7 @@ package dev.quoin.ctl.client;
 public record Credentials(String user, String password, String token) {
     public static final Credentials NONE = new Credentials("", "", "");
 
-    /** Returns true if a user name and password are set, which the client exchanges for a token. */
+    /** Returns true if both a user name and a password are set. The client exchanges these credentials for a token. */
     boolean hasPassword() {
         return !user.isEmpty() && !password.isEmpty();
     }

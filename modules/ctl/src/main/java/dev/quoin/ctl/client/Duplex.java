@@ -11,8 +11,8 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A bidirectional stream. It requests one response at a time, so a slow reader applies backpressure to the server and
- * the queue never holds more than two events.
+ * A bidirectional stream. It requests one response at a time, so a slow reader applies backpressure to the server. The
+ * event queue therefore holds at most one response and the end-of-stream event.
  */
 final class Duplex<R extends Message> implements AutoCloseable {
     private final ClientCall<Message, Message> call;

@@ -64,7 +64,10 @@ public record Endpoint(String text, String address, String authority, boolean so
         return host.startsWith("[") && host.endsWith("]") ? host.substring(1, host.length() - 1) : host;
     }
 
-    /** Returns the port, gRPC's default of 443 if there is none, or -1 if it is malformed. */
+    /**
+     * Returns the port. If the address has no port, returns 443, which is gRPC's default. If the port is malformed,
+     * returns -1.
+     */
     public int port() {
         int colon = address.lastIndexOf(':');
         try {

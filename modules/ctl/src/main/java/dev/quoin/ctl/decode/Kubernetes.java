@@ -62,8 +62,8 @@ public final class Kubernetes {
     }
 
     /**
-     * Describes an envelope. Field 1 is the type (apiVersion = 1, kind = 2). Field 2 is the object, whose field 1 is
-     * its metadata.
+     * Returns a description of the object in an envelope. Field 1 of the envelope is the type (apiVersion = 1, kind =
+     * 2). Field 2 is the object, and field 1 of the object is its metadata.
      */
     private static String envelope(ByteString bytes) throws IOException {
         ByteString type = field(bytes, 1);

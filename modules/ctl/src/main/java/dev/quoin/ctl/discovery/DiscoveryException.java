@@ -1,6 +1,6 @@
 package dev.quoin.ctl.discovery;
 
-/** Thrown if discovery fails permanently, so that a retry cannot succeed. */
+/** Thrown if discovery fails in a way that a retry cannot fix. */
 final class DiscoveryException extends Exception {
     private static final long serialVersionUID = 1;
 

@@ -15,11 +15,11 @@ import java.util.Arrays;
 import java.util.spi.ToolProvider;
 
 /**
- * Registers a starting member with a discovery service. The server runs this tool in its own process, so that it needs
- * no client code of its own.
+ * Registers a starting member with a discovery service. The server runs this tool inside the server process, and
+ * therefore needs no client code of its own.
  *
- * <p>The arguments are the global flags of {@code quoinctl}, the token, the hexadecimal member ID, and the member's
- * {@code name=url}. The tool prints the cluster in the format of {@code --initial-cluster}.
+ * <p>The arguments are the global flags of {@code quoinctl}, the discovery token, the hexadecimal member ID, and the
+ * member's {@code name=url}. The tool prints the cluster's members in the format of {@code --initial-cluster}.
  */
 public final class DiscoveryTool implements ToolProvider {
     /** The name that the server uses to look up this tool. */

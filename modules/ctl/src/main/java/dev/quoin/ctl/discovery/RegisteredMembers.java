@@ -7,7 +7,10 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 
-/** The registered members in order of registration. If too many register, the earliest form the cluster. */
+/**
+ * The registered members, in order of registration. If too many members register, the cluster consists of those that
+ * registered first.
+ */
 final class RegisteredMembers {
     private static final System.Logger LOG = System.getLogger(RegisteredMembers.class.getName());
 

@@ -89,7 +89,10 @@ final class Registry {
         client.call(EtcdMethods.KV_PUT, request, PutResponse.class, Deadline.in(timeout));
     }
 
-    /** Adds members that register from the given revision on, until the cluster is complete or the watch ends. */
+    /**
+     * Watches for registrations, starting at the given revision, and adds each member to {@code found}. Returns when
+     * the cluster is complete or the watch ends.
+     */
     void await(long revision, RegisteredMembers found) throws RpcException {
         WatchCreateRequest request = WatchCreateRequest.newBuilder()
                 .setKey(Bytes.of(members()))

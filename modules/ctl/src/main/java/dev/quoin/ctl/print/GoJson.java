@@ -10,23 +10,23 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /**
- * Writes messages as Go marshals its generated structs to JSON: fields in declaration order, unset fields omitted,
- * 64-bit integers and enums as numbers, and bytes in base64.
+ * Writes messages as JSON, in the format that Go produces for its generated structs. Fields appear in declaration
+ * order, and unset fields are omitted. 64-bit integers and enums are written as numbers, and bytes in base64.
  */
 final class GoJson {
     private GoJson() {}
 
-    /** Returns a writer for a message as a JSON object. */
+    /** Returns a function that writes a message as a JSON object. */
     static Consumer<Json> message(Message message) {
         return json -> json.open().add(fields(message)).close();
     }
 
-    /** Returns a writer for the fields that are set in a message, without enclosing braces. */
+    /** Returns a function that writes the populated fields of a message, without enclosing braces. */
     static Consumer<Json> fields(Message message) {
         return json -> message.getDescriptorForType().getFields().forEach(field -> field(json, field, message));
     }
 
-    /** Returns a writer for bytes as a base64 string. */
+    /** Returns a function that writes bytes as a base64 string. */
     static Consumer<Json> bytes(ByteString bytes) {
         return json -> json.plain('"' + Base64.getEncoder().encodeToString(bytes.toByteArray()) + '"');
     }

@@ -8,7 +8,10 @@ import dev.quoin.protocol.rpc.*;
 import java.io.PrintStream;
 import java.util.List;
 
-/** Prints JSON. Lease and watch responses use the structure of etcd's Go client types, not of the protocol messages. */
+/**
+ * Prints JSON. For lease and watch responses, the JSON follows the types of etcd's Go client instead of the protocol
+ * messages.
+ */
 final class JsonPrinter extends Printer {
     private final boolean hex;
 

@@ -9,8 +9,9 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Prints responses in one output format. Subclasses override the methods for responses that they format specially. The
- * rest go to {@link #other}, which either prints a generic message or rejects it as unsupported.
+ * Prints responses in one output format. Subclasses override the methods for responses that they format specially. All
+ * other responses go to {@link #other}, which either prints the response in a generic form or rejects it as
+ * unsupported.
  */
 public abstract class Printer {
     private final String format;

@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** Prints the default format, which is human-readable and which scripts parse line by line. */
+/** Prints the default format. This format is human-readable, but scripts also parse it line by line. */
 final class SimplePrinter extends Printer {
     private final boolean hex;
     private final PrintStream err;

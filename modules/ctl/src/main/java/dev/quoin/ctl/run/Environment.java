@@ -11,7 +11,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 
-/** Sets flags that are absent from the command line from {@code ETCDCTL_*} environment variables. */
+/** Applies {@code ETCDCTL_*} environment variables to the flags that the command line does not set. */
 public final class Environment {
     private static final String PREFIX = "ETCDCTL_";
     private static final Set<String> OTHERS = Set.of("ETCDCTL_API", "ETCDCTL_WATCH_KEY", "ETCDCTL_WATCH_RANGE_END");
@@ -28,7 +28,10 @@ public final class Environment {
         return Raw.ofText(System.getenv().getOrDefault(variable, ""));
     }
 
-    /** Strips trailing line endings, which a script saved with Windows line endings leaves in its variables. */
+    /**
+     * Strips trailing CR and LF characters. A variable ends in them if it was set by a script with Windows line
+     * endings.
+     */
     static String withoutLineEnd(String value) {
         return value.replaceFirst("[\r\n]+$", "");
     }

@@ -6,9 +6,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
- * Handles SIGINT and SIGTERM for a command that must release something before it exits. A signal that arrives while the
- * command is still connecting is deferred, so the command exits as if the signal had arrived just after it connected.
- * If no member responds in time, the signal terminates the process.
+ * Handles SIGINT and SIGTERM for a command that must release something before it exits. If a signal arrives while the
+ * command is still connecting, the signal is deferred. The command then behaves as if the signal had arrived just after
+ * the connection was established. If no member responds in time, the deferred signal terminates the process.
  */
 public final class Interruption {
     private final CompletableFuture<Integer> signal;
@@ -39,8 +39,8 @@ public final class Interruption {
     }
 
     /**
-     * Returns the signal future. Call this after the cluster has responded. From then on, the command itself must exit
-     * when the future completes.
+     * Returns a future that completes when a signal arrives. Call this method after the cluster has responded. From
+     * then on, the command itself must exit when the future completes.
      */
     public CompletableFuture<Integer> takeOver() {
         if (!decided.compareAndSet(false, true)) {

@@ -17,7 +17,10 @@ import org.jspecify.annotations.Nullable;
 /** Reads input lines as byte strings, with line editing and history if the input is a terminal. */
 public abstract class Lines {
 
-    /** Returns the next line without its terminator, or null at the end of input. An unterminated line is dropped. */
+    /**
+     * Returns the next line without its terminator, or null at the end of input. A final line that has no terminator is
+     * dropped.
+     */
     public abstract @Nullable String next() throws IOException;
 
     /** Returns a reader for standard input. */
@@ -47,7 +50,10 @@ public abstract class Lines {
     private static final class Edited extends Lines {
         private final LineReader reader;
 
-        /** Lines typed before the reader started, which would be lost when the terminal changes mode. */
+        /**
+         * The lines that were typed before the line editor started. They are saved here because they would be lost when
+         * the terminal changes mode.
+         */
         private final Deque<String> early = new ArrayDeque<>();
 
         Edited() throws IOException {

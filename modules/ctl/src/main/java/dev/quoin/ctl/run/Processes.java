@@ -18,7 +18,10 @@ public final class Processes {
      */
     public record Ended(int code, String failure) {}
 
-    /** Runs a subprocess with extra environment variables and waits for it. As in etcdctl, its input is empty. */
+    /**
+     * Runs a subprocess with extra environment variables and waits for it to exit. As in etcdctl, the subprocess gets
+     * an empty standard input.
+     */
     public static Ended run(List<String> command, Map<String, String> variables) {
         System.out.flush();
         ProcessBuilder builder =

@@ -68,7 +68,7 @@ public final class Run {
         return ExitException.of(code, isEtcdctl() ? text : text + Hints.after(failure, config()));
     }
 
-    /** Returns true if the tool was invoked as etcdctl, in which case it must not add output of its own. */
+    /** Returns true if the tool was invoked as etcdctl. In that case, it must print only what etcdctl would print. */
     public boolean isEtcdctl() {
         return arguments.program().equals("etcdctl");
     }

@@ -11,8 +11,9 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Applies flags from the stored context that {@code --context} names. Without that flag, the current context applies,
- * unless endpoints were given or the tool was invoked as etcdctl.
+ * Applies the flags of a stored context. The {@code --context} flag selects the context. If that flag is absent, the
+ * current context is used. However, the current context is not used if endpoints were given or if the tool was invoked
+ * as etcdctl.
  */
 final class StoredContext {
     private StoredContext() {}

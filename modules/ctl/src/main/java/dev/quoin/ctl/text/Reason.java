@@ -15,8 +15,8 @@ import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Derives short error descriptions from exceptions. Many Java exceptions have no message, or only a file or host name,
- * so the description may come from the exception's type or cause.
+ * Derives short error descriptions from exceptions. Many Java exceptions have no message, or their message is only a
+ * file name or host name. The description may therefore come from the exception's type or cause instead.
  */
 public final class Reason {
     private static final int MAX_CAUSES = 10;

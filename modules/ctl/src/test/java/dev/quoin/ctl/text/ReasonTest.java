@@ -12,7 +12,10 @@ import java.nio.file.FileSystemException;
 import java.nio.file.NoSuchFileException;
 import org.junit.jupiter.api.Test;
 
-/** Tests that error messages never end in "null" or give only a file name instead of the problem. */
+/**
+ * Tests that an error message describes the problem. The message must never end in "null", and must never consist of
+ * only a file name.
+ */
 class ReasonTest {
     private static Throwable because(Throwable failure, Throwable cause) {
         failure.initCause(cause);

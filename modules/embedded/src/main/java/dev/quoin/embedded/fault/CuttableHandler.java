@@ -57,8 +57,9 @@ record CuttableHandler(PeerHandler handler, Cuts cuts) implements PeerHandler {
     }
 
     /**
-     * Rejects the call only if this member is fully isolated, because the caller's identity is unknown. In a partial
-     * partition, the caller's own transport blocks the call.
+     * Rejects an incoming call if this member is cut off from all other members. If this member is cut off from only
+     * some members, this method cannot reject their calls, because it does not know who is calling. The caller's own
+     * transport blocks those calls instead.
      */
     @Override
     public void called(String method, byte[] request, Completion<byte[]> answer) {

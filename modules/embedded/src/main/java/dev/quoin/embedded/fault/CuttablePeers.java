@@ -15,7 +15,7 @@ import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * A peer transport that simulates partitions. Connections stay open but carry nothing, as if a router dropped the
- * packets. A link must be cut at both ends.
+ * packets. To partition two members from each other, cut the link in each member's transport.
  */
 final class CuttablePeers implements PeerTransport {
     private final PeerTransport transport;

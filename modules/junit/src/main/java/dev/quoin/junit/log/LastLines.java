@@ -29,7 +29,10 @@ public final class LastLines {
         return ALL;
     }
 
-    /** Identifies the logging library by a class name, because its classes cannot be loaded if it is absent. */
+    /**
+     * Returns a class name that identifies the logging library. Callers compare names instead of classes, because the
+     * classes of an absent library cannot be loaded.
+     */
     static String library() {
         return LoggerFactory.getILoggerFactory().getClass().getName();
     }

@@ -45,8 +45,8 @@ final class FolderFiles implements AutoCloseable {
 
     private Head change(Change change) throws IOException {
         lock.lock();
-        // Closing any channel to a file releases the process's lock on it, so only the holder of the in-process lock
-        // may open this file.
+        // Closing any channel to a file releases the process's file lock on it. Therefore, only the thread that holds
+        // the in-process lock may open this file.
         try (FileChannel file = FileChannel.open(
                         directory.resolve("lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
                 FileLock held = file.lock()) {

@@ -50,7 +50,8 @@ final class FolderLog implements SharedLog {
     /**
      * Runs an operation on the agent's thread.
      *
-     * @param unknown the reason to report for an I/O error, which tells the caller whether the outcome is unknown
+     * @param unknown the reason to report if the operation throws an I/O error; the caller uses it to tell whether the
+     *     operation may have taken effect
      */
     private <T> void run(Agent agent, Completion<T> done, Reason unknown, Step<T> step) {
         boolean taken = agent.offer(() -> {

@@ -42,7 +42,7 @@ record Head(long version, long first, long last, long segment, long size) {
     private static int sum(ByteBuffer bytes) {
         CRC32C crc = new CRC32C();
         crc.update(bytes.array(), 0, BYTES - Integer.BYTES);
-        // Inverted, so that an empty file is never taken for a valid head.
+        // Invert the checksum, so that an empty file is never mistaken for a valid head.
         return ~(int) crc.getValue();
     }
 

@@ -42,7 +42,7 @@ class FolderLogTest extends SharedLogConformance {
         }
     }
 
-    /** Writes alternate between the two head slots. */
+    /** Writes alternate between the two head slots, so corrupting the newer slot leaves the previous head intact. */
     @Test
     void tornHeadFallsBackToPreviousHead() throws IOException {
         try (FolderFiles files = new FolderFiles(folder)) {

@@ -86,7 +86,10 @@ final class KafkaLog implements SharedLog {
         return brokers.failure(Reason.IO, "more than " + MAX_PENDING + " requests are pending");
     }
 
-    /** Reports every failure after close as STOPPED, because Kafka's clients then fail in various ways. */
+    /**
+     * Wraps a completion so that any failure after the log is closed is reported as STOPPED. Once closed, Kafka's
+     * clients fail with a variety of errors.
+     */
     private <T> Completion<T> orStopped(Completion<T> done) {
         return new Completion<>() {
             @Override

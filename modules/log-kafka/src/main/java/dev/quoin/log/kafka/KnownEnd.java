@@ -24,15 +24,18 @@ final class KnownEnd {
         position.accumulateAndGet(known, Math::max);
     }
 
-    /** Makes the next append check the topic first. Called after any failure, which may come with lost records. */
+    /**
+     * Makes the next append check the topic first. Called after any failure, because the topic may have lost records
+     * during the failure.
+     */
     void forget() {
         position.set(0);
         topic.reexamine();
     }
 
     /**
-     * Refuses all further appends, because one has reused the position of a lost record. The end of the topic can no
-     * longer reveal the loss.
+     * Refuses all further appends. Called after an append has reused the position of a lost record. From then on, a
+     * check of the topic's end offset can no longer detect the loss.
      */
     void refuseAppends(String why) {
         loss = why;
@@ -55,7 +58,10 @@ final class KnownEnd {
         };
     }
 
-    /** Checks that the topic has reached a position. Queries Kafka only if it is beyond the known end. */
+    /**
+     * Checks that the topic has reached the given position. Queries Kafka only if that position is beyond the known
+     * end.
+     */
     void require(long known) {
         String why = loss;
         if (why != null) {

@@ -26,7 +26,7 @@ final class LogReader implements AutoCloseable {
     private final Brokers brokers;
     private final Topic topic;
     private final KnownEnd knownEnd;
-    /** Fetched records that exceeded the size limit of the last read. */
+    /** Records that were fetched but not yet returned, because they did not fit in the size limit of the last read. */
     private final ArrayDeque<ConsumerRecord<byte[], byte[]>> held = new ArrayDeque<>();
 
     private volatile @Nullable KafkaConsumer<byte[], byte[]> consumer;
@@ -92,7 +92,7 @@ final class LogReader implements AutoCloseable {
         Duration timeout = brokers.timeout().dividedBy(2);
         ready.poll(timeout).records(topic.partition()).forEach(held::add);
         if (held.isEmpty()) {
-            // poll() does not fail while brokers are down. This call does.
+            // poll() does not fail while the brokers are down, so detect an outage with endOffsets(), which does fail.
             ready.endOffsets(Set.of(topic.partition()), timeout);
         }
     }
@@ -111,7 +111,10 @@ final class LogReader implements AutoCloseable {
         return new LogBatch(first, records);
     }
 
-    /** Handles an out-of-range position: the log was trimmed past it or ends before it. */
+    /**
+     * Handles a read position that is out of range. If the log was trimmed past the position, returns an empty batch at
+     * the log's new start. If the log ends before the position, throws an exception.
+     */
     private LogBatch beginning(KafkaConsumer<byte[], byte[]> ready, long after) {
         TopicPartition partition = topic.partition();
         try {

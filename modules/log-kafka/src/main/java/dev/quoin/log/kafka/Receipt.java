@@ -13,10 +13,12 @@ import org.apache.kafka.common.errors.TimeoutException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Collects Kafka's results for the records of one append, and completes the append when all have arrived. Thread-safe.
+ * Collects Kafka's results for the records of one append, and completes the append when all results have arrived.
+ * Thread-safe.
  *
- * <p>The engine resends the commands of a failed append unless the reason is {@code TIMEOUT}. Any other reason must
- * therefore mean that no record was stored, or a write would be applied twice.
+ * <p>The engine resends the commands of a failed append unless the reason is {@code TIMEOUT}. An append may therefore
+ * fail with another reason only if none of its records was stored. If a record was stored and then resent, a write
+ * would be applied twice.
  */
 final class Receipt {
     private final Brokers brokers;
@@ -33,9 +35,9 @@ final class Receipt {
     private @Nullable Exception failure;
 
     /**
-     * Creates a receipt on the thread that sends the records.
+     * Creates a receipt. Must be called on the thread that sends the records.
      *
-     * @param known a position that the log must have held before
+     * @param known a position that the log is known to have reached before this append
      */
     Receipt(Brokers brokers, KnownEnd knownEnd, long known, Completion<Long> done) {
         this.brokers = brokers;
@@ -45,7 +47,8 @@ final class Receipt {
     }
 
     /**
-     * Returns the callback for one more record. Only its first call counts, because a failing producer may repeat it.
+     * Returns the callback for one more record. A failing producer may invoke the callback several times, so the
+     * callback ignores all calls after the first.
      */
     synchronized Callback expect() {
         pending++;
@@ -78,8 +81,9 @@ final class Receipt {
     }
 
     /**
-     * Returns true if the producer rejected the record before queuing it. A failure on the producer's own thread may
-     * come from a retry of a record that a broker has stored.
+     * Returns true if the producer rejected the record before queuing it. Such a rejection is reported on the sending
+     * thread. A failure on the producer's own thread does not count, because a broker may have stored the record in an
+     * earlier attempt.
      */
     private boolean isRefusal(Exception failure) {
         return Thread.currentThread() == sender

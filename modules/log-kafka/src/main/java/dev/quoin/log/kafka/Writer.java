@@ -40,7 +40,10 @@ final class Writer implements AutoCloseable {
         waiting.add(new Append(known, records, done));
     }
 
-    /** Sends all queued appends. If Kafka is unreachable, all fail after a single attempt. */
+    /**
+     * Sends all queued appends. If Kafka is unreachable, all of the appends fail together after a single connection
+     * attempt.
+     */
     void flush() {
         List<Append> appends = waiting;
         waiting = new ArrayList<>();
@@ -79,7 +82,10 @@ final class Writer implements AutoCloseable {
         return made;
     }
 
-    /** Stops at the first failure and returns false, because each further record could block for another timeout. */
+    /**
+     * Sends the records of an append. Stops and returns false at the first failure, because each further record could
+     * block for another timeout.
+     */
     private boolean send(KafkaProducer<byte[], byte[]> ready, Append append) {
         Receipt receipt = new Receipt(brokers, knownEnd, append.known, append.done);
         for (int i = 0; i < append.records.size() && !receipt.hasFailed(); i++) {
@@ -87,7 +93,7 @@ final class Writer implements AutoCloseable {
             try {
                 ready.send(new ProducerRecord<>(topic.partition().topic(), 0, null, append.records.get(i)), callback);
             } catch (KafkaException | IllegalStateException e) {
-                // Some failures leave the producer unusable.
+                // Discard the producer, because some failures leave it unusable.
                 callback.onCompletion(null, e);
                 discard();
             }

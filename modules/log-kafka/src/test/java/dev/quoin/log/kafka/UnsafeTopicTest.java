@@ -75,7 +75,8 @@ class UnsafeTopicTest {
     }
 
     /**
-     * The engine resends an append that failed with a reason other than TIMEOUT, so such an append must not be stored.
+     * The engine resends a failed append unless the reason is TIMEOUT. An append that fails with any other reason must
+     * therefore not be stored.
      */
     @Test
     void appendToRecreatedTopicIsStoredAtMostOnce() throws Exception {

@@ -8,14 +8,16 @@ import org.jspecify.annotations.Nullable;
  * @param table the table's OID, needed because same-named tables in different schemas share a channel
  */
 record Announcement(long table, long position) {
-    /** Signals that there may be new records, without confirming that they are durable. */
+    /**
+     * The notification payload which signals that there may be new records, without confirming that they are durable.
+     */
     static final String UNCONFIRMED = "";
 
     String payload() {
         return table + " " + position;
     }
 
-    /** Returns null if the notification does not confirm a position. */
+    /** Parses a notification payload. Returns null if it does not confirm a position. */
     static @Nullable Announcement parse(String payload) {
         int blank = payload.indexOf(' ');
         try {

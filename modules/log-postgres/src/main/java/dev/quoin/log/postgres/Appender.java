@@ -20,8 +20,9 @@ final class Appender {
     private static final long ENOUGH_BYTES = 4 << 20;
 
     /**
-     * Appends in one round trip. A statement sees the commits that precede its start, so the lock is taken in a
-     * separate statement before the last position is read. An empty table yields no position.
+     * The SQL that appends records in one round trip. The lock is taken in its own statement before the last position
+     * is read, because a statement sees only the commits that precede its start. If the table is empty, the returned
+     * position is null.
      */
     private static final String APPEND = """
             BEGIN;
@@ -99,8 +100,9 @@ final class Appender {
     }
 
     /**
-     * Notifies readers. Uses a separate transaction, because the confirming one would notify even after an interrupted
-     * wait.
+     * Notifies readers of the new records, in a separate transaction. The notification cannot be part of the
+     * transaction that confirms durability, because PostgreSQL would then send it even after an interrupted wait for
+     * the standbys.
      */
     private void announce(Connection connection, Announcement durable) {
         try (PreparedStatement statement = connection.prepareStatement(announce)) {
@@ -121,7 +123,7 @@ final class Appender {
         }
     }
 
-    /** Returns the table's OID and the last position before the new records. */
+    /** Inserts the records. Returns the table's OID and the last position before the new records. */
     private Announcement insert(Connection connection, List<Append> group) {
         long known = group.stream().mapToLong(Append::known).max().orElse(0);
         byte[][] records =
@@ -138,7 +140,10 @@ final class Appender {
         }
     }
 
-    /** Confirms durability on the same connection, because a new one might reach a different server. */
+    /**
+     * Confirms durability on the connection that inserted the records, because a new connection might reach a different
+     * server.
+     */
     private void confirm(Connection connection) {
         try {
             durability.confirm(connection, Reason.TIMEOUT);

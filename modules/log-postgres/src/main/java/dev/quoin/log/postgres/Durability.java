@@ -13,8 +13,9 @@ import java.sql.SQLWarning;
 /** Checks that the database is configured for durable commits, and waits for commits to become durable. */
 final class Durability {
     /**
-     * The message writes a WAL record, without which the commit would not wait. The condition is checked again
-     * afterwards, because removing the standbys from the settings also ends the wait.
+     * The SQL that waits until earlier commits are durable. A commit waits only if its transaction has written to the
+     * WAL, so the SQL emits a logical message to create a WAL record. The wait also ends if an operator removes the
+     * standbys from the settings, so the SQL checks the durability settings again after the commit.
      */
     private static final String CONFIRM = """
             BEGIN;
@@ -24,9 +25,11 @@ final class Durability {
             SELECT %1$s, %2$s""";
 
     /**
-     * Checks that a standby has flushed the message. After a standby is named, commits start to wait only once the
-     * checkpointer has seen the setting. Without the role {@code pg_read_all_stats} the columns are null, and this
-     * checks only that a standby is connected. The view {@code pg_stat_replication} would also scan all sessions.
+     * The SQL condition that a standby has flushed the logical message from {@link #CONFIRM}. A successful commit does
+     * not prove this: after a synchronous standby is configured, commits do not wait for it until the checkpointer has
+     * seen the new setting. If the user lacks the role {@code pg_read_all_stats}, the columns are null, and the
+     * condition checks only that a standby is connected. The condition avoids the view {@code pg_stat_replication},
+     * which scans all sessions.
      */
     private static final String REPLICATED = """
             EXISTS (SELECT FROM pg_stat_get_wal_senders()
@@ -53,13 +56,14 @@ final class Durability {
     }
 
     /**
-     * Returns the condition in SQL. It belongs to each statement, because settings change while connections are open.
+     * Returns an SQL condition that is true if the database is configured for durable commits. Each statement must
+     * include it, because the settings can change while a connection is open.
      */
     String condition() {
         return condition;
     }
 
-    /** Returns the error for a database that does not meet the condition. */
+    /** Returns the error for a database that is not configured for durable commits. */
     ClusterException unfit() {
         return unfit(Reason.UNSUPPORTED);
     }
@@ -73,9 +77,9 @@ final class Durability {
     }
 
     /**
-     * Checks the condition once.
+     * Checks that the database is currently configured for durable commits.
      *
-     * @throws ClusterException if it does not hold
+     * @throws ClusterException if it is not
      */
     void require(Connection connection) throws SQLException {
         try (PreparedStatement statement = connection.prepareStatement("SELECT " + condition)) {
@@ -106,7 +110,7 @@ final class Durability {
                 }
                 replicated = after.getBoolean(2);
             }
-            // A commit whose wait is cancelled succeeds, with a warning.
+            // If the wait for a standby is cancelled, the commit still succeeds, and PostgreSQL only issues a warning.
             for (SQLWarning said = statement.getWarnings(); said != null; said = said.getNextWarning()) {
                 if (SqlStates.isCancelledWait(said)) {
                     throw database.failure(unsure, "it did not wait for a standby: " + said.getMessage());

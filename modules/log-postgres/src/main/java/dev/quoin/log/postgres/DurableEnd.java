@@ -10,8 +10,8 @@ import org.postgresql.PGConnection;
 import org.postgresql.PGNotification;
 
 /**
- * The last position known to be durable. Valid for one connection only, because a new one might reach a different
- * server. Not thread-safe.
+ * The last position known to be durable. The position is valid for one connection only, because a new connection might
+ * reach a different server. Not thread-safe.
  */
 final class DurableEnd {
     private static final String TAIL = "SELECT position, tableoid FROM %s ORDER BY position DESC LIMIT 1";
@@ -23,7 +23,7 @@ final class DurableEnd {
     private final int timeoutMillis;
     private long table;
     private long position;
-    /** True while the table may have records that will not be announced. */
+    /** True if the table may have records for which no announcement will arrive, so that the table must be queried. */
     private boolean doubtful = true;
 
     DurableEnd(Database database, Connection connection, LogTable table, Durability durability) {
@@ -31,7 +31,8 @@ final class DurableEnd {
         this.connection = connection;
         this.durability = durability;
         this.tail = TAIL.formatted(table.name());
-        // Half the timeout, so that the following query detects a dead server in time.
+        // Wait for notifications for only half the timeout, so that the query after the wait can detect a dead server
+        // in time.
         this.timeoutMillis = (int) database.timeout().toMillis() / 2;
     }
 
@@ -39,7 +40,7 @@ final class DurableEnd {
         return connection.equals(other);
     }
 
-    /** Resets the position, because the table lacks the announced records. */
+    /** Resets the position. Called if the table does not contain the records that were announced. */
     void forget() {
         position = 0;
         doubtful = true;
@@ -47,7 +48,8 @@ final class DurableEnd {
 
     /** Waits until a record after the given position is durable, and returns the last durable position. */
     long awaitAfter(long after) throws SQLException {
-        // If the known end is before this position, later records may have been announced long ago.
+        // If the known end is before the requested position, later records may have been announced long ago, so query
+        // the table instead of waiting.
         doubtful |= position < after;
         while (position <= after) {
             if (doubtful) {

@@ -29,8 +29,9 @@ record LogTable(String name) {
               AND wait_event_type = 'Client' AND xact_start < now() - interval '%d seconds'""";
 
     /**
-     * Records are not compressed, because they may be encrypted and each member reads them only once. Records up to one
-     * page are stored inline. Autovacuum starts after a fixed number of rows, regardless of table size.
+     * The SQL that creates the table. Records are not compressed, because they may be encrypted and each member reads
+     * them only once. Records that fit in one page are stored inline. Autovacuum starts after a fixed number of dead
+     * rows, regardless of table size.
      */
     private static final String CREATE = """
             BEGIN;
@@ -61,9 +62,10 @@ record LogTable(String name) {
     }
 
     /**
-     * Terminates a session that holds the log's lock while the server waits for its client. A member that is frozen in
-     * the middle of an append would otherwise block all others, because its kernel still answers keepalives. This is
-     * safe at any time: the session's transaction is rolled back, and its append was not acknowledged.
+     * Terminates a session that holds the log's lock but is waiting for input from its client. Without this, a member
+     * that freezes in the middle of an append would block all other members. TCP keepalives do not detect the frozen
+     * member, because its kernel still answers them. Terminating the session is safe at any time: its transaction is
+     * rolled back, and its append was not acknowledged.
      *
      * @param seconds the minimum age of the session's transaction
      */

@@ -34,7 +34,8 @@ final class PostgresLog implements SharedLog {
         this.database = database;
         this.table = table;
         this.durability = new Durability(database, oneCopy);
-        // Clusters can have equal IDs, so the name also identifies the table. URL parameters may select its schema.
+        // Different clusters can have the same ID, so the client name also includes a hash that identifies the table.
+        // The hash covers the URL parameters, because they may select the table's schema.
         String client = "quoin %x/%x/%x "
                 .formatted(
                         context.identity().clusterId(),

@@ -10,7 +10,10 @@ import java.sql.SQLException;
 final class Trimmer {
     private static final int ROWS = 10_000;
 
-    /** The first row is looked up only once per trim, because the scan passes dead rows that await vacuum. */
+    /**
+     * The query for the range of rows to trim. It runs only once per trim, because finding the first row means scanning
+     * past dead rows that have not been vacuumed yet.
+     */
     private static final String BOUNDS = """
             SELECT (SELECT position FROM %1$s ORDER BY position LIMIT 1),
               least(?, (SELECT position FROM %1$s ORDER BY position DESC LIMIT 1))""";
@@ -28,7 +31,10 @@ final class Trimmer {
         this.table = table;
     }
 
-    /** The remaining work: delete the rows from {@code first} to before {@code upTo}, then mark {@code upTo}. */
+    /**
+     * The remaining work of a trim: delete the rows from {@code first} (inclusive) to {@code upTo} (exclusive), then
+     * empty the record at {@code upTo} to mark the start of the log.
+     */
     record Rest(long first, long upTo) {
         private static final Rest NOTHING = new Rest(1, 0);
 

@@ -3,13 +3,14 @@ package dev.quoin.log.postgres;
 import dev.quoin.api.host.Knobs;
 
 /**
- * This module's optimizations. False disables one; benchmarks/shared-log measures the effect.
+ * The switches for this module's optimizations. A value of false disables the optimization. The benchmark in
+ * benchmarks/shared-log measures the effect.
  *
- * @param announce an appender notifies readers of the position that it has confirmed, so they need no commits of their
- *     own. If it dies before notifying, its records are read after the next append
+ * @param announce whether an appender notifies readers of the position that it has confirmed as durable. Readers then
+ *     need no commits of their own to confirm that position. If the appender dies before it sends the notification, the
+ *     readers see its records after the next append
  */
 record Tuning(boolean announce) {
-    /** Reads the knobs. */
     static Tuning of(Knobs knobs) {
         return new Tuning(knobs.isOn("postgres.announce"));
     }

@@ -60,7 +60,8 @@ class DurabilityTest {
             CompletableFuture<List<String>> read = reader.read(1);
             CompletableFuture<Long> append = writer.append(1, "b");
             sql.awaitTrue("SELECT count(*) = 1 FROM quoin_log WHERE position = 2");
-            // One reader listens; the other has just connected, and finds the row by itself.
+            // One reader is already listening for notifications. The other has just connected, and finds the row by
+            // querying the table.
             CompletableFuture<List<String>> found = late.read(1);
             sql.awaitTrue(waitForStandby(2));
             assertThat(found).isNotDone();
@@ -73,7 +74,10 @@ class DurabilityTest {
         }
     }
 
-    /** Such notifications come from the first release, and from a table of the same name in another schema. */
+    /**
+     * A notification may confirm no position in this table. Such a notification can come from the first release of the
+     * plugin, or from a table of the same name in another schema.
+     */
     @ParameterizedTest
     @ValueSource(strings = {"", "1 2"})
     void ignoresUnconfirmedNotification(String payload) {
@@ -98,7 +102,7 @@ class DurabilityTest {
         return "SELECT count(*) = " + sessions + " FROM pg_stat_activity WHERE wait_event = 'SyncRep'";
     }
 
-    /** PostgreSQL reports such commits as successful. */
+    /** PostgreSQL reports a commit as successful even if its wait for the standby was interrupted. */
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
     void doesNotAcknowledgeAppendAfterInterruptedWait(boolean cancelled) {
@@ -153,7 +157,10 @@ class DurabilityTest {
         }
     }
 
-    /** Only the checkpointer tells commits to wait, so they do not wait while it is busy. */
+    /**
+     * After a synchronous standby is configured, commits wait for it only once the checkpointer has seen the new
+     * setting. A busy checkpointer therefore lets commits finish without the standby.
+     */
     @Test
     void doesNotAcknowledgeAppendBeforeCommitsWaitForNewStandby() {
         try (PostgresServer primary = primary(Map.of());
@@ -194,7 +201,8 @@ class DurabilityTest {
     private static void nameStandbys(PostgresServer primary, Sql sql, String names) {
         primary.set("synchronous_standby_names", names);
         sql.awaitTrue("SELECT current_setting('synchronous_standby_names') = '" + names + "'");
-        // The server accepts a new session only after it has signaled all existing ones.
+        // Open a new session to wait for the settings reload. The server accepts the session only after it has signaled
+        // all existing sessions to reload.
         new Sql(primary).close();
     }
 }

@@ -49,7 +49,7 @@ class FailoverTest {
         return new Client(member, Client.config(folder, primary.endpoint() + "," + standby.endpoint()));
     }
 
-    /** Retries, as an engine does, after failures that certainly had no effect. */
+    /** Retries a call after each failure that is known to have had no effect, as a consensus engine does. */
     private static <T> T untilReached(Supplier<CompletableFuture<T>> question) {
         while (true) {
             try {

@@ -102,7 +102,7 @@ class SessionsTest {
         }
     }
 
-    /** To the server, a member that is frozen during an append is a session that holds the lock and sends nothing. */
+    /** The server sees a member that freezes during an append as a session that holds the lock and sends nothing. */
     @Test
     void appendsResumeAfterLockHolderStalls() {
         try (Client client = client(6, "postgres", "stalled");

@@ -9,9 +9,10 @@ import dev.quoin.net.protocol.ConnectionProtocol;
 import java.util.List;
 
 /**
- * The extension point for client protocols that share ports with other protocols. ServiceLoader finds it as a
- * {@link ClientTransportProvider}. Used alone, it opens a transport with its own listener. If several such providers
- * are selected, each only creates its protocol, and one {@link SharedTransport} listens for all of them.
+ * The extension point for client protocols that share ports with other protocols. ServiceLoader finds an implementation
+ * as a {@link ClientTransportProvider}. If only one such provider is selected, it opens a transport with its own
+ * listener. If several are selected, each creates only its protocol, and one {@link SharedTransport} listens for all of
+ * them.
  */
 public interface ConnectionProtocolProvider extends ClientTransportProvider {
     /**

@@ -5,8 +5,9 @@ import io.netty.channel.ChannelInboundHandlerAdapter;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Pauses after each batch of accepted connections while the listener is full. In that state new connections evict old
- * ones, and the threads that serve clients need CPU time too. One instance per listening channel.
+ * Pauses accepting after each batch of connections while the listener is at its connection limit. In that state, each
+ * new connection evicts an old one, so accepting without pauses would take CPU time from the threads that serve
+ * clients. There is one instance per listening channel.
  */
 final class AcceptPace extends ChannelInboundHandlerAdapter {
     private final Connections connections;

@@ -12,8 +12,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Holds inbound data from the end of the TLS handshake until the authenticator has checked the certificate against the
- * remote address. Then removes itself from the pipeline.
+ * Holds back inbound data after the TLS handshake, while the authenticator checks the certificate against the remote
+ * address. After the check, this handler removes itself from the pipeline.
  */
 final class AdmissionGate extends ChannelInboundHandlerAdapter {
     private final Listener.Settings settings;

@@ -20,7 +20,7 @@ final class Connections {
     private final int maxPending;
     private final Set<Channel> open = ConcurrentHashMap.newKeySet();
     private final AtomicInteger openCount = new AtomicInteger();
-    /** Connections that are still in their handshake, oldest first. Guarded by itself. */
+    /** Connections that are still in their handshake, oldest first. Guarded by this set's own monitor. */
     private final SequencedSet<Channel> pending = new LinkedHashSet<>();
 
     private final AtomicBoolean full = new AtomicBoolean();
@@ -37,7 +37,10 @@ final class Connections {
         this.maxPending = maxPending;
     }
 
-    /** Registers a new connection. Returns false, without registering it, if the limit is reached or after a stop. */
+    /**
+     * Registers a new connection. Returns false without registering it if the listener has stopped, or if the
+     * connection limit is reached and no connection can be evicted.
+     */
     boolean admit(Channel channel) {
         if (openCount.incrementAndGet() > maxOpen && !giveWay() || stopped) {
             openCount.decrementAndGet();
@@ -48,14 +51,18 @@ final class Connections {
         return true;
     }
 
-    /** Returns true while new connections evict pending ones. */
+    /**
+     * Returns true while a connection limit is reached. In that state, each new connection evicts a connection that is
+     * still in its handshake.
+     */
     boolean areFull() {
         return full.get();
     }
 
     /**
-     * Closes the oldest pending connection to admit a new one. A real client completes its handshake in milliseconds,
-     * so holding many pending connections open cannot lock clients out.
+     * Makes room for a new connection by closing the oldest connection that is still in its handshake. This prevents an
+     * attacker from locking clients out by holding many unfinished handshakes open. A legitimate client is unlikely to
+     * be evicted, because it completes its handshake in milliseconds.
      */
     private boolean giveWay() {
         Channel oldest;

@@ -26,13 +26,14 @@ import java.util.Map;
 import javax.net.ssl.SSLException;
 
 /**
- * Listens on URLs and hands each connection to one of several protocols. Closes neither the event loops nor the
- * protocols. Thread-safe.
+ * Listens on URLs and hands each connection to one of several protocols. Closing the listener does not close the event
+ * loops or the protocols. Thread-safe.
  */
 public final class Listener implements AutoCloseable {
     /**
-     * The limits on unsent output in the channel. Beyond them, responses wait in their streams under flow control. They
-     * also set the write size: smaller writes wake the receiver more often.
+     * The limits on unsent output in the channel. Beyond these limits, responses wait in their streams under flow
+     * control. The limits also determine the size of each write. Lower limits would cause smaller writes, which would
+     * wake the receiver more often.
      */
     private static final WriteBufferWaterMark OUTPUT = new WriteBufferWaterMark(256 << 10, 1 << 20);
 
@@ -70,9 +71,10 @@ public final class Listener implements AutoCloseable {
     }
 
     /**
-     * Returns the ALPN names by preference; the first one that the client supports is selected. gRPC clients support
-     * only h2. curl and browsers also support HTTP/1.1 and want the HTTP endpoints, so h2 comes first only if a
-     * protocol serves both gRPC and HTTP over it.
+     * Returns the ALPN names in order of preference. The server selects the first name that the client supports. gRPC
+     * clients support only h2, so the order does not affect them. The order matters for curl and browsers, which
+     * support both h2 and HTTP/1.1 and need the HTTP endpoints. Therefore h2 comes first only if the HTTP endpoints are
+     * available over h2 too.
      */
     private static List<String> inOrder(List<ConnectionProtocol> protocols) {
         boolean both = protocols.stream().anyMatch(CarriesHttp.class::isInstance);
@@ -127,7 +129,10 @@ public final class Listener implements AutoCloseable {
         return rest.isZero() ? bootstrap : bootstrap.handler(new AcceptPace(connections, rest.toNanos()));
     }
 
-    /** Reports invalid TLS material at bind time instead of on the first connection. */
+    /**
+     * Builds the TLS context early, so that an invalid certificate or key is reported at bind time instead of on the
+     * first connection.
+     */
     private void requireContext(URI url) {
         try {
             SslContext ignored = settings.tls().server(applicationProtocols);
@@ -136,7 +141,10 @@ public final class Listener implements AutoCloseable {
         }
     }
 
-    /** Refuses new connections and shuts down the open ones gracefully. {@link #awaitNone} waits for them. */
+    /**
+     * Refuses new connections and shuts down the open ones gracefully. Call {@link #awaitNone} to wait until they have
+     * closed.
+     */
     public void drain() {
         stopAccepting();
         connections.stop(channel -> channel.eventLoop().execute(() -> drain(channel)));
@@ -161,7 +169,10 @@ public final class Listener implements AutoCloseable {
         sockets.clear();
     }
 
-    /** Closes all sockets and connections. Connections may still send closing messages while their event loops run. */
+    /**
+     * Closes all sockets and connections. Each connection may still send its protocol's closing messages, as long as
+     * its event loop is running.
+     */
     @Override
     public void close() {
         stopAccepting();
@@ -169,8 +180,8 @@ public final class Listener implements AutoCloseable {
     }
 
     /**
-     * Closes all sockets and connections without closing messages. For event loops that are about to stop and might not
-     * complete a graceful close.
+     * Closes all sockets and connections immediately, without sending any closing messages. Use this if the event loops
+     * are about to stop and might not complete a graceful close.
      */
     public void cut() {
         stopAccepting();

@@ -22,8 +22,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Reads the first bytes of a connection (after TLS, if any), hands the connection to the matching protocol, and removes
- * itself from the pipeline. A connection that does not prove to be a client in time is closed. This one timeout covers
- * both the TLS handshake and the protocol's own handshake.
+ * itself from the pipeline. A connection that does not complete its handshakes in time is closed. A single timeout
+ * covers both the TLS handshake and the protocol's own handshake.
  */
 final class ProtocolDetector extends ByteToMessageDecoder {
     /** The protocol that serves a channel. */
@@ -84,8 +84,9 @@ final class ProtocolDetector extends ByteToMessageDecoder {
     }
 
     /**
-     * Returns the protocols to try. A client that negotiated a protocol by ALPN gets no other. If it requested none, or
-     * an unsupported one, its first bytes decide.
+     * Returns the protocols to try. If the client negotiated a protocol by ALPN, only that protocol is tried. If ALPN
+     * selected no protocol, because the client requested none or an unsupported one, all protocols are tried on the
+     * first bytes.
      */
     private List<ConnectionProtocol> candidates(@Nullable SslHandler tls) {
         String name = tls == null ? null : tls.applicationProtocol();

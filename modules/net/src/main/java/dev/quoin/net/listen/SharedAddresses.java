@@ -22,7 +22,10 @@ record SharedAddresses(List<URI> urls) {
         return listen.port() == 0 ? new Object() : listen.host().toLowerCase(Locale.ROOT) + " " + listen.port();
     }
 
-    /** Returns the URL with which to bind the shared socket: one with TLS, if there is one. */
+    /**
+     * Returns the URL to use for binding the shared socket. Among the URLs that share the socket, one with TLS is
+     * preferred.
+     */
     URI first(URI url) {
         Object socketKey = of(url);
         return urls.stream()

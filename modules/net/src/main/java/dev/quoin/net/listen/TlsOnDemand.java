@@ -12,8 +12,9 @@ import java.util.concurrent.TimeUnit;
 import javax.net.ssl.SSLException;
 
 /**
- * Sets up TLS when the first bytes of a connection arrive, then removes itself from the pipeline. A silent connection
- * thus costs no more than a plaintext one. If the port also serves plaintext, the first byte decides.
+ * Sets up TLS when the first bytes of a connection arrive, then removes itself from the pipeline. A connection that
+ * sends nothing thus costs no more than a plaintext one. If the port also serves plaintext, the first byte determines
+ * whether the connection uses TLS.
  */
 final class TlsOnDemand extends ChannelInboundHandlerAdapter {
     /** The first byte of every TLS connection. No plaintext protocol starts with it. */

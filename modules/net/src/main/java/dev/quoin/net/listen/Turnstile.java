@@ -13,9 +13,9 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A pipeline handler that throttles an expensive connection: inbound data waits for a time slice, and reading pauses
- * meanwhile. Used for connections that are still in their handshake, abuse a protocol, or send a large request. Event
- * loop only.
+ * A pipeline handler that throttles an expensive connection. It holds inbound data until the connection gets a time
+ * slice, and pauses reading in the meantime. A connection counts as expensive if it is still in its handshake, abuses
+ * its protocol, or sends a large request. Event loop only.
  */
 public final class Turnstile extends ChannelDuplexHandler implements Runnable {
     /** Bytes per time slice. One read can hold hundreds of small requests, too many for one slice. */
@@ -43,7 +43,10 @@ public final class Turnstile extends ChannelDuplexHandler implements Runnable {
         return new Turnstile(loop.newcomers(), CHUNK, true);
     }
 
-    /** Throttles the data that the existing handlers pass on, until the peer has identified itself. */
+    /**
+     * Throttles a connection until the peer has identified itself. The throttle is added at the end of the pipeline, so
+     * it sees the data only after the existing handlers have processed it.
+     */
     public static Turnstile forGreeting(Channel channel, LoopQueue loop) {
         Turnstile turnstile = new Turnstile(loop.newcomers(), GREETING_CHUNK, true);
         channel.pipeline().addLast(turnstile);
@@ -60,7 +63,10 @@ public final class Turnstile extends ChannelDuplexHandler implements Runnable {
         return before(channel, new Turnstile(loop.bulk(), Integer.MAX_VALUE, false));
     }
 
-    /** Throttles the remaining input of a request that already has its response. That input is discarded. */
+    /**
+     * Throttles the remaining input of a request after the response has already been sent. The server only discards
+     * that input.
+     */
     public static Turnstile forDiscarded(Channel channel, LoopQueue loop) {
         return before(channel, new Turnstile(loop.misuse(), Integer.MAX_VALUE, false));
     }
@@ -99,7 +105,10 @@ public final class Turnstile extends ChannelDuplexHandler implements Runnable {
         }
     }
 
-    /** Suppresses reads while data is held, because decoders request more whenever their input is incomplete. */
+    /**
+     * Ignores read requests while this handler holds data. This is needed because a decoder requests another read
+     * whenever its input is incomplete.
+     */
     @Override
     public void read(ChannelHandlerContext from) {
         if (held.isEmpty() && !away) {
@@ -116,8 +125,9 @@ public final class Turnstile extends ChannelDuplexHandler implements Runnable {
     }
 
     /**
-     * Stops passing data on, and closes the channel after 1 second. Pending output is still sent. The delay keeps the
-     * client from reconnecting immediately at the same cost. Does nothing after {@link #leave}.
+     * Rejects the connection: stops forwarding inbound data, and closes the channel after a delay of 1 second. The
+     * delay keeps the client from reconnecting immediately and causing the same load again. Pending output is still
+     * sent. Does nothing after {@link #leave}.
      */
     public void turnAway() {
         ChannelHandlerContext at = context;
@@ -130,7 +140,10 @@ public final class Turnstile extends ChannelDuplexHandler implements Runnable {
         }
     }
 
-    /** Keeps a rejected client from closing the connection early, for example by causing a protocol error. */
+    /**
+     * Defers the close if {@link #turnAway} has rejected the client. Without this, the client could get its connection
+     * closed before the rejection delay ends, for example by causing a protocol error.
+     */
     @Override
     public void close(ChannelHandlerContext from, ChannelPromise promise) {
         if (away) {
@@ -167,7 +180,8 @@ public final class Turnstile extends ChannelDuplexHandler implements Runnable {
 
     private void pass(ChannelHandlerContext at, Object chunk) {
         if (held.isEmpty()) {
-            // Resume reading first, because later handlers may pause it for their own reasons.
+            // Resume reading before passing the chunk on, because later handlers may pause reading again for their own
+            // reasons.
             at.channel().config().setAutoRead(true);
         }
         at.fireChannelRead(chunk);

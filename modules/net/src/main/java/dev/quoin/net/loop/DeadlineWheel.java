@@ -6,9 +6,10 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A hashed timing wheel for the call deadlines of one event loop. Nearly every call has a deadline and few reach it, so
- * adding and removing must be cheap. A deadline may fire up to {@value #TICK_MILLIS} ms late, which is harmless because
- * clients enforce their own. No timer runs while the wheel is empty. Event loop only.
+ * A hashed timing wheel for the call deadlines of one event loop. Nearly every call has a deadline, and few deadlines
+ * expire, so adding and removing a deadline must be cheap. A deadline may fire up to {@value #TICK_MILLIS} ms late,
+ * which is harmless because clients also enforce their deadlines themselves. No timer runs while the wheel is empty.
+ * Event loop only.
  */
 public final class DeadlineWheel {
     private static final int TICK_MILLIS = 16;

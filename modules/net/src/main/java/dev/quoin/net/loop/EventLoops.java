@@ -28,7 +28,7 @@ public final class EventLoops implements AutoCloseable {
     private final IdentityHashMap<EventLoop, LoopQueue> queues = new IdentityHashMap<>();
 
     /**
-     * Creates the event loops. Each thread starts with its loop's first task.
+     * Creates the event loops. A loop's thread starts only when the loop receives its first task.
      *
      * @param useEpoll false to use Java's selectors
      */

@@ -12,12 +12,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The queue through which other threads submit tasks to one event loop. Consecutive tasks cost one wake-up, and the
- * connections that they write to are flushed once, after the whole batch.
+ * The queue through which other threads submit tasks to one event loop. A batch of consecutive tasks wakes the loop
+ * only once. Each connection that the tasks write to is flushed once, after the whole batch.
  *
- * <p>The queue is unbounded because its producers are bounded: each response belongs to an active call, each connection
- * has a limited number of calls, and {@code isReady} applies backpressure to streams. A bound here could only block the
- * caller, which may be another event loop.
+ * <p>The queue needs no size limit, because the number of tasks is already limited elsewhere: each response belongs to
+ * an active call, each connection has a limited number of calls, and {@code isReady} applies backpressure to streams.
+ * The queue could enforce a limit only by blocking the caller, which may be another event loop.
  */
 public final class LoopQueue implements Executor {
     /** The maximum number of tasks to run before the loop polls its sockets again. */
@@ -42,7 +42,10 @@ public final class LoopQueue implements Executor {
     private boolean draining;
     private boolean flushScheduled;
 
-    /** Creates the queue of an event loop, which may share its processor with other loops. */
+    /**
+     * Creates the queue of an event loop. {@code loopsPerProcessor} is the number of event loops that share one
+     * processor.
+     */
     LoopQueue(EventLoop eventLoop, int loopsPerProcessor) {
         this.eventLoop = eventLoop;
         deadlines = new DeadlineWheel(eventLoop);
@@ -65,25 +68,33 @@ public final class LoopQueue implements Executor {
     }
 
     /**
-     * Returns the throttle for connections that are still in their handshake: 12.5% of a processor. Event loop only.
+     * Returns the throttle for connections that are still in their handshake. By default, it limits them to 12.5% of a
+     * processor. Event loop only.
      */
     public Turns newcomers() {
         return newcomers;
     }
 
-    /** Returns the throttle for reading large requests: 12.5% of a processor. Event loop only. */
+    /**
+     * Returns the throttle for reading large requests. By default, it limits that work to 12.5% of a processor. Event
+     * loop only.
+     */
     public Turns bulk() {
         return bulk;
     }
 
-    /** Returns the throttle for connections that abuse their protocol: 5% of a processor. Event loop only. */
+    /**
+     * Returns the throttle for connections that abuse their protocol. By default, it limits them to 5% of a processor.
+     * Event loop only.
+     */
     public Turns misuse() {
         return misuse;
     }
 
     /**
-     * Returns the throttle for responses that close their connection: 40 per second, because an abusive client
-     * reconnects immediately. Event loop only.
+     * Returns the throttle for responses that close their connection. By default, it allows 40 such responses per
+     * second. The limit is needed because an abusive client reconnects as soon as its connection is closed. Event loop
+     * only.
      */
     public Turns refusals() {
         return refusals;
@@ -110,8 +121,8 @@ public final class LoopQueue implements Executor {
             try {
                 eventLoop.execute(drain);
             } catch (RejectedExecutionException e) {
-                // The loop has stopped and its connections are closed, so the task can be dropped. It is not woken
-                // again.
+                // The loop has stopped and its connections are closed, so the task can be dropped. The scheduled flag
+                // stays set, so later tasks do not try to wake the loop.
                 LOG.debug("a task was submitted after its event loop stopped");
             }
         }

@@ -3,14 +3,17 @@ package dev.quoin.net.loop;
 import dev.quoin.api.host.Knobs;
 
 /**
- * The optimization settings of this module. Zero or false disables one. AbuseIT is the workload that they target.
+ * The optimization settings of this module. A value of zero or false disables the optimization. All of the
+ * optimizations target the workload in AbuseIT.
  *
- * @param newcomerShare handshakes get 1/n of a processor. Connected clients wait less; bursts of new clients connect
- *     more slowly
- * @param bulkShare large JSON requests get 1/n of a processor. Other clients wait less; such a request takes longer
- * @param misuseShare abusive connections get 1/n of a processor. Other clients wait less; frames must be counted
- * @param refusalRestMillis the pause between responses that close a connection. A client that reconnects immediately
- *     costs less; refusals are delayed
+ * @param newcomerShare a value of n limits handshakes to 1/n of a processor. Connected clients wait less, but a burst
+ *     of new clients connects more slowly
+ * @param bulkShare a value of n limits large JSON requests to 1/n of a processor. Other clients wait less, but the
+ *     large requests take longer
+ * @param misuseShare a value of n limits abusive connections to 1/n of a processor. Other clients wait less, but frames
+ *     must be counted to detect the abuse
+ * @param refusalRestMillis the pause between responses that close a connection. A client that keeps reconnecting causes
+ *     less load, but these responses are delayed
  */
 record Tuning(int newcomerShare, int bulkShare, int misuseShare, int refusalRestMillis) {
     static Tuning of(Knobs knobs) {

@@ -5,10 +5,12 @@ import java.util.ArrayDeque;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Runs the expensive tasks of an event loop one at a time. After each task it pauses for a multiple of the time that
- * the task took, so the loop's other connections wait for at most one task, however many are queued. Event loop only.
+ * Runs the expensive tasks of an event loop one at a time. After each task, it delays the next one by a multiple of the
+ * time that the task took. The loop's other connections therefore wait for at most one task, however many are queued.
+ * Event loop only.
  *
- * <p>Closing a connection at a limit does not stop abuse: the client reconnects, and each new connection has a cost.
+ * <p>Throttling is needed because closing a connection that exceeds a limit does not stop abuse: the client reconnects,
+ * and each new connection has a cost.
  *
  * <p>The newest task runs first, because under overload the oldest have already waited too long to be useful.
  */
@@ -36,7 +38,10 @@ public final class Turns {
         maxRestNanos = TimeUnit.MILLISECONDS.toNanos(maxRestMillis);
     }
 
-    /** Runs a task now, or queues it ahead of the waiting tasks. */
+    /**
+     * Runs a task immediately if the throttle is idle and its pause has ended. Otherwise, queues the task ahead of the
+     * waiting tasks.
+     */
     public void take(Runnable task) {
         if (!running && waiting.isEmpty() && System.nanoTime() - free >= 0) {
             run(task);

@@ -6,7 +6,7 @@ import io.netty.handler.ssl.SslHandler;
 import java.security.cert.X509Certificate;
 import java.util.List;
 
-/** A connection whose first bytes have arrived, as it is handed to the protocol that serves it. */
+/** A connection that the listener hands to a protocol after the connection's first bytes have arrived. */
 public final class Connection {
     private final Channel channel;
     /** The network channel, which supplies the client's address and certificates. */
@@ -63,9 +63,9 @@ public final class Connection {
     }
 
     /**
-     * Reports that the remote end has proved to be a client, for example by its first request. Until then the
-     * connection counts toward the limit on pending handshakes, and is closed after the handshake timeout. Event loop
-     * only; idempotent.
+     * Reports that the remote end has completed the protocol's handshake, for example by sending its first request.
+     * Until this is called, the connection counts toward the limit on pending handshakes, and is closed if the
+     * handshake timeout expires. Event loop only; idempotent.
      */
     public void established() {
         established.run();

@@ -10,7 +10,10 @@ import java.util.List;
  * connection to them in order, and hands the connection to the first one that recognizes the bytes.
  */
 public interface ConnectionProtocol extends AutoCloseable {
-    /** Returns the human-readable name that follows "this port speaks", such as {@code gRPC over HTTP/2}. */
+    /**
+     * Returns the human-readable name of the protocol, such as {@code gRPC over HTTP/2}. It appears in the error
+     * message "this port speaks ...".
+     */
     String title();
 
     /** Returns the ALPN names by which TLS clients request this protocol, such as {@code h2}. */
@@ -20,9 +23,9 @@ public interface ConnectionProtocol extends AutoCloseable {
     default void start(EventLoops loops) {}
 
     /**
-     * Determines whether a connection uses this protocol. Called on the connection's event loop, and again as more
-     * bytes arrive while the result is {@link Detection#MORE}. Must not block, must not move the buffer's indexes, and
-     * must decide within 256 bytes.
+     * Determines whether a connection uses this protocol. Called on the connection's event loop. If the result is
+     * {@link Detection#MORE}, this method is called again when more bytes arrive. Must not block, must not move the
+     * buffer's indexes, and must decide within 256 bytes.
      *
      * @param first all bytes received so far (at least one), decrypted if the connection uses TLS
      */
@@ -30,7 +33,8 @@ public interface ConnectionProtocol extends AutoCloseable {
 
     /**
      * Takes over a connection by adding handlers at the end of the channel's pipeline. Called on the connection's event
-     * loop. The handlers then receive the bytes of {@code first} that this method has not read, and all later input.
+     * loop. The handlers then receive any bytes that this method leaves unread in {@code first}, followed by all later
+     * input.
      */
     void install(Connection connection, ByteBuf first);
 

@@ -21,15 +21,15 @@ public final class HeldMemory {
         return new Share();
     }
 
-    /** The usage of one holder. Not thread-safe. */
+    /** The part of the budget that one holder is using. Not thread-safe. */
     public final class Share {
         private long mine;
 
         private Share() {}
 
         /**
-         * Sets the usage of this share. Returns false if it grew and the total exceeds the limit. The usage is recorded
-         * even then, until the caller lowers it.
+         * Sets the number of bytes that this share uses. Returns false if that number grew and the total of all shares
+         * now exceeds the limit. Even then, the new number stays recorded until the caller lowers it.
          */
         public boolean hold(long bytes) {
             long more = bytes - mine;

@@ -28,17 +28,20 @@ import javax.net.ssl.SSLException;
 final class ContextMaker {
     /**
      * The time for which a client may resume a session without a full handshake. Resumption skips the trust manager, so
-     * a certificate that expires in this time is still accepted. Any other change produces new material, which does not
-     * resume earlier sessions.
+     * a certificate that expires during this time is still accepted. In contrast, a change to the TLS material takes
+     * effect immediately, because earlier sessions cannot be resumed with the new material.
      */
     private static final Duration SESSION = Duration.ofMinutes(5);
 
-    /** BoringSSL cannot sign with a larger curve or with Ed25519. etcd's own certificates use P-521. */
+    /**
+     * The size of the largest elliptic curve that BoringSSL can sign with. etcd's own certificates use P-521, which
+     * exceeds this size. BoringSSL cannot sign with Ed25519 either.
+     */
     private static final int LARGEST_CURVE_BITS = 384;
 
     static {
-        // Unlike BoringSSL, Java's TLS lets TLS 1.2 clients renegotiate without limit. An explicit value of the
-        // property takes precedence.
+        // Disable client-initiated renegotiation, unless the property is already set. Java's TLS, unlike BoringSSL,
+        // would otherwise let TLS 1.2 clients renegotiate without limit.
         String property = "jdk.tls.rejectClientInitiatedRenegotiation";
         System.setProperty(property, System.getProperty(property, "true"));
     }
@@ -115,7 +118,7 @@ final class ContextMaker {
                 && Arrays.stream(material.clients().getAcceptedIssuers()).allMatch(ContextMaker::isNative);
     }
 
-    /** Returns true if the native library supports the certificate's key type, on either side of a connection. */
+    /** Returns true if the native library supports the certificate's key type for both clients and servers. */
     static boolean isNative(X509Certificate certificate) {
         return switch (certificate.getPublicKey()) {
             case ECPublicKey curve -> curve.getParams().getOrder().bitLength() <= LARGEST_CURVE_BITS;

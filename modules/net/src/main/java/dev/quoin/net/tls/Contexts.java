@@ -6,7 +6,10 @@ import java.util.List;
 import javax.net.ssl.SSLException;
 import org.jspecify.annotations.Nullable;
 
-/** Caches the context for one direction and one TLS library, and rebuilds it if the material changes. Thread-safe. */
+/**
+ * Caches one SSL context, either server or client, for one TLS library. Rebuilds the context if the TLS material
+ * changes. Thread-safe.
+ */
 final class Contexts {
     private final Maker maker;
     private @Nullable Made latest;

@@ -8,10 +8,12 @@ import javax.net.ssl.SSLException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tracks the remote ends whose next handshake uses Java's TLS. The native library is faster, but does not support
- * Ed25519 or P-521 keys, and the failure is not explicit: a client with such a certificate presents none, a server
- * finds no signature algorithm, and some just close. After such a failure the next handshake uses Java's TLS, which
- * stays in use if the remote end then presents such a certificate. Thread-safe.
+ * Tracks the remote ends whose next handshake must use Java's TLS instead of the native library. The native library is
+ * faster, but does not support certificates with Ed25519 or P-521 keys. A handshake with such a certificate fails
+ * without revealing the cause. The only symptom is that a client presents no certificate, that a server finds no
+ * signature algorithm, or that the remote end closes the connection. After any such failure, the next handshake
+ * therefore uses Java's TLS. If the remote end then presents a certificate that the native library does not support,
+ * Java's TLS stays in use for that remote end. Thread-safe.
  */
 final class JavaTlsFallback {
     private static final int MAX_ENTRIES = 1024;
@@ -19,7 +21,10 @@ final class JavaTlsFallback {
     private static final Pattern UNTAKEN = Pattern.compile("PEER_DID_NOT_RETURN_A_CERTIFICATE|ALERT_HANDSHAKE_FAILURE"
             + "|ALERT_INTERNAL_ERROR|ALERT_ILLEGAL_PARAMETER|NO_COMMON_SIGNATURE|CERTIFICATE_REQUIRED");
 
-    /** Maps each remote end to whether it has presented such a certificate. The oldest entry is evicted first. */
+    /**
+     * Maps each remote end to whether it has presented a certificate that the native library does not support. The
+     * oldest entry is evicted first.
+     */
     private final SequencedMap<Object, Boolean> ends = new LinkedHashMap<>();
 
     private volatile boolean any;
@@ -53,9 +58,12 @@ final class JavaTlsFallback {
     }
 
     /**
-     * Records a successful handshake with Java's TLS.
+     * Records a successful handshake with Java's TLS. If an address has ever presented a certificate that the native
+     * library does not support, the address keeps using Java's TLS. A later supported certificate does not change this,
+     * because several clients may share the address.
      *
-     * @param isNative whether the native library also supports the certificate; one address may have several clients
+     * @param isNative whether the native library supports the certificate that the remote end presented in this
+     *     handshake
      */
     void succeeded(Object end, boolean isNative) {
         synchronized (ends) {

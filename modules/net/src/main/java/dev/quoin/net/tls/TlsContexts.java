@@ -20,9 +20,9 @@ import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLPeerUnverifiedException;
 
 /**
- * The TLS contexts for one side of a member, for both inbound and outbound connections. Each handshake gets the current
- * material from the authenticator, and the context is rebuilt if the material has changed. Existing connections are not
- * affected. Thread-safe.
+ * The TLS contexts for one of a member's listeners: the client, peer or metrics listener. The contexts cover both
+ * inbound and outbound connections. Each handshake gets the current TLS material from the authenticator, and the
+ * context is rebuilt if the material has changed. Existing connections are not affected. Thread-safe.
  */
 public final class TlsContexts {
     private final Authenticator authenticator;
@@ -36,13 +36,13 @@ public final class TlsContexts {
             new Contexts((material, protocols) -> ContextMaker.client(material, protocols, true));
     private final JavaTlsFallback ends = new JavaTlsFallback();
 
-    /** Creates the contexts for one side of a member, using the native library if possible. */
+    /** Creates the contexts for the given kind of listener, using the native library if possible. */
     public TlsContexts(Authenticator authenticator, Authenticator.Listener side) {
         this(authenticator, side, true);
     }
 
     /**
-     * Creates the contexts for one side of a member.
+     * Creates the contexts for the given kind of listener.
      *
      * @param nativeTls whether to use the native library if possible
      */
@@ -58,8 +58,8 @@ public final class TlsContexts {
     }
 
     /**
-     * Returns the context for the next inbound connection. Unlike {@link #accepting}, it does not account for clients
-     * that the native library cannot serve.
+     * Returns the context for the next inbound connection. It does not fall back to Java's TLS for clients that the
+     * native library cannot serve. Use {@link #accepting} for that fallback.
      *
      * @param applicationProtocols the ALPN names to offer, in order of preference
      * @throws SSLException if the current material is unusable
@@ -68,7 +68,10 @@ public final class TlsContexts {
         return (nativeTls ? server : javaServer).of(material(), applicationProtocols);
     }
 
-    /** Returns the context for the next outbound connection, without the per-peer fallback of {@link #dialling}. */
+    /**
+     * Returns the context for the next outbound connection. It does not fall back to Java's TLS for peers whose
+     * certificates the native library does not support. Use {@link #dialling} for that fallback.
+     */
     public SslContext client(List<String> applicationProtocols) throws SSLException {
         return (nativeTls ? client : javaClient).of(material(), applicationProtocols);
     }
@@ -85,7 +88,10 @@ public final class TlsContexts {
                 java);
     }
 
-    /** Returns the TLS handler for an outbound connection to a URL. It presents this side's certificate too. */
+    /**
+     * Returns the TLS handler for an outbound connection to a URL. The handler also presents this member's certificate
+     * to the server.
+     */
     public SslHandler dialling(Channel channel, URI url, List<String> applicationProtocols) throws SSLException {
         boolean java = !nativeTls || ends.needJava(url);
         SslContext context = (java ? javaClient : client).of(material(), applicationProtocols);
@@ -127,7 +133,8 @@ public final class TlsContexts {
     }
 
     /**
-     * Asks the authenticator to admit a connection after a successful handshake. The result is empty if it is admitted.
+     * Asks the authenticator to admit a connection after a successful handshake. The result is the reason for rejecting
+     * the connection, or empty if the connection is admitted.
      */
     public CompletionStage<Optional<String>> admit(List<X509Certificate> chain, InetAddress remote) {
         return authenticator.admit(side, chain, remote);
@@ -159,7 +166,7 @@ public final class TlsContexts {
         }
     }
 
-    /** Returns the name of the side for logs, such as {@code client}. */
+    /** Returns the name of the listener kind for log messages, such as {@code client}. */
     public String sideName() {
         return side.name().toLowerCase(Locale.ROOT);
     }

@@ -20,7 +20,8 @@ public final class TlsFailure {
 
     /**
      * Returns the reason for a connection failure: the handshake error if there is one, or else the exception's
-     * message. Prefers the message of a cause, because wrappers are often less specific.
+     * message. If the exception wraps another exception, the inner message is preferred, because it is often more
+     * specific.
      */
     public static String text(Throwable failure) {
         String reason = reason(failure);

@@ -11,7 +11,7 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** Tests that deadlines fire, never early, and not after they are canceled. */
+/** Tests that deadlines fire, that they never fire early, and that canceled deadlines do not fire. */
 final class DeadlineWheelTest {
     private final DefaultEventLoop loop = new DefaultEventLoop();
     private final DeadlineWheel wheel = new DeadlineWheel(loop);
@@ -28,7 +28,10 @@ final class DeadlineWheelTest {
         assertThat(done.get(60, TimeUnit.SECONDS)).isEmpty();
     }
 
-    /** Adds deadlines that expire and each cancel another, and deadlines that are an hour away. */
+    /**
+     * Adds pairs of a short and a longer deadline. When the short deadline expires, it cancels the longer one. Also
+     * adds deadlines that are an hour away and must not fire.
+     */
     private void watch(CompletableFuture<List<String>> done, Random random) {
         List<String> wrong = new ArrayList<>();
         int[] open = {500};

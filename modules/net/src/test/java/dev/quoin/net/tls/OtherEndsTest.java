@@ -6,7 +6,7 @@ import java.nio.channels.ClosedChannelException;
 import javax.net.ssl.SSLException;
 import org.junit.jupiter.api.Test;
 
-/** Tests the fallback to Java's TLS after a handshake that may have failed on an unsupported key type. */
+/** Tests the fallback to Java's TLS after a handshake failure that an unsupported key type may have caused. */
 class OtherEndsTest {
     private static final String END = "10.0.0.1";
 

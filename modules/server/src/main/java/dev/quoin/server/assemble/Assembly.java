@@ -92,7 +92,10 @@ public final class Assembly {
         Sizes.print(dir, out);
     }
 
-    /** Returns the parts in the plugin directory, each with its providers. */
+    /**
+     * Returns a {@link Part} for each subdirectory or jar in the plugin directory. Each part lists the providers that
+     * it contains.
+     */
     private static List<Part> parts(Path dir, PluginCatalog plugins) {
         plugins.complete();
         Map<Path, List<FoundProvider>> parts = new LinkedHashMap<>();

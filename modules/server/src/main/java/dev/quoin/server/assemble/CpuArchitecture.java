@@ -45,7 +45,7 @@ enum CpuArchitecture {
         return Files.exists(library) ? of(library) : Optional.empty();
     }
 
-    /** Returns the path of the dynamic linker, without which no program starts. */
+    /** Returns the path of the dynamic linker, which must exist for programs of this architecture to start. */
     String linker() {
         return linker;
     }

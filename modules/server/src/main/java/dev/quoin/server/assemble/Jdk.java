@@ -9,8 +9,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The JDK that links the runtime. A distribution's own runtime cannot, because it lacks jlink; so the launcher runs
- * this command on a JDK.
+ * The JDK whose jlink builds the runtime of the new distribution. The runtime bundled with a distribution has no jlink,
+ * so the launcher runs {@code quoin assemble} on a full JDK.
  */
 record Jdk(Path home) {
     /** Returns the JDK that runs this process. */

@@ -17,7 +17,10 @@ record MachineFiles(Path dir, Path java, boolean uncompressed) {
         return !java.toString().isEmpty();
     }
 
-    /** Checks that the target's native libraries exist. A release archive has them for one architecture only. */
+    /**
+     * Checks that the source distribution has native libraries for the target architecture. A release archive has them
+     * for only one architecture.
+     */
     void requireLibraries(Path home) throws IOException {
         if (!isForeign()) {
             return;

@@ -9,12 +9,13 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Minimizes the native libraries of a new distribution. */
+/** Reduces the size of a new distribution by removing unneeded native libraries and debug symbols. */
 record NativeLibraries(Path home) {
     private static final String TLS = "libnetty_tcnative";
 
     /**
-     * Removes the TLS library if there is no authentication plugin, because no listener can then have a certificate.
+     * Removes the native TLS library if the distribution has no authentication plugin. Certificates come from
+     * authentication plugins, so such a distribution cannot use TLS.
      */
     void choose(PartSet set) throws IOException {
         if (set.parts().stream()

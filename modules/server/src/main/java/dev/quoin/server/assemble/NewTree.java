@@ -15,8 +15,8 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /**
- * The files of a new distribution. All get the same timestamp, so that archives are reproducible and AOT caches still
- * recognize the jars.
+ * The files of a new distribution. All files get the same fixed timestamp. This makes archives reproducible, and keeps
+ * ahead-of-time (AOT) caches valid for the copied jars.
  */
 final class NewTree {
     private static final FileTime TIME = FileTime.from(Instant.parse("2025-01-01T00:00:00Z"));
@@ -91,7 +91,7 @@ final class NewTree {
                         .toList());
     }
 
-    /** Updates the commented-out defaults in the configuration file. */
+    /** Writes the given default values into the commented-out settings in the configuration file. */
     private void show(Map<String, String> defaults) throws IOException {
         Path file = to.resolve("conf/quoin.yaml");
         String text = Files.readString(file);
@@ -131,7 +131,10 @@ final class NewTree {
         });
     }
 
-    /** Returns true if the directory holds a jar's licences, which are extracted from the jar instead of copied. */
+    /**
+     * Returns true if the directory holds a jar's licences. Such a directory is not copied, because the licences are
+     * extracted from the jar again.
+     */
     private boolean isOfJar(Path dir) {
         return from.resolve("licences").equals(dir.getParent());
     }

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * A plugin in {@code plugins/}: a directory or a jar.
+ * An optional part of a distribution: one plugin directory or jar in {@code plugins/}.
  *
  * @param provides the providers that it contains
  */

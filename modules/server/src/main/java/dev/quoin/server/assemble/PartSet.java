@@ -14,12 +14,12 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * The parts of a new distribution.
+ * The optional parts that a new distribution includes: its plugins and the command-line client.
  *
- * @param client whether quoinctl is among them
+ * @param client whether quoinctl is included
  */
 record PartSet(List<Part> parts, boolean client) {
-    /** The command-line client is not a plugin, but is optional like one. */
+    /** The name that selects the command-line client. The client is not a plugin, but it can be left out like one. */
     static final String CLIENT = "quoinctl";
 
     private static final String ALL = "all";
@@ -28,7 +28,8 @@ record PartSet(List<Part> parts, boolean client) {
     /**
      * Selects parts by name.
      *
-     * @param added parts that are always included; each replaces the known parts that have one of its names
+     * @param added parts that are always included; if an added part and a known part share a name, the added part
+     *     replaces the known part
      * @throws ConfigException if a name is unknown or a required kind of plugin is missing
      */
     static PartSet choose(Collection<String> names, List<Part> known, List<Part> added) {
@@ -75,8 +76,8 @@ record PartSet(List<Part> parts, boolean client) {
     }
 
     /**
-     * Returns the default plugins of each kind: the source distribution's defaults if included, otherwise the first
-     * included plugin.
+     * Returns the default plugins of each kind. The source distribution's defaults are kept if the new distribution
+     * includes them. If it includes none of them, the first included plugin of that kind becomes the default.
      */
     Map<String, String> defaults(Map<String, String> old) {
         Map<String, String> defaults = new LinkedHashMap<>();

@@ -17,7 +17,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 
-/** Links the part of the JDK that the jars of a distribution need. */
+/** Builds a Java runtime that contains only the JDK modules that a distribution's jars need. */
 final class RuntimeImage {
     private static final List<String> FOR_DEVELOPERS = List.of("demo", "include", "man", "lib/src.zip", "lib/ct.sym");
 
@@ -35,20 +35,24 @@ final class RuntimeImage {
     }
 
     /**
-     * Creates {@code runtime/} from another machine's Java. Links the required modules, or copies everything if there
-     * are no jmods.
+     * Creates {@code runtime/} from a Java installation for another machine. Links only the required modules if that
+     * installation has jmods, and otherwise copies the whole installation.
      */
     void linkOrCopy(Path java, List<Path> foreign, boolean uncompressed) throws IOException {
         Path modules = java.resolve("jmods");
         if (Files.isDirectory(modules)) {
-            // The tool that strips native files supports only the local architecture.
+            // Strip only Java debug attributes, because the tool that strips native files supports only the local
+            // architecture.
             link(foreign, uncompressed, List.of("--module-path", modules.toString(), "--strip-java-debug-attributes"));
         } else {
             copy(java, home.resolve("runtime"));
         }
     }
 
-    /** Follows symbolic links, because Debian's packages have links that point outside the directory. */
+    /**
+     * Copies a Java installation. Follows symbolic links, because Debian's packages have links that point outside the
+     * installation directory.
+     */
     private static void copy(Path java, Path runtime) throws IOException {
         try (Stream<Path> files = Files.walk(java, FileVisitOption.FOLLOW_LINKS)) {
             for (Path file : files.toList()) {
@@ -78,8 +82,9 @@ final class RuntimeImage {
     }
 
     /**
-     * Returns the required JDK modules. They come from module descriptors, from {@code lib/runtime-modules} for bundled
-     * libraries without a descriptor, and from jdeps for third-party plugins without one.
+     * Returns the required JDK modules. If a jar has a module descriptor, its requirements are read from the
+     * descriptor. For a bundled library without a descriptor, they come from {@code lib/runtime-modules}. For a
+     * third-party plugin without a descriptor, they come from jdeps.
      */
     private Set<String> modules(List<Path> foreign) throws IOException {
         Set<String> modules = new TreeSet<>();
@@ -130,7 +135,10 @@ final class RuntimeImage {
                 .toList();
     }
 
-    /** Returns true if the jar has a descriptor. jdeps would then need all its dependencies and add no information. */
+    /**
+     * Returns true if the jar has a module descriptor. Running jdeps on such a jar would require all of the jar's
+     * dependencies, and would add no information.
+     */
     private static boolean saysWhatItRequires(Path jar) {
         try {
             return found(List.of(jar)).stream()

@@ -6,7 +6,10 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Replaces quoinctl's jars with symbolic links to identical jars of the node, to save space. */
+/**
+ * Saves space by sharing jars between quoinctl and the node. If both have an identical jar, quoinctl's copy is replaced
+ * with a symbolic link.
+ */
 record SharedJars(Path dir) {
     void link(Path client) throws IOException {
         try (Stream<Path> files = Files.list(client)) {

@@ -29,7 +29,10 @@ final class Sizes {
                 sizes.values().stream().mapToLong(Long::longValue).sum() / MEGABYTE);
     }
 
-    /** Each plugin and each directory in lib is listed separately. */
+    /**
+     * Returns the name under which a file's size is reported. This is the file's top-level directory, except that each
+     * plugin and each subdirectory of lib is listed separately.
+     */
     private static String part(Path file) {
         String top = file.getName(0).toString();
         boolean inner = top.equals("plugins") || top.equals("lib") && file.getNameCount() > 2;

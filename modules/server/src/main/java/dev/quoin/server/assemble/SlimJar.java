@@ -12,8 +12,8 @@ import java.util.zip.ZipFile;
 import java.util.zip.ZipOutputStream;
 
 /**
- * Copies a jar. If its native library has been extracted to the sibling directory {@code native}, the copy omits the
- * embedded libraries for all platforms.
+ * Copies a jar, and leaves out its embedded native libraries if they are not needed. They are not needed if one of them
+ * has been extracted to the directory {@code native} next to the jar. The copy then has no library for any platform.
  */
 final class SlimJar {
     private static final Pattern LIBRARY = Pattern.compile(".*\\.(so|dll|jnilib|dylib)");
@@ -42,7 +42,10 @@ final class SlimJar {
         }
     }
 
-    /** Returns the file name of a library, or a name that never exists in {@code native} for any other entry. */
+    /**
+     * Returns the entry's file name if the entry is a native library. For any other entry, returns a placeholder that
+     * matches no file in {@code native}.
+     */
     private static String fileName(ZipEntry entry) {
         String name = entry.getName();
         return LIBRARY.matcher(name).matches() ? name.substring(name.lastIndexOf('/') + 1) : "no library";

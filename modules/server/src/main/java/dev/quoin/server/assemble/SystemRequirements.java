@@ -9,8 +9,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Records the system requirements of the bundled runtime, so that the launcher can explain an unmet one. The glibc
- * version is recorded only if it is newer than the oldest version in common use.
+ * Records the system requirements of the bundled runtime, so that the launcher can tell the user which requirement is
+ * not met. The required glibc version is recorded only if it is newer than the oldest version in common use.
  */
 record SystemRequirements(Path home) {
     private static final Pattern GLIBC = Pattern.compile("GLIBC_2\\.(\\d{1,3})");

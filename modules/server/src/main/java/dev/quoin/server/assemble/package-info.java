@@ -1,4 +1,4 @@
-/** Builds a distribution with selected parts and a bundled Java runtime. */
+/** Builds a distribution with selected plugins and a bundled Java runtime. */
 @NullMarked
 package dev.quoin.server.assemble;
 

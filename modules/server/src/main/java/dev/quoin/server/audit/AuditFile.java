@@ -13,7 +13,7 @@ import java.util.Set;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** An audit log file that only its owner can read and that is rotated when full. */
+/** An audit log file. It is readable only by its owner, and is rotated when it reaches its size limit. */
 final class AuditFile implements AuditOutput {
     private static final Logger LOG = LoggerFactory.getLogger(AuditFile.class);
 
@@ -36,7 +36,10 @@ final class AuditFile implements AuditOutput {
                 PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
     }
 
-    /** If the write fails, for example on a full disk, truncates the file so that no partial line remains. */
+    /**
+     * Appends the lines. If the write fails, for example on a full disk, truncates the file so that no partial line
+     * remains.
+     */
     @Override
     public void write(ByteBuffer lines) throws IOException {
         if (file.size() >= rotation.maxBytes()) {

@@ -8,7 +8,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 
-/** The destination of audit lines. Used by one thread, which it may block. */
+/** The destination of audit lines. It is used by a single thread, and its methods may block. */
 interface AuditOutput extends AutoCloseable {
     /**
      * Writes complete lines.

@@ -17,7 +17,7 @@ record Policy(List<Rule> rules) {
         if (record.isDenied()) {
             return true;
         }
-        // Indexed loop, because this runs for every call.
+        // Use an index instead of an iterator, because this loop runs for every call.
         for (int i = 0; i < rules.size(); i++) {
             Rule rule = rules.get(i);
             if (rule.fits(record)) {

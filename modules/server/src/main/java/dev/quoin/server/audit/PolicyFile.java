@@ -25,8 +25,8 @@ import org.snakeyaml.engine.v2.parser.ParserImpl;
 import org.snakeyaml.engine.v2.scanner.StreamReader;
 
 /**
- * Parses an audit policy strictly, because a partly understood policy would record too little. Errors name the file and
- * line.
+ * Parses an audit policy. The parser is strict, because ignoring an invalid part of the policy could leave calls
+ * unrecorded. Errors name the file and line.
  */
 final class PolicyFile {
     private static final String FLAG = "--audit-policy: ";

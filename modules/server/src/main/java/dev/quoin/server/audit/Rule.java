@@ -24,8 +24,9 @@ record Rule(boolean records, Set<String> methods, List<byte[]> prefixes, Set<Str
     }
 
     /**
-     * A recording rule matches if the call may touch any key under the prefixes. An excluding rule matches only if the
-     * call is known to touch no other key.
+     * Returns true if the keys of a call match this rule's prefixes. A rule that records calls matches if the call may
+     * touch any key under the prefixes. A rule that excludes calls matches only if all keys of the call are known to be
+     * under the prefixes.
      */
     private boolean touches(AuditTargets targets) {
         List<AuditTargets.Range> ranges = targets.ranges();
@@ -63,7 +64,7 @@ record Rule(boolean records, Set<String> methods, List<byte[]> prefixes, Set<Str
         return !isOpen(range) && !range.cut() && (startsWith(end, prefix) || Arrays.equals(end, behind(prefix)));
     }
 
-    /** Returns the first key after all keys with this prefix, or an empty array if there is none. */
+    /** Returns the exclusive end of the key range that the prefix covers, or an empty array if the range has no end. */
     private static byte[] behind(byte[] prefix) {
         for (int i = prefix.length - 1; i >= 0; i--) {
             if (prefix[i] != -1) {

@@ -18,9 +18,9 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 
 /**
- * Combines authenticators. A listener uses the first one that has TLS material for it, and the first one that
- * recognizes a caller determines the identity. A token takes precedence over a certificate, regardless of provider
- * order.
+ * Combines several authenticators. A listener takes its TLS material from the first authenticator that has material for
+ * that listener. A caller's identity comes from the first authenticator that recognizes the caller. However, a token
+ * takes precedence over a certificate, regardless of provider order.
  */
 public final class Authenticators implements Authenticator {
     private final List<Authenticator> inOrder;

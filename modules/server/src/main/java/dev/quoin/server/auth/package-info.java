@@ -1,4 +1,4 @@
-/** The authentication provider that every distribution has: none. */
+/** The authentication provider {@code none}, which disables authentication and is included in every distribution. */
 @NullMarked
 package dev.quoin.server.auth;
 

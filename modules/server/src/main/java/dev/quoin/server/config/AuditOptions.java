@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  */
 public record AuditOptions(
         String target, String rotation, @Nullable String policy) {
-    /** The flag of {@link #rotation}. */
+    /** The name of the flag that sets {@link #rotation}. */
     public static final String ROTATION = "audit-log-rotation-config-json";
 
     private static final String LOG = "audit-log";

@@ -12,7 +12,10 @@ public final class ChangedConfig {
 
     private ChangedConfig() {}
 
-    /** A line for each key whose value differs from its default: name, value, default, origin. */
+    /**
+     * Returns a table of the keys whose values differ from their defaults. Each line shows the name, value, default and
+     * origin.
+     */
     public static String table(Settings settings, Collection<Provider> chosen) {
         List<Flag> flags = flags(settings, chosen);
         if (flags.isEmpty()) {

@@ -5,7 +5,10 @@ import java.util.List;
 
 /** The source of the initial cluster if the configuration does not list the members. */
 public sealed interface ClusterSource {
-    /** SRV records of a domain; the suffix of the service's name may be empty. */
+    /**
+     * Discovery through the DNS SRV records of a domain. {@code serviceName} is an optional suffix for the SRV service
+     * name, and may be empty.
+     */
     record Srv(String domain, String serviceName) implements ClusterSource {}
 
     /**
@@ -27,7 +30,14 @@ public sealed interface ClusterSource {
         }
     }
 
-    /** Timeouts for login, requests, connection idleness and ping responses. */
+    /**
+     * The timeouts for the discovery cluster.
+     *
+     * @param dial the timeout for connecting and logging in
+     * @param request the timeout for a request
+     * @param keepAlive the idle time before a keepalive ping
+     * @param keepAliveTimeout the timeout for a keepalive ping
+     */
     record Timeouts(Duration dial, Duration request, Duration keepAlive, Duration keepAliveTimeout) {}
 
     /** TLS settings. A file name is empty if it is not configured. */

@@ -8,8 +8,9 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Parses arguments like Go's {@code flag} package, as etcd does: one or two dashes, {@code --x=y} or {@code --x y}, and
- * a boolean alone or with {@code =}. If a flag is repeated, the last value wins.
+ * Parses arguments with the syntax of Go's {@code flag} package, as etcd does. A flag starts with one or two dashes,
+ * and takes its value as {@code --x=y} or {@code --x y}. A boolean flag stands alone or takes its value after
+ * {@code =}. If a flag is repeated, the last value wins.
  */
 public final class CommandLine {
     private final FlagTable table;
@@ -48,12 +49,12 @@ public final class CommandLine {
         return texts;
     }
 
-    /** Returns the given flags that etcd has removed, each with an explanation. */
+    /** Returns the flags on this command line that etcd no longer supports, each with an explanation. */
     Map<String, String> removedFlags() {
         return removedFlags;
     }
 
-    /** Returns the requested help. Arguments after a help flag are not parsed. */
+    /** Returns the kind of help that was requested. Arguments after a help flag are not parsed. */
     public HelpWanted help() {
         return help;
     }

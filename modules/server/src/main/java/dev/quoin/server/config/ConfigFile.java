@@ -50,7 +50,7 @@ final class ConfigFile {
         return texts;
     }
 
-    /** Returns the given keys that etcd has removed, each with an explanation. */
+    /** Returns the keys in this file that etcd no longer supports, each with an explanation. */
     Map<String, String> removedFlags() {
         return removedFlags;
     }
@@ -59,7 +59,8 @@ final class ConfigFile {
         SecuritySection security = SecuritySection.of(name);
         boolean isSection = security != null || name.equals(DiscoverySection.NAME) || name.equals(SOCKETS);
         if (!isSection) {
-            // etcd ignores this key in a file, and its sample file has a value that the flag rejects.
+            // Skip this key. etcd ignores it in a file, and etcd's sample file sets it to a value that the flag would
+            // reject.
             if (!name.equals(DiscoveryKeys.FALLBACK)) {
                 set(name, name, value);
             }
@@ -109,7 +110,10 @@ final class ConfigFile {
         }
     }
 
-    /** etcd's TLS sections; its sample file spells them out with empty values. */
+    /**
+     * Applies a key from one of etcd's TLS sections. Some of these keys have no effect in Quoin. Such a key is accepted
+     * if its value is empty or false, because etcd's sample file lists these keys.
+     */
     private void security(SecuritySection section, String path, String key, @Nullable Object value) {
         String name = section.flag(key);
         if (name == null) {
@@ -137,7 +141,7 @@ final class ConfigFile {
         });
     }
 
-    /** As in etcd, an empty value keeps the default. */
+    /** Returns true if a value is empty. As in etcd, a key with an empty value keeps its default. */
     private static boolean isEmpty(@Nullable Object value) {
         return value == null || value.equals("") || value instanceof Collection<?> list && list.isEmpty();
     }

@@ -3,7 +3,10 @@ package dev.quoin.server.config;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** The section {@code discovery-config} of etcd's configuration file, whose keys are paths of up to three words. */
+/**
+ * Maps the keys in the {@code discovery-config} section of etcd's configuration file to flags. The keys are nested up
+ * to three levels deep, as in {@code client.secure.cert}.
+ */
 final class DiscoverySection {
     static final String NAME = "discovery-config";
 

@@ -18,9 +18,10 @@ public final class EffectiveConfig {
     private EffectiveConfig() {}
 
     /**
-     * Returns the name, value and origin of each key of the node and the selected providers.
+     * Returns a table with the name, value and origin of each key. The table covers the node's keys and the keys of the
+     * selected providers.
      *
-     * @param derived values of unset keys that are computed from other keys
+     * @param derived the values to show for unset keys whose values are computed from other keys
      */
     public static String table(Settings settings, Collection<Provider> chosen, Map<String, String> derived) {
         List<Flag> flags = flags(settings, chosen);

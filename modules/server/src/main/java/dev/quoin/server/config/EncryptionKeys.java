@@ -60,7 +60,7 @@ public final class EncryptionKeys {
         return values.flag(ON) ? KeySealing.on(keys) : KeySealing.off(keys);
     }
 
-    /** Loads the keys from a file or a command. The unused argument must be empty. */
+    /** Loads the master keys from a file or from the output of a command. One of the two arguments must be empty. */
     public static MasterKeys keys(String file, String command) {
         if (!file.isEmpty() && !command.isEmpty()) {
             throw new ConfigException("--" + FILE + " and --" + COMMAND + " are mutually exclusive");

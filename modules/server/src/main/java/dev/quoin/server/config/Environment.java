@@ -32,9 +32,9 @@ public final class Environment {
     }
 
     /**
-     * Reads variables.
+     * Reads the settings from environment variables.
      *
-     * @param given the flags given, which must not be set by variables too
+     * @param given the flags that are set on the command line; a variable must not set any of them too
      */
     public static Environment read(Map<String, String> variables, FlagTable table, Set<String> given) {
         Environment environment = new Environment(LegacyFlags.variables(variables));
@@ -93,7 +93,8 @@ public final class Environment {
                 return;
             }
         }
-        // etcd 3.7 starts with any value of these, and so does Quoin.
+        // A variable for a removed flag never fails startup, whatever its value. etcd 3.7 also starts with such a
+        // variable.
         RemovedFlag removed = RemovedFlags.ofVariable(name.substring(prefix.length()));
         if (removed != null) {
             if (!text.isBlank()) {

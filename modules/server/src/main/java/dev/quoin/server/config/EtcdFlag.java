@@ -4,12 +4,13 @@ import dev.quoin.api.config.ConfigException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An etcd flag that needs a plugin that is not loaded, or that etcd itself no longer accepts.
+ * An etcd flag that Quoin rejects. Either the flag needs a plugin that is not loaded, or etcd itself no longer accepts
+ * the flag.
  *
  * @param name the flag name
  * @param isBoolean whether the value is optional
- * @param plugin the plugin that provides it, or null if etcd 3.7 also rejects it
- * @param only the only accepted value, which matches Quoin's behavior, or null to reject all values
+ * @param plugin the plugin that provides the flag, or null if etcd 3.7 also rejects the flag
+ * @param only the one value that is still accepted because it matches Quoin's behavior, or null to reject all values
  */
 public record EtcdFlag(
         String name,
@@ -34,7 +35,10 @@ public record EtcdFlag(
                 + " --discovery-endpoints");
     }
 
-    /** Accepts all of Go's spellings of false. */
+    /**
+     * Returns true if the text equals the {@code only} value. If that value is the boolean false, any of Go's spellings
+     * of false matches.
+     */
     private boolean saysOnly(String text) {
         return text.equals(only) || isBoolean && "false".equals(only) && text.matches("0|f|F|False|FALSE");
     }

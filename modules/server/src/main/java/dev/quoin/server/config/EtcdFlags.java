@@ -7,9 +7,9 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The etcd 3.7 flags that need a plugin, and those that etcd's help lists although etcd rejects them. They are rejected
- * rather than ignored. A value that matches Quoin's behavior is accepted, so that manifests that spell out defaults
- * still work.
+ * The etcd 3.7 flags that Quoin rejects rather than ignores. Some need a plugin that is not loaded. The others appear
+ * in etcd's help, although etcd itself rejects them. As an exception, Quoin accepts such a flag if its value matches
+ * Quoin's behavior. A manifest can therefore still set these flags to their defaults.
  */
 public final class EtcdFlags {
     private static final String TLS = "tls";
@@ -67,7 +67,10 @@ public final class EtcdFlags {
         FLAGS.put(name, new EtcdFlag(name, true, plugin, only));
     }
 
-    /** Returns the named flag, or null if etcd does not have it or the node implements it. */
+    /**
+     * Returns the rejected flag with the given name. Returns null if etcd has no such flag, or if the node implements
+     * the flag.
+     */
     public static @Nullable EtcdFlag find(String name) {
         return FLAGS.get(name);
     }

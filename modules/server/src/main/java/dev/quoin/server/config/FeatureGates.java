@@ -9,8 +9,8 @@ import java.util.stream.Stream;
 
 /**
  * The value of {@code --feature-gates}, for example {@code Name=true,Other=false}. If Quoin implements only one state
- * of an etcd gate, only that state is accepted. Unknown gates are rejected. {@code AllAlpha} and {@code AllBeta} set
- * the configurable gates of their stage that are not given by name.
+ * of an etcd gate, only that state is accepted. Unknown gates are rejected. {@code AllAlpha} sets all configurable
+ * alpha gates, and {@code AllBeta} sets all configurable beta gates. A gate that is set by name overrides both.
  */
 public final class FeatureGates {
     static final String COMPACT_HASH_CHECK = "CompactHashCheck";
@@ -101,7 +101,7 @@ public final class FeatureGates {
         }
     }
 
-    /** Accepts all of Go's boolean spellings. */
+    /** Parses a boolean value, accepting all of Go's spellings. */
     private static boolean isTrue(String name, String value, String text) {
         return switch (value) {
             case "true", "True", "TRUE", "t", "T", "1" -> true;

@@ -16,7 +16,10 @@ public record Flag(String name, ConfigKey key, String owner) {
         return key.type() == ConfigType.FLAG;
     }
 
-    /** The variable that sets it, without {@code QUOIN_} or {@code ETCD_}. */
+    /**
+     * Returns the name of the environment variable that sets this flag, without the {@code QUOIN_} or {@code ETCD_}
+     * prefix.
+     */
     String variable() {
         return variable(name);
     }

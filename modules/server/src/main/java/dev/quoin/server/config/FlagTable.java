@@ -10,13 +10,14 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * All flags of a node and its providers. A provider's keys are prefixed with its name and a dash unless they are bare.
+ * All flags of a node and its providers. The flag for a provider's key is named {@code PROVIDER-KEY}. A provider may
+ * also declare a key as bare, and the flag is then named just {@code KEY}.
  */
 public final class FlagTable {
     private final Map<String, Flag> flags = new LinkedHashMap<>();
     private final MemoryBudget budget;
 
-    /** The node's keys and those of some providers. */
+    /** Creates a table with the keys of the node and of the given providers. */
     public FlagTable(ConfigSpec node, Collection<? extends Provider> providers) {
         this(node, providers, MemoryBudget.ofLauncher());
     }
@@ -36,7 +37,8 @@ public final class FlagTable {
         for (ConfigKey key : specOf(provider).keys()) {
             Flag flag = new Flag(key.flag(provider.name()), key, provider.name());
             Flag other = flags.putIfAbsent(flag.name(), flag);
-            // Providers of different kinds may share a name, and then they share the keys that they both declare.
+            // Providers of different kinds may have the same name. If two such providers declare the same key, they
+            // share its flag.
             if (other != null && !other.owner().equals(provider.name())) {
                 throw new ConfigException("provider " + provider.name() + " has a key " + key.name() + ", but --"
                         + flag.name() + " is already defined by "
@@ -45,7 +47,7 @@ public final class FlagTable {
         }
     }
 
-    /** A provider's keys, with defaults that fit the node's memory. */
+    /** Returns a provider's keys, with default sizes adjusted to the node's memory budget. */
     ConfigSpec specOf(Provider provider) {
         return budget.fit(provider.configSpec());
     }

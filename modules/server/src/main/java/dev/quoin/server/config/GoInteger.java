@@ -28,7 +28,10 @@ final class GoInteger {
         }
     }
 
-    /** Avoids a regular expression, because startup parses dozens of numbers. */
+    /**
+     * Returns true if the text consists of decimal digits and has no leading zero. A leading zero would denote octal.
+     * This method avoids a regular expression for speed, because startup parses dozens of numbers.
+     */
     private static boolean isDecimal(String digits) {
         for (int i = 0; i < digits.length(); i++) {
             if (digits.charAt(i) < '0' || digits.charAt(i) > '9') {

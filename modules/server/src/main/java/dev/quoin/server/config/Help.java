@@ -4,7 +4,7 @@ import dev.quoin.api.config.ConfigKey;
 import dev.quoin.net.client.NetOptions;
 import java.util.Locale;
 
-/** The text of {@code --help}, made from the keys. */
+/** Generates the text of {@code --help} from the configuration keys. */
 public final class Help {
     private static final String HEAD = """
             Usage:
@@ -80,7 +80,10 @@ public final class Help {
         }
     }
 
-    /** Returns a section title. The shared listener has flags too, but is not a plugin. */
+    /**
+     * Returns the title of the help section for a plugin's flags. The shared listener also has a section, but is not
+     * labeled as a plugin.
+     */
     private static String title(String owner) {
         return owner.equals(NetOptions.KEYS.name()) ? NetOptions.KEYS.description() : "plugin " + owner;
     }

@@ -7,9 +7,9 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Flags of etcd 3.7 that are accepted, so that a command line of etcd's starts Quoin too, but change nothing. The
- * start-up log names each one that is given, and why it has no effect. Their values must be of the type that etcd asks
- * for.
+ * The etcd 3.7 flags that Quoin accepts but ignores, so that a command line written for etcd also starts Quoin. For
+ * each such flag that is set, the startup log explains why it has no effect. The value must still have the type that
+ * etcd requires.
  */
 public final class IgnoredFlags {
     private static final String NO_BBOLT = "the store is not a bbolt file";
@@ -49,7 +49,7 @@ public final class IgnoredFlags {
         KEYS.put(name, new Key(type, defaultText, reason));
     }
 
-    /** Adds the keys to those of a node. */
+    /** Adds a key for each ignored flag to the node's configuration spec. */
     static void addTo(ConfigSpec.Builder spec) {
         KEYS.forEach((name, key) -> spec.key(
                 name,
@@ -58,7 +58,7 @@ public final class IgnoredFlags {
                 "Accepted for etcd compatibility, but has no effect: " + key.reason + "."));
     }
 
-    /** Returns why a flag has no effect, or null for a flag that has one. */
+    /** Returns the reason why a flag is ignored, or null if it is not ignored. */
     public static @Nullable String reason(String name) {
         Key key = KEYS.get(name);
         return key == null ? null : key.reason;

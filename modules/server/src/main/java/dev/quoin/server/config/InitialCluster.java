@@ -40,7 +40,10 @@ public record InitialCluster(Map<String, List<URI>> members, String token) {
         return texts;
     }
 
-    /** Checks that the founding member is listed with exactly its advertised URLs, and that no URL is duplicated. */
+    /**
+     * Checks the member list for a new cluster. The named member must be listed with exactly its advertised URLs, and
+     * no URL may be duplicated.
+     */
     public void checkNew(String name, List<URI> advertised) {
         List<URI> own = own(name);
         missing(
@@ -81,7 +84,7 @@ public record InitialCluster(Map<String, List<URI>> members, String token) {
         }
     }
 
-    /** The URLs of all members but one, sorted. */
+    /** Returns the sorted URLs of all members except the named one. */
     public List<URI> urlsOfOthers(String name) {
         return members.entrySet().stream()
                 .filter(member -> !member.getKey().equals(name))

@@ -7,8 +7,8 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Flags that were experimental in etcd 3.5 and 3.6. Later versions dropped the prefix or replaced them with feature
- * gates. They are accepted so that older manifests still work.
+ * Flags that were experimental in etcd 3.5 and 3.6. Later versions dropped their {@code experimental-} prefix or
+ * replaced them with feature gates. The old names are accepted so that older manifests still work.
  */
 final class LegacyFlags {
     static final String GATES_FLAG = "feature-gates";

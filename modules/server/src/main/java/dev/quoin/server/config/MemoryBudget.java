@@ -10,8 +10,9 @@ import java.util.Locale;
 import java.util.Map;
 
 /**
- * The node's memory budget and its parts. The launcher computes them, because the heap size must be passed with
- * {@code -Xmx}: {@code lib/launcher/memory} holds the table, {@code docs/tuning.md} explains it.
+ * The node's memory budget and its division into parts, such as the heap. The launcher computes the sizes, because it
+ * must pass the heap size to the JVM with {@code -Xmx}. The sizing table is in {@code lib/launcher/memory}, and
+ * {@code docs/tuning.md} explains it.
  */
 public final class MemoryBudget {
     /** The system property that the launcher sets: {@code all=BYTES,heap=BYTES,...}. */
@@ -31,7 +32,7 @@ public final class MemoryBudget {
         return parse(System.getProperty(PROPERTY, ""));
     }
 
-    /** Reads the launcher's text. */
+    /** Parses a budget in the format of the system property that the launcher sets. */
     static MemoryBudget parse(String text) {
         MemoryBudget budget = new MemoryBudget();
         for (String part : text.isEmpty() ? new String[0] : text.split(",")) {
@@ -51,16 +52,20 @@ public final class MemoryBudget {
         return parts.isEmpty() ? spec : spec.sized(part -> parts.getOrDefault(part, 0L));
     }
 
-    /** Returns the heap limit for one kind of request: a fraction of the heap, capped at the usual limit. */
+    /**
+     * Returns the amount of heap that one kind of request may use. This is the heap size divided by {@code divisor}, or
+     * {@code usual} if that is smaller.
+     */
     public long ofHeap(int divisor, long usual) {
         Long heap = parts.get(MemoryPart.HEAP);
         return heap == null ? usual : Math.min(usual, heap / divisor);
     }
 
     /**
-     * Rejects a budget that the launcher did not see, because the heap was not sized for it.
+     * Checks that {@code --memory} matches the budget that the launcher used to size the heap. The two differ if
+     * {@code --memory} came from a source that the launcher does not read.
      *
-     * @throws ConfigException naming the value
+     * @throws ConfigException if the two differ; the message names the value
      */
     public void check(ConfigValues node) {
         if (node.isGiven(NodeKeys.MEMORY) && node.number(NodeKeys.MEMORY) != all) {

@@ -26,7 +26,9 @@ public final class NodeKeys {
         return spec(Map.of());
     }
 
-    /** Returns the node's keys, with a distribution's defaults for the keys that select plugins. */
+    /**
+     * Returns the node's keys. The keys that select plugins get the given defaults, which come from the distribution.
+     */
     public static ConfigSpec spec(Map<String, String> defaults) {
         ConfigSpec.Builder spec = ConfigSpec.builder();
         member(spec);

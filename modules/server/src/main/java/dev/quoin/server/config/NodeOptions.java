@@ -92,7 +92,7 @@ public record NodeOptions(
      * Durability options.
      *
      * @param snapshotCount the number of applied entries after which the log may be truncated
-     * @param syncBytes the bytes of applied requests after which the store is synced
+     * @param syncBytes the total size of applied requests, in bytes, after which the store is synced
      * @param unsafeNoFsync whether to skip fsync for the log
      */
     public record Durability(long snapshotCount, long syncBytes, boolean unsafeNoFsync) {}
@@ -100,8 +100,9 @@ public record NodeOptions(
     /**
      * The names of the selected providers.
      *
-     * @param log null if the consensus engine stores the log
-     * @param auth empty if the given flags select the providers
+     * @param log the shared log provider, or null if the consensus engine stores the log itself
+     * @param auth the authentication providers; if the list is empty, a provider is selected when one of its flags is
+     *     set
      */
     public record Chosen(
             String backend,
@@ -152,7 +153,7 @@ public record NodeOptions(
         return values.optionalText(key).filter(text -> !text.isEmpty()).map(Path::of);
     }
 
-    /** Limits concurrent password hashing to half of the processors. */
+    /** Reads the authentication options. Concurrent password hashing is limited to half of the processors. */
     private static AuthOptions auth(ConfigValues values) {
         return AuthOptions.of(
                 values.text("auth-token"),
@@ -192,8 +193,8 @@ public record NodeOptions(
     }
 
     /**
-     * As in etcd, a name alone is enough: the default is a single-member cluster with that name and the advertised
-     * URLs.
+     * Returns the initial cluster. As in etcd, setting only the member's name is enough: without
+     * {@code --initial-cluster}, the result is a single-member cluster with that name and the advertised URLs.
      */
     private static InitialCluster cluster(ConfigValues values, String name, List<URI> advertised) {
         String token = values.text("initial-cluster-token");

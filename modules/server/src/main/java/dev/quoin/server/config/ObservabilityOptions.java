@@ -10,7 +10,7 @@ import java.util.List;
 /**
  * Observability options.
  *
- * @param extensive whether to keep the histogram that is optional in etcd
+ * @param extensive whether to record a latency histogram for each method, as etcd does with {@code --metrics=extensive}
  * @param debugging whether thread dumps and flight recordings are served over HTTP
  * @param metering the request metrics and slow-request thresholds
  */

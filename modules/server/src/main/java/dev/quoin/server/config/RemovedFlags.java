@@ -6,8 +6,8 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The flags of etcd 2 to 3.6 that have no equivalent in 3.7. They are accepted so that old files and manifests still
- * work, and each one that is given is explained in the log.
+ * The flags of etcd 2 to 3.6 that have no equivalent in 3.7. Quoin accepts them so that old files and manifests still
+ * work. If the operator sets such a flag, Quoin logs an explanation.
  */
 final class RemovedFlags {
     private static final String NO_PROXY = "the etcd v2 proxy is not supported";
@@ -30,7 +30,8 @@ final class RemovedFlags {
         }
         accepted("proxy-failure-wait", false, NO_PROXY);
         accepted("proxy-refresh-interval", false, NO_PROXY);
-        // etcd ignores this flag and starts with unintended defaults.
+        // Reject this flag. etcd ignores it, and therefore starts with default settings instead of the operator's
+        // configuration file.
         only("config", "", "use --config-file");
         // Flags of etcd 2. Later versions ignore them and do not require a value.
         for (String name : List.of(
@@ -65,7 +66,10 @@ final class RemovedFlags {
         return FLAGS.get(name);
     }
 
-    /** The flag that a variable without its prefix set, or null. */
+    /**
+     * Returns the removed flag that corresponds to an environment variable, or null. The variable's name must be given
+     * without its prefix.
+     */
     static @Nullable RemovedFlag ofVariable(String variable) {
         return FLAGS.values().stream()
                 .filter(flag -> Flag.variable(flag.name()).equals(variable))

@@ -15,8 +15,9 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The settings from all sources, with etcd's precedence: only the configuration file if there is one, otherwise flags
- * and then variables. Values remain strings until a provider's spec parses them.
+ * The settings from all sources, with etcd's precedence. If there is a configuration file, it is the only source.
+ * Otherwise, settings come from flags and then from environment variables. Values remain strings until a provider's
+ * spec parses them.
  */
 public final class Settings {
     private final ConfigSpec node;
@@ -47,7 +48,7 @@ public final class Settings {
         this.help = help;
     }
 
-    /** Reads all sources with the keys of the node and of some providers. */
+    /** Reads the settings from all sources. The known keys are those of the node and of the given providers. */
     public static Settings read(
             List<String> arguments,
             Map<String, String> variables,
@@ -93,8 +94,9 @@ public final class Settings {
     }
 
     /**
-     * Prefixes an error with the variables or file that set the flags it mentions, so that the operator can find them.
-     * Errors about command-line arguments are returned unchanged.
+     * Adds the origin of a setting to an error, so that the operator can find the setting. The error message may
+     * mention a flag whose value came from an environment variable or the configuration file. In that case, the name of
+     * the variable or file is prepended to the message. Errors about command-line arguments are returned unchanged.
      */
     public RuntimeException named(RuntimeException error) {
         String message = String.valueOf(error.getMessage());
@@ -123,7 +125,10 @@ public final class Settings {
         return file;
     }
 
-    /** Returns the given keys that etcd has removed, as the operator spelled them, each with an explanation. */
+    /**
+     * Returns the keys that the operator set but etcd no longer supports. Each is spelled as the operator wrote it, and
+     * has an explanation.
+     */
     public Map<String, String> gone() {
         return gone;
     }
@@ -145,8 +150,8 @@ public final class Settings {
     }
 
     /**
-     * Returns a provider's values. If a key is unset and the node has a key of the same name, such as
-     * {@code heartbeat-interval}, it inherits the node's value.
+     * Returns a provider's values. If a provider's key is unset and the node has a key of the same name, such as
+     * {@code heartbeat-interval}, the provider inherits the node's value.
      */
     public ConfigValues of(Provider provider) {
         Map<String, String> own = new LinkedHashMap<>();
@@ -166,7 +171,10 @@ public final class Settings {
         return spec.read(own, flags::get);
     }
 
-    /** Returns the providers that are selected implicitly because one of their bare keys is set. */
+    /**
+     * Returns the providers that are selected implicitly because one of their bare keys is set. A bare key is one whose
+     * flag has no provider prefix.
+     */
     public Set<String> chosenByFlag() {
         Set<String> owners = new TreeSet<>();
         for (String name : texts.keySet()) {
@@ -179,7 +187,8 @@ public final class Settings {
     }
 
     /**
-     * Rejects a node key that is set although the provider that must implement it does not declare it.
+     * Checks that a provider supports one of the node's keys. Some of the node's keys take effect only if the provider
+     * implements them. The check fails if the key is set and the provider does not declare the key.
      *
      * @throws ConfigException naming the key and the provider
      */

@@ -18,9 +18,9 @@ public final class TextFile {
     private TextFile() {}
 
     /**
-     * The text of a file in UTF-8.
+     * Returns the text of a UTF-8 file.
      *
-     * @throws ConfigException with one line that names the file
+     * @throws ConfigException if the file cannot be read or is not valid UTF-8; the one-line message names the file
      */
     public static String read(Path file) {
         byte[] bytes = bytes(file);

@@ -5,7 +5,10 @@ import dev.quoin.api.config.ConfigType;
 import dev.quoin.api.config.ConfigValues;
 import org.jspecify.annotations.Nullable;
 
-/** etcd's tracing keys. The exporter is a plugin, which also declares all keys except the first. */
+/**
+ * The configuration keys for tracing, with etcd's names. The exporter is a plugin, which also declares the
+ * {@code distributed-tracing-*} keys in its own spec.
+ */
 public final class TracingKeys {
     private static final String ENABLE = "enable-distributed-tracing";
     private static final String PROVIDER = "tracing";

@@ -102,7 +102,9 @@ public final class Urls {
         return host.startsWith("[") ? host.substring(1, host.length() - 1) : host;
     }
 
-    /** Checks only the syntax: this must never cause a DNS lookup. */
+    /**
+     * Returns true if the host is an IP address. Checks only the syntax, because this must never cause a DNS lookup.
+     */
     private static boolean isAddress(String host) {
         return host.matches("(25[0-5]|2[0-4]\\d|1?\\d?\\d)(\\.(25[0-5]|2[0-4]\\d|1?\\d?\\d)){3}")
                 || host.matches("[0-9a-fA-F:.]*:[0-9a-fA-F:.]*(%.+)?");

@@ -22,8 +22,9 @@ import org.snakeyaml.engine.v2.parser.ParserImpl;
 import org.snakeyaml.engine.v2.scanner.StreamReader;
 
 /**
- * Reads a YAML file and keeps all scalars as written. YAML would convert {@code 1.10} or {@code 12e4} to a number and
- * lose the spelling; here the key determines the type.
+ * Reads a YAML file and keeps all scalars as the strings that were written. A normal YAML parser would convert
+ * {@code 1.10} or {@code 12e4} to a number and lose the spelling. Here, the type of a value is determined later by its
+ * configuration key.
  */
 final class YamlFile {
     private final Path file;

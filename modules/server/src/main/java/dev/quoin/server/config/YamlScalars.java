@@ -5,7 +5,10 @@ import java.math.BigDecimal;
 
 /** Converts YAML's spellings of booleans and numbers to flag values. */
 public final class YamlScalars {
-    /** Larger than any key needs. Without a limit, expanding {@code 1e999999999} would exhaust the heap. */
+    /**
+     * The maximum exponent in a number. No key needs an exponent this large. Without a limit, expanding
+     * {@code 1e999999999} would exhaust the heap.
+     */
     private static final int MAX_EXPONENT = 20;
 
     private YamlScalars() {}
@@ -21,7 +24,7 @@ public final class YamlScalars {
         };
     }
 
-    /** {@code true} or {@code false} for all words that mean either. */
+    /** Converts any of YAML's spellings of a boolean to {@code true} or {@code false}. */
     public static String normalizeBoolean(String value) {
         return switch (value) {
             case "true", "True", "TRUE", "yes", "Yes", "YES", "y", "Y", "on", "On", "ON" -> "true";

@@ -38,8 +38,8 @@ public final class DataDirectory implements AutoCloseable {
     /**
      * Opens or creates a data directory and locks it.
      *
-     * @throws ConfigException naming the directory, when it cannot be used, belongs to something else, or another
-     *     process holds it
+     * @throws ConfigException if the directory is unusable, belongs to another program, or is locked by another
+     *     process; the message names the directory
      */
     public static DataDirectory open(Path path) {
         ForeignFiles.check(path);
@@ -173,7 +173,7 @@ public final class DataDirectory implements AutoCloseable {
         try {
             lock.close();
         } catch (StorageException e) {
-            // The lock ends with the process in any case, and nothing was written through its channel.
+            // Safe to ignore: the lock is released when the process exits, and nothing was written to the lock file.
             return;
         }
     }

@@ -12,23 +12,23 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Disk space reserved in ballast files on the volumes that a member writes to. When a volume is full, its file is
- * truncated in steps, which frees enough space to delete keys, compact and start. Thread-safe.
+ * Disk space reserved in ballast files on the volumes that a member writes to. When a volume is full, its ballast file
+ * is truncated in steps. This frees enough space for the member to delete keys, compact, or start up. Thread-safe.
  */
 public final class DiskReserve {
     static final String FILE = "reserve";
 
     private static final Logger LOG = LoggerFactory.getLogger(DiskReserve.class);
     private static final long MOST_BYTES = 16L << 20;
-    /** On a small volume, the reserve is the volume size divided by this. */
+    /** On a small volume, the size of the reserve is the volume size divided by this number. */
     private static final long SHARE = 16;
 
     private static final int PIECES = 4;
     private static final int BLOCK = 1 << 20;
-    /** The reserve is refilled only if the free space is at least this multiple of its size. */
+    /** The reserve is refilled only if the free space is at least this many times the size of the reserve. */
     private static final int PLENTY = 4;
 
-    /** Enough free space for startup. */
+    /** The minimum free space that startup needs, in bytes. */
     private static final long LEAST_AT_START = 2L << 20;
 
     private final List<Path> files;

@@ -31,7 +31,7 @@ public final class DurableDirectories {
             Files.createDirectory(
                     dir, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString(OWNER_ONLY)));
         } catch (FileAlreadyExistsException e) {
-            // Another member with a sibling directory may have created it concurrently.
+            // Another member whose data directory has the same parent may have created this directory concurrently.
             if (!Files.isDirectory(dir)) {
                 throw e;
             }
@@ -42,7 +42,7 @@ public final class DurableDirectories {
         return dir;
     }
 
-    /** Copies a file, and makes the copy and its name durable. */
+    /** Copies a file, and syncs both the copy and its directory entry. */
     public static void copyDurably(Path from, Path to) throws IOException {
         Files.copy(from, to);
         Fsync.file(to);

@@ -13,9 +13,10 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Keeps etcd and Quoin from using each other's log directories. If etcd finds no {@code *.wal} file, it starts a new
- * cluster and removes the directory. If it finds only unreadable ones, it exits without changes. Every Quoin log
- * directory therefore contains such a guard file.
+ * Keeps etcd and Quoin from using each other's log directories. If etcd finds no {@code *.wal} file in its log
+ * directory, it starts a new cluster and removes the directory. If the directory has {@code *.wal} files but etcd can
+ * read none of them, etcd exits without changing anything. Every Quoin log directory therefore contains a guard file: a
+ * {@code .wal} file that etcd cannot read.
  */
 public final class EtcdGuardFile {
     static final String FILE = "quoin.wal";

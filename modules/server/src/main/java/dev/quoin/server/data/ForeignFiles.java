@@ -16,10 +16,13 @@ import org.slf4j.LoggerFactory;
 final class ForeignFiles {
     private static final Logger LOG = LoggerFactory.getLogger(ForeignFiles.class);
 
-    /** Directories that may precede any data: one created by the file system, and one for generated certificates. */
+    /**
+     * Subdirectories that may exist in a new data directory. The file system creates {@code lost+found}, and
+     * {@code fixtures} holds generated certificates.
+     */
     private static final Set<String> HARMLESS = Set.of("lost+found", "fixtures");
 
-    /** Certificates and settings, which operators keep beside the data. */
+    /** Matches the names of certificate and configuration files, which operators may keep in the data directory. */
     private static final Pattern SETTINGS = Pattern.compile(".+\\.(pem|crt|cer|key|csr|srl|conf|ya?ml|env)");
 
     /** Files left by a startup that was interrupted before it wrote the identity. */

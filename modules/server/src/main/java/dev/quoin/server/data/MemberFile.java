@@ -40,10 +40,10 @@ public record MemberFile(MemberIdentity identity, String backend, String consens
     }
 
     /**
-     * Reads the file's content.
+     * Parses the content of an identity file.
      *
-     * @param file for messages
-     * @throws ConfigException when it is damaged or of a later format
+     * @param file the path to show in error messages
+     * @throws ConfigException if the content is corrupt or has a newer format version
      */
     static MemberFile decode(Path file, byte[] content) {
         String text = new String(content, StandardCharsets.ISO_8859_1);

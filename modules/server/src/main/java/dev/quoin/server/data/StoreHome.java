@@ -50,7 +50,8 @@ public final class StoreHome implements BackendHome {
     }
 
     /**
-     * Manages the stores in a directory, and rewrites the current store on open if its encryption must change.
+     * Manages the stores in a directory. If the current store's encryption does not match the configuration, the store
+     * is rewritten when it is opened.
      *
      * @param fits returns true if the store in a directory needs no rewrite
      * @param reserve the reserved disk space, or null
@@ -82,7 +83,10 @@ public final class StoreHome implements BackendHome {
         }
     }
 
-    /** A crash at any moment leaves the old store, or the new one. */
+    /**
+     * Copies the current store into a new one that uses the configured encryption, and switches to the new store. After
+     * a crash at any point, either the old store or the new one is complete and current.
+     */
     private StorageBackend rewrite(StorageBackend old) throws IOException {
         LOG.atInfo()
                 .addKeyValue("path", store(current))
@@ -158,7 +162,10 @@ public final class StoreHome implements BackendHome {
         }
     }
 
-    /** Deletes the marker first, so that a crash cannot leave a partial store that looks complete. */
+    /**
+     * Deletes a replaced store. Its marker file is deleted first, so that a crash cannot leave a partial store that
+     * looks complete.
+     */
     @Override
     public void forget(StorageBackend closed) {
         Integer number = replaced.remove(closed);

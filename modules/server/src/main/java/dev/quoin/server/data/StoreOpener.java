@@ -15,11 +15,11 @@ import java.nio.file.Path;
 import java.util.stream.Stream;
 
 /**
- * Opens a member's stores. An existing store is opened as it was written, encrypted or not; a new one follows the
- * configuration.
+ * Opens a member's stores. An existing store stays encrypted or unencrypted, as it was written. A new store is
+ * encrypted if the configuration enables encryption.
  *
  * @param config the backend's configuration
- * @param owner the member
+ * @param owner the member that owns the stores
  */
 public record StoreOpener(StorageBackendProvider backend, ConfigValues config, Sealing sealing, MemberIdentity owner) {
     /** Opens the store in a directory. */

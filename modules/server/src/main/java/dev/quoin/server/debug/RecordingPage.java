@@ -59,7 +59,7 @@ final class RecordingPage implements PageHandler {
         }
     }
 
-    // Closed by the task that ends it.
+    // The recording is closed by the scheduled task that stops it.
     @SuppressWarnings("resource")
     private void record(int seconds, Consumer<Page> response) {
         try {

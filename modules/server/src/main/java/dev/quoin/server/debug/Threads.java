@@ -4,7 +4,7 @@ import dev.quoin.api.transport.Page;
 import java.util.Comparator;
 import java.util.Map;
 
-/** The page with all threads. */
+/** Builds the thread dump page. */
 final class Threads {
     private static final int MAX_FRAMES = 100;
 

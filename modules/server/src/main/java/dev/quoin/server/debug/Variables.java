@@ -13,7 +13,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** The page {@code /debug/vars}, with the keys that etcd's has. */
+/** Builds the {@code /debug/vars} page, with the same keys as in etcd. */
 final class Variables {
     private Variables() {}
 
@@ -39,7 +39,10 @@ final class Variables {
         return shown;
     }
 
-    /** On Linux, Java gives no arguments for a command line beyond 4 KiB, which the module path alone may fill. */
+    /**
+     * Returns the arguments of this process, read from /proc if possible. On Linux, Java's own API returns no arguments
+     * if the command line exceeds 4 KiB, and the module path alone may be that long.
+     */
     private static List<String> commandLine() {
         try {
             byte[] line = Files.readAllBytes(Path.of("/proc/self/cmdline"));

@@ -69,7 +69,7 @@ public final class RegistryDiscovery {
         return new ConfigException("failed to join discovery cluster (" + why + ")");
     }
 
-    /** The flags are quoinctl's. */
+    /** Builds the arguments for the discovery tool, which takes the same flags as quoinctl. */
     private static List<String> words(NodeOptions options, ClusterSource.Registry registry) {
         ClusterSource.Timeouts timeouts = registry.timeouts();
         ClusterSource.Tls tls = registry.tls();

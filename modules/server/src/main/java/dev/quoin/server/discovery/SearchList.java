@@ -11,13 +11,12 @@ import java.util.List;
  * The DNS search list from {@code /etc/resolv.conf}. Kubernetes pods need it to find services.
  *
  * @param domains the search domains, in order
- * @param dots a name with fewer dots is tried in the search domains first
+ * @param dots the {@code ndots} option; if a name has fewer dots than this, the search domains are tried first
  */
 record SearchList(List<String> domains, int dots) {
     private static final Path SYSTEM = Path.of("/etc/resolv.conf");
     private static final int MOST_DOTS = 15;
 
-    /** Copies the list. */
     SearchList {
         domains = List.copyOf(domains);
     }
@@ -42,7 +41,7 @@ record SearchList(List<String> domains, int dots) {
                 case "search", "domain" -> domains = rest;
                 case "options" -> dots = dots(rest, dots);
                 default -> {
-                    // The JDK handles name servers.
+                    // Ignore other lines. The JDK reads the name servers itself.
                 }
             }
         }

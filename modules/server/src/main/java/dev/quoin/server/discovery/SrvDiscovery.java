@@ -20,9 +20,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The initial cluster from DNS, {@code --discovery-srv}: {@code _etcd-server-ssl._tcp} gives members with https,
- * {@code _etcd-server._tcp} those without. A record that resolves to one of this member's own peer URLs is this member;
- * the others are named by number, as in etcd.
+ * Finds the initial cluster in DNS, for {@code --discovery-srv}. The {@code _etcd-server-ssl._tcp} records list the
+ * members that use https, and the {@code _etcd-server._tcp} records list those that use http. A record that resolves to
+ * one of this member's peer URLs is taken to be this member. The other members get numbers as names, as in etcd.
  */
 public final class SrvDiscovery {
     private static final Logger LOG = LoggerFactory.getLogger(SrvDiscovery.class);
@@ -94,7 +94,10 @@ public final class SrvDiscovery {
         members.addAll(found);
     }
 
-    /** Without the line breaks and class names that some of the JDK's messages have. */
+    /**
+     * Returns a one-line description of a failure. Some of the JDK's messages contain line breaks and class names,
+     * which the description omits.
+     */
     private static String reason(Exception e) {
         return e instanceof UnknownHostException
                 ? "lookup " + e.getMessage() + ": no such host"
@@ -110,8 +113,9 @@ public final class SrvDiscovery {
     }
 
     /**
-     * Returns this member's URL that matches the target, or null. A target that does not resolve still counts as
-     * another member. Otherwise each member might found a separate cluster from the members it can resolve.
+     * Returns this member's URL that matches the target, or null if the target is another member. A target that does
+     * not resolve counts as another member, and is not skipped. If such targets were skipped, each member might form a
+     * separate cluster with only the members whose names it can resolve.
      */
     private static @Nullable URI self(SrvRecords.Target target, Map<InetSocketAddress, URI> own) {
         try {

@@ -11,8 +11,8 @@ import javax.naming.directory.Attribute;
 import javax.naming.directory.InitialDirContext;
 
 /**
- * Looks up SRV records with the JDK's DNS client, at the name servers of the system, or at those that
- * {@code java.naming.provider.url} names. Only string attributes are read, so JNDI deserializes no objects.
+ * Looks up SRV records with the JDK's DNS client. It queries the system's name servers, or those listed in
+ * {@code java.naming.provider.url}. Only string attributes are read, so JNDI deserializes no objects.
  */
 @SuppressWarnings("BanJNDI")
 final class SrvRecords {
@@ -69,7 +69,7 @@ final class SrvRecords {
     private static List<Target> targets(NamingEnumeration<?> values) throws NamingException {
         List<Target> targets = new ArrayList<>();
         while (values.hasMore()) {
-            // Priority, weight, port, target.
+            // The fields of an SRV record are priority, weight, port and target.
             String[] parts = String.valueOf(values.next()).split(" ", -1);
             String host = parts[3];
             targets.add(new Target(

@@ -6,8 +6,8 @@ import java.util.concurrent.locks.LockSupport;
 /**
  * The thread of an agent. It parks only when it has no work.
  *
- * <p>It yields before parking and after waking. If CPU is scarce, other threads submit more tasks meanwhile, which
- * enlarges the batch. Otherwise the yield costs about 1 microsecond.
+ * <p>It yields before parking and after waking. If CPU is scarce, other threads submit more tasks during the yield,
+ * which makes the next batch larger. If CPU is plentiful, the yield costs only about 1 microsecond.
  */
 final class AgentThread extends Thread {
     final InlineExecution visits;
@@ -17,8 +17,9 @@ final class AgentThread extends Thread {
     private final YieldStrategy yielding;
 
     /**
-     * Set before the last inbox check ahead of parking. A producer that adds a task after that check therefore sees the
-     * flag and unparks the thread, so no wakeup is lost.
+     * True while the thread is parked or about to park. The thread sets this flag before it checks the inbox for the
+     * last time. A producer that adds a task after that check therefore sees the flag and unparks the thread, so no
+     * wakeup is lost.
      */
     private volatile boolean asleep;
 
@@ -35,7 +36,10 @@ final class AgentThread extends Thread {
         return asleep;
     }
 
-    /** Only the first of many offers pays for the unpark. Concurrent offers may both unpark, which is harmless. */
+    /**
+     * Unparks this thread if it is asleep. It clears the flag first, so that later offers skip the cost of unparking.
+     * Concurrent offers may both unpark the thread, which is harmless.
+     */
     void wake() {
         if (asleep) {
             asleep = false;
@@ -74,7 +78,8 @@ final class AgentThread extends Thread {
             return visits.standIn(guest);
         }
         boolean worked;
-        // Only a substitute thread can hold the lock, and only for the rest of a non-blocking batch.
+        // This wait is short. Another thread holds the lock only while it runs one of this agent's batches inline (see
+        // InlineExecution), and that batch does not block.
         own.running.lock();
         try {
             worked = own.batch();
@@ -87,7 +92,8 @@ final class AgentThread extends Thread {
 
     private void rest() {
         asleep = true;
-        // From here on, producers see the flag and unpark this thread, so parking returns immediately.
+        // From here on, any producer sees the flag and unparks this thread. If that happens before the park below, the
+        // park returns immediately.
         long limit = visits.sleepLimit();
         ThreadAgent guest = visits.guest();
         ThreadAgent served = guest == null ? own : guest;
@@ -101,7 +107,8 @@ final class AgentThread extends Thread {
             }
         }
         asleep = false;
-        // Clear the interrupt: it has no meaning here, but would prevent parking and close file channels.
+        // Clear the interrupt status. An interrupt has no meaning here, but it would keep this thread from parking, and
+        // it would close any file channel that this thread uses.
         Thread.interrupted();
     }
 }

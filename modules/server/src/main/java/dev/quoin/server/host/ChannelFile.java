@@ -44,8 +44,8 @@ final class ChannelFile implements DiskFile {
     }
 
     /**
-     * Extends by writing zeros, so that the blocks exist and a later write there can be made durable without touching
-     * metadata.
+     * Sets the file size. A file is extended by writing zeros, so that its blocks are allocated. A later write to those
+     * blocks can then be synced without updating file system metadata.
      */
     @Override
     public void setSize(long size) throws IOException {

@@ -17,7 +17,7 @@ import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The operating system's files. Safe for use by any thread. */
+/** A disk backed by the operating system's file system. Thread-safe. */
 public final class FileDisk implements Disk {
     private static final Logger LOG = LoggerFactory.getLogger(FileDisk.class);
     private static final long LOOK_AGAIN_NANOS = 50_000_000L;
@@ -50,7 +50,7 @@ public final class FileDisk implements Disk {
         whenFull = task;
     }
 
-    /** Stops all waiting for free space, because the process is shutting down. */
+    /** Aborts every wait for free disk space. Called when the process shuts down. */
     public void close() {
         closing = true;
     }
@@ -78,7 +78,10 @@ public final class FileDisk implements Disk {
         return true;
     }
 
-    /** Matches the operating system's error texts, because Java has no exception type for a full disk. */
+    /**
+     * Returns true if a failure means that the disk is full. It matches the operating system's error text, because Java
+     * has no exception type for this case.
+     */
     private static boolean isFull(IOException failure) {
         String text = String.valueOf(failure.getMessage());
         return text.contains("No space left") || text.contains("quota exceeded");

@@ -38,8 +38,8 @@ final class Inbox {
     }
 
     /**
-     * Runs the accepted tasks and leaves the inbox permanently full, so that an offer that races with closing is either
-     * run or rejected.
+     * Closes the inbox: runs the accepted tasks, and fills the queue with no-op tasks so that it stays full. A task
+     * that is offered concurrently is therefore either run or rejected, and never lost.
      */
     void seal(Runnable afterBatch) {
         boolean sealed;

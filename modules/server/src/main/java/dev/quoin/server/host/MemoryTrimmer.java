@@ -6,9 +6,9 @@ import java.time.Duration;
 import java.util.function.Supplier;
 
 /**
- * Returns memory to the operating system when the node becomes idle. After load, the JVM keeps its enlarged heap and
- * the C library keeps the memory that the storage engine freed, until each is asked to release it. Releasing takes tens
- * of milliseconds, so it waits for a quiet period.
+ * Returns memory to the operating system when the node becomes idle. After a period of load, the JVM keeps its enlarged
+ * heap, and the C library keeps the memory that the storage engine has freed. Neither releases this memory until it is
+ * asked to. Releasing takes tens of milliseconds, so this class waits for a quiet period.
  */
 public final class MemoryTrimmer implements AutoCloseable {
     private static final long CHECK_NANOS = Duration.ofSeconds(2).toNanos();
@@ -16,7 +16,10 @@ public final class MemoryTrimmer implements AutoCloseable {
     private static final double BUSY = 0.2;
     /** The number of consecutive idle checks before memory is released. */
     private static final int QUIET_CHECKS = 2;
-    /** After this many checks, the pools for large responses have freed their unused chunks. */
+    /**
+     * The number of consecutive idle checks before memory is released a second time. By then, the buffer pools for
+     * large responses have freed their unused chunks.
+     */
     private static final int LATE_CHECKS = 12;
 
     private static final int INBOX = 2;

@@ -13,10 +13,16 @@ final class ThreadAgent implements Agent {
     final Timers timers = new Timers();
     final AgentThread thread;
 
-    /** Held during a batch, so that batches never overlap. Contended only around a visit. */
+    /**
+     * Held during a batch, so that batches never overlap. It is contended only when a batch runs on another agent's
+     * thread; see {@link InlineExecution}.
+     */
     final ReentrantLock running = new ReentrantLock();
 
-    /** The thread to wake for new work: the agent's own, or its substitute during a visit. */
+    /**
+     * The thread to wake when this agent gets work. This is normally the agent's own thread. While the agent's own
+     * thread runs another agent's batch, this field holds the other agent's thread.
+     */
     volatile AgentThread serving;
 
     volatile boolean closing;
@@ -57,7 +63,8 @@ final class ThreadAgent implements Agent {
         if (closing || !inbox.offer(task)) {
             return false;
         }
-        // If the inbox filled up while the thread sleeps, other offers would be rejected.
+        // Also wake the thread if the inbox is half full. If the inbox filled up while the thread slept, later offers
+        // would be rejected.
         if (urgent.getAsBoolean() || inbox.isHalfFull()) {
             wake();
         }
@@ -96,7 +103,10 @@ final class ThreadAgent implements Agent {
         }
     }
 
-    /** The agent's own thread needs no wakeup: it checks for work before parking, even after a visit. */
+    /**
+     * Wakes the thread that serves this agent. Does nothing if called on the agent's own thread, because that thread
+     * always checks for work before it parks, even after running another agent's batch.
+     */
     void wake() {
         if (Thread.currentThread() != thread) {
             serving.wake();
@@ -121,7 +131,10 @@ final class ThreadAgent implements Agent {
         }
     }
 
-    /** Runs the remaining tasks and never releases {@link #running}. */
+    /**
+     * Runs the remaining tasks at shutdown. It acquires {@link #running} and never releases it, so that no other thread
+     * can run a batch afterward.
+     */
     void end() {
         running.lock();
         try {

@@ -14,8 +14,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The host of a node in production: each agent is a platform thread, files are the operating system's. Safe for use by
- * any thread.
+ * The production host of a node. Each agent runs on a platform thread, and files are stored in the operating system's
+ * file system. Thread-safe.
  */
 public final class ThreadHost implements Host {
     /** The exit code after {@link #fatal}. */
@@ -37,7 +37,10 @@ public final class ThreadHost implements Host {
         String line(Throwable thrown);
     }
 
-    /** Initialized lazily, because it loads Java's cryptography providers. */
+    /**
+     * Holds the secure random number generator. This class is initialized lazily, because creating the generator loads
+     * Java's cryptography providers.
+     */
     private static final class Secrets {
         static final SecureRandom GENERATOR = new SecureRandom();
     }
@@ -50,7 +53,7 @@ public final class ThreadHost implements Host {
         this(new PrometheusMeters(false), new FileDisk());
     }
 
-    /** Creates a host with the given meters and disk that halts the JVM on a fatal error. */
+    /** Creates a host that uses the given meters and disk, and halts the JVM on a fatal error. */
     public ThreadHost(PrometheusMeters meters, Disk disk) {
         this(meters, disk, Runtime.getRuntime()::halt);
     }
@@ -76,7 +79,10 @@ public final class ThreadHost implements Host {
         return clock;
     }
 
-    /** A generator seeded by the operating system; for one thread at a time. Not for secrets. */
+    /**
+     * Returns a new generator that is seeded by the operating system. It is not thread-safe, and must not be used for
+     * secrets.
+     */
     @Override
     public RandomGenerator random(String purpose) {
         return new SplittableRandom(Secrets.GENERATOR.nextLong());
@@ -104,7 +110,10 @@ public final class ThreadHost implements Host {
         return meters;
     }
 
-    /** Sets the function that may replace the reason given to {@link #fatal} with a better one. */
+    /**
+     * Sets a function that explains fatal errors. The function may replace the reason passed to {@link #fatal} with a
+     * more accurate reason.
+     */
     public void blame(FailureExplainer known) {
         blame = known;
     }

@@ -7,11 +7,11 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The timers of one agent: added and cancelled by any thread, run in the agent's batches. The next due time can be read
- * without the lock.
+ * The timers of one agent. Any thread may add or cancel a timer, and due timers run in the agent's batches. The next
+ * due time can be read without locking.
  */
 final class Timers {
-    /** Large enough to mean never, small enough that differences do not overflow. */
+    /** The delay that stands for "never". It is small enough that differences between due times do not overflow. */
     private static final long NEVER_NANOS = Long.MAX_VALUE / 4;
 
     private final AtomicLong numbers = new AtomicLong();
@@ -54,7 +54,7 @@ final class Timers {
         return entry;
     }
 
-    /** Runs the timers that are due now, not those that they add. */
+    /** Runs the timers that are due now. A timer that is added during this call does not run until a later call. */
     boolean runDue(Clock clock) {
         if (!any) {
             return false;

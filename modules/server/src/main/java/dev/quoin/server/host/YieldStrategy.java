@@ -3,9 +3,9 @@ package dev.quoin.server.host;
 import dev.quoin.api.host.Clock;
 
 /**
- * Yields so that, if CPU is scarce, other threads submit more tasks and batches grow. A slow yield indicates a
- * CPU-bound thread that submits nothing, so the following yields are skipped with exponential backoff. Used by one
- * thread.
+ * Decides when an agent's thread yields. If CPU is scarce, a yield lets other threads submit more tasks, so batches
+ * grow. A slow yield means that the CPU went to a CPU-bound thread that submits nothing. Later yields are then skipped,
+ * with exponential backoff. Used by one thread.
  *
  * <p>Batch size thus adapts to the machine's load without a configured delay.
  */

@@ -18,14 +18,18 @@ import org.slf4j.event.KeyValuePair;
  * Writes to one output on a thread of its own, so that a hung volume or a full pipe cannot stop the raft thread or an
  * event loop.
  *
- * <p>A caller waits until its line is written, so that a crash loses no line. If that wait times out, later callers do
- * not wait until the writer has written that line. Lines that do not fit into the queue are counted and dropped.
+ * <p>A caller waits until its line is written, so that a crash loses no line. If that wait times out, the output is
+ * considered hung, and later callers return without waiting. They start to wait again after the overdue line has been
+ * written. Lines that do not fit into the queue are counted and dropped.
  */
 final class DetachedAppender extends UnsynchronizedAppenderBase<ILoggingEvent> {
     private static final int MAX_LINES = 4096;
     private static final long WAIT_MILLIS = 100;
 
-    /** For the last line of the process. */
+    /**
+     * The longer timeout that applies when writing a fatal error or closing the output, because the process is about to
+     * exit.
+     */
     private static final long LAST_WAIT_MILLIS = 1000;
 
     private final Appender<ILoggingEvent> output;

@@ -9,7 +9,10 @@ import org.jspecify.annotations.Nullable;
 public final class Json {
     private Json() {}
 
-    /** Returns a value as JSON: null, texts, numbers, booleans, and collections and maps of them. */
+    /**
+     * Returns a value as JSON. The value may be null, a string, a number, a boolean, or a collection or map of such
+     * values.
+     */
     public static String of(@Nullable Object value) {
         StringBuilder out = new StringBuilder();
         value(out, value);
@@ -56,7 +59,7 @@ public final class Json {
         out.append(map.isEmpty() ? "{}" : "}");
     }
 
-    /** Appends a text in quotes. */
+    /** Appends the text as a quoted and escaped JSON string. */
     public static void quote(StringBuilder out, String text) {
         out.append('"');
         JsonStrings.escape(out, text, false);

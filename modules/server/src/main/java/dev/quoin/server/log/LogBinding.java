@@ -11,15 +11,16 @@ import org.slf4j.spi.MDCAdapter;
 import org.slf4j.spi.SLF4JServiceProvider;
 
 /**
- * Binds SLF4J to Logback; the launcher names this class. Logback's own provider would search every jar for a
- * configuration, which adds 40 ms to startup. Nothing is logged until {@link Logging#start} sets the outputs.
+ * Binds SLF4J to Logback. The launcher selects this class as the SLF4J provider, because Logback's own provider would
+ * search every jar for a configuration, which adds 40 ms to startup. Nothing is logged until {@link Logging#start} sets
+ * the outputs.
  */
 public final class LogBinding implements SLF4JServiceProvider {
     private final LoggerContext context = new LoggerContext();
     private final IMarkerFactory markers = new BasicMarkerFactory();
     private final LogbackMDCAdapter diagnostics = new LogbackMDCAdapter();
 
-    /** For SLF4J. */
+    /** Creates the provider. SLF4J calls this constructor. */
     public LogBinding() {}
 
     @Override
@@ -45,7 +46,7 @@ public final class LogBinding implements SLF4JServiceProvider {
         return diagnostics;
     }
 
-    /** The newest SLF4J that this is known to work with. */
+    /** Returns the newest SLF4J API version that this provider is known to work with. */
     @Override
     public String getRequestedApiVersion() {
         return "2.0.99";

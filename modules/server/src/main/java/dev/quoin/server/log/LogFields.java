@@ -9,11 +9,14 @@ import java.util.Optional;
 import org.slf4j.Marker;
 import org.slf4j.event.KeyValuePair;
 
-/** The parts of a log line that both forms share. */
+/** Formats the fields that JSON and console log lines have in common. */
 final class LogFields {
     private LogFields() {}
 
-    /** Returns etcd's level name. An error that is marked as ending the process has the level fatal. */
+    /**
+     * Returns etcd's name for the event's level. The name is {@code fatal} if the event has the marker for errors that
+     * end the process.
+     */
     static String level(ILoggingEvent event) {
         if (event.getMarkerList() != null) {
             for (Marker marker : event.getMarkerList()) {

@@ -5,7 +5,10 @@ import java.util.ResourceBundle;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
 
-/** Routes the JDK's own logging to the node's log. Without this finder, Java would search every jar for one. */
+/**
+ * Routes the JDK's own logging to the node's log. Without this class, Java would search every jar for a
+ * {@code LoggerFinder}.
+ */
 public final class PlatformLogs extends System.LoggerFinder {
     /** For {@link java.util.ServiceLoader}. */
     public PlatformLogs() {}

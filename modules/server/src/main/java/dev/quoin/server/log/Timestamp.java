@@ -6,8 +6,9 @@ import java.time.ZoneOffset;
 import java.util.TimeZone;
 
 /**
- * Formats times like etcd: local time with microseconds, and {@code Z} for UTC. A formatter would add 10% to startup
- * time. This class uses {@code TimeZone} because {@code ZoneId} searches every jar for zone providers.
+ * Formats times as etcd does: local time with microseconds, and {@code Z} for UTC. This class formats by hand, because
+ * using {@code DateTimeFormatter} would add 10% to startup time. It uses {@code TimeZone}, because {@code ZoneId} would
+ * search every jar for zone providers.
  */
 final class Timestamp {
     private static final TimeZone ZONE = TimeZone.getDefault();

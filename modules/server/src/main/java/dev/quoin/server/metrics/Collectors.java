@@ -114,7 +114,7 @@ final class Collectors {
         return Arrays.stream(labels).map(Label::value).toArray(String[]::new);
     }
 
-    /** The suppliers of one name, by the values of their labels. */
+    /** The value suppliers for one metric name, keyed by label values. */
     private static final class Series {
         private final Map<List<String>, DoubleSupplier> suppliers = new LinkedHashMap<>();
 
@@ -122,7 +122,10 @@ final class Collectors {
             suppliers.put(List.of(labels), value);
         }
 
-        /** Suppliers may take their own locks, so they are called without holding this one. */
+        /**
+         * Passes the current value of each series to the callback. The suppliers are called without holding this
+         * object's lock, because they may take locks of their own.
+         */
         void each(Shown shown) {
             Map<List<String>, DoubleSupplier> now;
             synchronized (this) {

@@ -2,7 +2,10 @@ package dev.quoin.server.metrics;
 
 import java.util.List;
 
-/** Corrects the type of counters whose names do not end in {@code _total}, which the library exports as gauges. */
+/**
+ * Corrects the declared type of counters whose names do not end in {@code _total}. The Prometheus library exports such
+ * counters as gauges.
+ */
 final class EtcdTypes {
     private static final List<String> COUNTERS = List.of(
             "etcd_server_health_failures",

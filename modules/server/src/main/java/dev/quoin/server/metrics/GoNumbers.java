@@ -3,8 +3,9 @@ package dev.quoin.server.metrics;
 import java.math.BigDecimal;
 
 /**
- * Writes the numbers of a page as Go's client does: {@code 1} for {@code 1.0}, {@code 2.5e+06} for {@code 2500000.0}.
- * Scripts that were written for etcd match whole lines.
+ * Rewrites the numbers on a metrics page in the format of the Go Prometheus client: {@code 1} instead of {@code 1.0},
+ * and {@code 2.5e+06} instead of {@code 2500000.0}. The exact format matters because scripts that were written for etcd
+ * match whole lines.
  */
 final class GoNumbers {
     /** Values of at least 1e6 or below 1e-4 are written with an exponent. */
@@ -33,7 +34,10 @@ final class GoNumbers {
         return text.toString();
     }
 
-    /** Rewrites a sample's value and its bucket bound, if any. The library puts the bound last among the labels. */
+    /**
+     * Rewrites a sample's value. If the sample is a histogram bucket, also rewrites the bucket's bound, which the
+     * Prometheus library writes as the last label.
+     */
     private static void sample(String page, int begin, int end, StringBuilder text) {
         int value = page.lastIndexOf(' ', end - 1) + 1;
         int bound = Math.max(page.indexOf(LAST_BOUND, begin, value), page.indexOf(FIRST_BOUND, begin, value));

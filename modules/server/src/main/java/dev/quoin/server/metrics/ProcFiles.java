@@ -62,7 +62,10 @@ final class ProcFiles {
         return column < 0 ? Double.NaN : Double.parseDouble(lines.get(1).split(" ")[column]);
     }
 
-    /** Fields are counted from the end of the program name, which may contain spaces. */
+    /**
+     * Returns a numeric field of {@code /proc/self/stat}. Fields are counted from the end of the program name, because
+     * that name may contain spaces.
+     */
     private static double stat(int field) {
         List<String> lines = lines(SELF.resolve("stat"));
         if (lines.isEmpty()) {

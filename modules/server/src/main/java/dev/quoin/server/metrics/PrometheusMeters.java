@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.function.DoubleSupplier;
 import java.util.function.Supplier;
 
-/** Meters on Prometheus' client library. Safe for use by any thread. */
+/** Implements meters with the Prometheus client library. Thread-safe. */
 public final class PrometheusMeters implements Meters {
     /** The most expensive histogram: it has many buckets for each method. */
     private static final String EXTENSIVE = "grpc_server_handling_seconds";
@@ -32,8 +32,9 @@ public final class PrometheusMeters implements Meters {
     }
 
     /**
-     * Initializes the library with the platform class loader. The library searches the context class loader for a
-     * settings file that does not exist, and the node's loader would open every jar.
+     * Initializes the Prometheus library with the platform class loader as the context class loader. The library
+     * searches the context class loader for a settings file, which does not exist. With the node's class loader, that
+     * search would open every jar.
      */
     private static void loadLibrary() {
         Thread thread = Thread.currentThread();

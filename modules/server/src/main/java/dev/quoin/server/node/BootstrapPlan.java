@@ -14,8 +14,8 @@ import java.util.List;
  *
  * @param identity the member and cluster IDs
  * @param bootstrap the initial log content, used if the log is empty
- * @param known the members reported to a joining member. After a restart it learns of peers from their incoming
- *     connections until its own state lists them
+ * @param known the members that the cluster reported when this member joined. This list is not available after a
+ *     restart. Until its own state lists its peers, a restarted member learns of them from their incoming connections
  */
 record BootstrapPlan(MemberIdentity identity, Bootstrap bootstrap, List<KnownMember> known) {
     /** Returns the plan for a founding member. */
@@ -23,7 +23,10 @@ record BootstrapPlan(MemberIdentity identity, Bootstrap bootstrap, List<KnownMem
         return new BootstrapPlan(identity, new Bootstrap(founders.changes()), List.of());
     }
 
-    /** Returns the plan for a restart. A member that has only its identity bootstraps as on its first start. */
+    /**
+     * Returns the plan for a restart. If the member has an identity file but no log yet, it bootstraps as it would on
+     * its first start.
+     */
     static BootstrapPlan again(MemberIdentity identity, NodeOptions options, InitialMembers founders) {
         boolean founder = !options.joining().existing() && founders.include(identity);
         List<MemberChange> initial = founder ? founders.changes() : List.of();

@@ -27,14 +27,15 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Opens the selected client transports. Those that can share ports use one listener, with ports for clients, for
- * separate HTTP URLs if configured, and for metrics. Every other transport has its own listener.
+ * Opens the selected client transports. The transports that can share ports use one common listener. That listener
+ * serves the client ports, the metrics ports, and any separately configured HTTP ports. Every other transport has its
+ * own listener.
  */
 final class ClientTransports {
     /** The ALPN name that identifies a protocol as HTTP, and thus able to serve pages. */
     private static final String HTTP = "http/1.1";
 
-    /** The API of ports that serve pages alone. */
+    /** An API without methods, for ports that serve only HTTP pages. */
     private static final ApiHandler NO_METHODS = new ApiHandler() {
         @Override
         public @Nullable ApiMethod method(String path) {
@@ -67,7 +68,8 @@ final class ClientTransports {
                 .toList();
         alone = providers.stream()
                 .filter(provider -> !(provider instanceof ConnectionProtocolProvider))
-                // Without HTTP, a pages-only provider stays in the list and fails when it is opened.
+                // A provider that only supplies pages needs a transport that serves HTTP. If there is no such
+                // transport, keep the provider in this list, so that opening the provider reports an error.
                 .filter(provider -> !(provider instanceof PagesProvider) || !speaksHttp())
                 .toList();
     }
@@ -98,7 +100,7 @@ final class ClientTransports {
                 context.listenUrls(), context.handler(), context.authenticator(), context.limits(), pages);
     }
 
-    /** A transport, and the URLs in the order of the addresses that it binds. */
+    /** A transport and its URLs. The URLs are in the same order as the addresses that the transport binds. */
     record Serving(ClientTransport transport, List<Served> served) {}
 
     /**

@@ -26,13 +26,17 @@ final class ClusterLookup {
     private static final Duration GLANCE = Duration.ofSeconds(1);
 
     /**
-     * Maximum attempts by a joining member while peers are slow. The first request also waits for the network libraries
-     * to load, and a restarted process would have to load them again. With the default timeout of 5 s, this allows
+     * The maximum number of attempts that a joining member makes to query slow peers. The limit is high, because a
+     * request may time out while this process is still loading its network libraries. Giving up would not help, because
+     * a restarted process would have to load the libraries again. With the default timeout of 5 s, the attempts take
      * about 2 minutes.
      */
     private static final int MOST_ATTEMPTS = 24;
 
-    /** Delay before a retry if all requests failed after earlier ones timed out. A busy member may drop connections. */
+    /**
+     * The delay before a retry if all requests of an attempt failed without timing out. Such an attempt is retried only
+     * if an earlier attempt timed out. The timeout suggests a busy peer, and a busy peer may also drop connections.
+     */
     private static final Duration PAUSE = Duration.ofSeconds(1);
 
     private final PeerTransport questions;
@@ -72,8 +76,8 @@ final class ClusterLookup {
     }
 
     /**
-     * Returns why a member with this API version cannot join, or null. Peers that do not respond promptly are skipped,
-     * because they may be down.
+     * Returns the reason why a member with the given API version cannot join the cluster, or null if it can. Peers that
+     * do not respond promptly are skipped, because they may be down.
      */
     @Nullable
     String misfit(String apiVersion) {

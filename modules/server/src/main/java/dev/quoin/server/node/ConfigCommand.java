@@ -18,7 +18,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** Implements {@code quoin config}: prints or checks the configuration of a node with the same arguments. */
+/**
+ * Implements {@code quoin config}, which prints or checks the configuration that a node would have if it were started
+ * with the same arguments.
+ */
 public final class ConfigCommand {
     private static final String CHECK = "--check";
     private static final String YAML = "--yaml";
@@ -28,8 +31,10 @@ public final class ConfigCommand {
     private ConfigCommand() {}
 
     /**
-     * Runs with the arguments after {@code config}: flags of a node, and optionally {@code --check}, {@code --yaml} or
-     * {@code --changed}.
+     * Runs the command.
+     *
+     * @param arguments the arguments after {@code config}: the node's flags, and optionally {@code --check},
+     *     {@code --yaml} or {@code --changed}
      */
     public static void run(
             List<String> arguments, Map<String, String> variables, PluginCatalog plugins, PrintStream out) {
@@ -47,7 +52,8 @@ public final class ConfigCommand {
             NodeOptions options = NodeOptions.of(settings.node());
             Providers providers = Providers.choose(
                     options.plugins(), TracingKeys.provider(settings.node()), settings.chosenByFlag(), plugins);
-            // Plugins loaded just now may have keys that the first pass did not know.
+            // Read the settings again, because the plugins that were just loaded may declare keys that were unknown in
+            // the first pass.
             Settings complete = StartSettings.read(flags, variables, plugins);
             providers.rejectUnusedFlags(complete);
             providers.all().forEach(complete::of);

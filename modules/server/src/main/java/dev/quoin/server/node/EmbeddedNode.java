@@ -71,7 +71,11 @@ public final class EmbeddedNode implements AutoCloseable {
         });
     }
 
-    /** Java throws IllegalCallerException only if it is configured to deny native access; otherwise it warns. */
+    /**
+     * Checks whether a failure was caused by denied native access, and if so, throws an exception that names the
+     * required JVM option. The check looks for IllegalCallerException, which the JVM throws only if it is configured to
+     * deny native access. By default, the JVM only prints a warning.
+     */
     private static void requireNativeAccess(Throwable thrown) {
         for (Throwable cause = thrown; cause != null; cause = cause.getCause()) {
             if (cause instanceof IllegalCallerException) {

@@ -10,16 +10,25 @@ import dev.quoin.api.transport.ApiHandler;
  * notified of fatal errors. The wrapping methods are called once per node, before it starts.
  */
 public interface Embedding {
-    /** Returns the host that the core, the engine and authentication get. */
+    /**
+     * Returns a host, which may wrap the node's own host. The core, the consensus engine and the authenticators use the
+     * returned host.
+     */
     Host host(Host own);
 
-    /** Returns the files that the node and its consensus log get. Storage backends have files of their own. */
+    /**
+     * Returns a disk, which may wrap the node's own disk. The node and its consensus log use the returned disk. Storage
+     * backends bypass it and access their files directly.
+     */
     Disk disk(Disk own);
 
-    /** Returns the links to other members that the core and the engine get. */
+    /**
+     * Returns a peer transport, which may wrap the node's own transport. The core and the consensus engine use the
+     * returned transport.
+     */
     PeerTransport peers(PeerTransport own);
 
-    /** Returns the methods that clients get. */
+    /** Returns the API handler that serves client calls. It may wrap the node's own handler. */
     ApiHandler api(ApiHandler own);
 
     /**

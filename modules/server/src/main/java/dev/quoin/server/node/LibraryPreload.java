@@ -24,7 +24,7 @@ public enum LibraryPreload {
         new CRC32C().update(0);
     }),
 
-    /** Netty with its native part. */
+    /** Netty and its native library. */
     NETWORK(EventLoops::prepare);
 
     @SuppressWarnings("ImmutableEnumChecker") // Each constant owns one thread, which starts at most once.
@@ -42,7 +42,8 @@ public enum LibraryPreload {
         if (!Tuning.of(KnobSettings.ofProcess()).preloadLibraries()) {
             return;
         }
-        // Initialize SLF4J first. It would buffer one thread's messages while another looks for the provider.
+        // Initialize SLF4J before starting the threads. If one of the threads initialized SLF4J, the messages of the
+        // other threads would be buffered until SLF4J had found its provider.
         LoggerFactory.getILoggerFactory();
         for (LibraryPreload part : values()) {
             part.thread.start();

@@ -92,8 +92,8 @@ final class MemberBootstrap implements Supplier<BootstrapPlan> {
     }
 
     /**
-     * Returns the error for a lost data directory. A member must not continue without its votes and acknowledged
-     * entries.
+     * Returns the error for a member that has lost its original data directory. Such a member must not continue,
+     * because it has forgotten how it voted and has lost the entries that it acknowledged.
      */
     static ConfigException stranger(long member) {
         return new ConfigException("member " + Long.toHexString(member)

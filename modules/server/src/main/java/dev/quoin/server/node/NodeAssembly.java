@@ -66,7 +66,10 @@ import org.slf4j.LoggerFactory;
 final class NodeAssembly implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(NodeAssembly.class);
 
-    /** Grace period for in-flight calls at shutdown, which should complete within 1.5 s. */
+    /**
+     * The grace period for in-flight calls at shutdown. It is short because the whole shutdown should complete within
+     * 1.5 s.
+     */
     private static final Duration STOP_GRACE = Duration.ofMillis(300);
 
     /** Timeout for the leadership transfer. A healthy cluster needs a few milliseconds. */
@@ -298,7 +301,7 @@ final class NodeAssembly implements AutoCloseable {
         return node.pages().or(path -> path.equals("/metrics") ? metrics : null).or(debug);
     }
 
-    /** Runs a task, which must not block, once the node can serve. */
+    /** Runs a task once the node is ready to serve clients. The task must not block. */
     void whenReady(Runnable task) {
         node.whenReady(task);
     }
@@ -316,7 +319,10 @@ final class NodeAssembly implements AutoCloseable {
         return node;
     }
 
-    /** Runs a task once this member has learnt that its cluster knows it with another data directory. */
+    /**
+     * Runs a task once this member learns that its data directory ID differs from the ID that the cluster has on
+     * record.
+     */
     void whenDirectoryIdMismatch(Runnable task) {
         node.onDirectoryIdMismatch(task);
     }
@@ -363,7 +369,10 @@ final class NodeAssembly implements AutoCloseable {
         opened.close();
     }
 
-    /** Stops without notifying clients or peers, as much like a crash as a running process allows. */
+    /**
+     * Stops without notifying clients or peers. This simulates a crash as closely as is possible without ending the
+     * process.
+     */
     void abort() {
         transports.forEach(serving -> serving.transport().close());
         opened.close();

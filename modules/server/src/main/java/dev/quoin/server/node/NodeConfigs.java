@@ -22,7 +22,7 @@ final class NodeConfigs {
     /** The etcd version whose API is served. */
     static final String API_VERSION = "3.7.1";
 
-    /** The bytes that a message may have in addition to its request. */
+    /** The number of bytes by which a message may exceed the maximum request size. */
     private static final int MESSAGE_OVERHEAD = 512 * 1024;
 
     private static final Duration BASE_TIMEOUT = Duration.ofSeconds(5);
@@ -68,9 +68,13 @@ final class NodeConfigs {
         return new NodeConfig(member, features);
     }
 
-    /** One and a half election timeouts, in whole ticks: a lease must outlive an election. */
+    /**
+     * Returns the minimum lease TTL, which is 1.5 election timeouts, rounded down to whole heartbeat intervals. A lease
+     * must outlive an election.
+     */
     private static Duration minLeaseTtl(NodeOptions options) {
-        // Duration's multiplication and division use BigDecimal, which adds 10 ms to startup.
+        // Compute with longs, because Duration's multiplication and division use BigDecimal, which adds 10 ms to
+        // startup.
         long electionTicks = options.timing().election().toNanos()
                 / options.timing().heartbeat().toNanos();
         return Duration.ofNanos(Math.multiplyExact(options.timing().heartbeat().toNanos(), 3 * electionTicks / 2));

@@ -31,7 +31,10 @@ import org.slf4j.LoggerFactory;
 public final class NodeProcess {
     private static final Logger LOG = LoggerFactory.getLogger(NodeProcess.class);
 
-    /** Set by the launcher if the JVM writes a file at its exit, as it does when it records for an AOT cache. */
+    /**
+     * True if the JVM must go through its normal shutdown. This is needed if the JVM writes a file on exit, for example
+     * when it records data for an AOT cache. The launcher sets this property.
+     */
     private static final boolean ORDERLY_EXIT = Boolean.getBoolean("quoin.orderly-exit");
 
     private static final long REMOVED_GRACE_SECONDS = 1;
@@ -90,7 +93,10 @@ public final class NodeProcess {
         signal.exitProcess(ORDERLY_EXIT || plugins.hasThirdPartyPlugins());
     }
 
-    /** Runs discovery, which only a member without data needs. */
+    /**
+     * Runs discovery if it is configured and the member has no data yet. Returns the options with any discovered
+     * members.
+     */
     private static NodeOptions discovered(NodeOptions options, PluginCatalog plugins) {
         ClusterSource source = options.joining().source();
         Path log = options.identity().walDir() == null
@@ -110,7 +116,7 @@ public final class NodeProcess {
                 });
     }
 
-    /** Returns whether the node ended because its cluster removed it. */
+    /** Runs the node until it stops. Returns true if it stopped because it was removed from its cluster. */
     private static boolean run(NodeOptions options, Settings settings, Providers providers, StopSignal signal) {
         try (NodeAssembly node = NodeAssembly.start(options, settings, providers)) {
             signal.install();
@@ -120,7 +126,7 @@ public final class NodeProcess {
             node.whenRemoved(() -> removed.complete(null));
             node.whenDirectoryIdMismatch(
                     () -> removed.completeExceptionally(MemberBootstrap.stranger(node.memberId())));
-            // A node that waits for its cluster must be stoppable too.
+            // Also wait for a signal, so that a node can be stopped while it is still waiting for its cluster.
             awaitAny(ready, removed, signal.received());
             List<InetSocketAddress> addresses = ready.isDone() ? node.serve() : List.of();
             if (!addresses.isEmpty()) {

@@ -23,7 +23,7 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** The chosen providers, and the catalog that they are from. */
+/** The selected providers, and the plugin catalog from which they were selected. */
 record Providers(
         StorageBackendProvider backend,
         ConsensusProvider consensus,
@@ -36,11 +36,13 @@ record Providers(
     private static final String NO_AUTH = "none";
 
     /**
-     * Selects providers by name.
+     * Selects providers by name. Some providers can also be selected by setting one of their bare flags, which are
+     * flags without a provider prefix.
      *
      * @param tracing the tracing provider, or null for none
-     * @param byFlag the providers whose bare flags are set. This selects page providers, and authentication providers
-     *     if none is named
+     * @param byFlag the providers for which a bare flag is set. A provider of HTTP pages in this set is always
+     *     selected. An authentication provider in this set is selected only if {@code names} lists no authentication
+     *     provider
      */
     static Providers choose(
             NodeOptions.Chosen names, @Nullable String tracing, Set<String> byFlag, PluginCatalog plugins) {
@@ -59,7 +61,10 @@ record Providers(
                 plugins);
     }
 
-    /** A bare flag also selects a page provider, which is listed with the transports but needs no port. */
+    /**
+     * Returns the named transports, plus the providers of HTTP pages that are in {@code byFlag}. A provider of HTTP
+     * pages counts as a transport, although it needs no port of its own.
+     */
     private static List<String> transports(List<String> named, Set<String> byFlag, PluginCatalog plugins) {
         List<String> all = new ArrayList<>(named);
         if (!byFlag.isEmpty()) {
@@ -72,7 +77,10 @@ record Providers(
         return all;
     }
 
-    /** Keeps only authentication providers, because other kinds of plugin also have bare flags. */
+    /**
+     * Filters the given names, and keeps only the names of authentication providers. The filter is needed because other
+     * kinds of plugin can also have unprefixed flags.
+     */
     private static Set<String> known(Set<String> names, PluginCatalog plugins) {
         return plugins.found().stream()
                 .filter(found -> found.kind() == Kind.AUTH)

@@ -9,7 +9,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.function.ToLongFunction;
 
-/** Registers the metrics that are known only where the node is assembled. */
+/** Registers the metrics whose values are available only to the code that assembles the node. */
 final class ServerMetrics {
     private ServerMetrics() {}
 

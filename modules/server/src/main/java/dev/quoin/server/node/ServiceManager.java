@@ -17,9 +17,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Notifies systemd when the node is ready and when it is stopping. systemd kills a {@code Type=notify} service, such as
- * etcd's, that never reports readiness. Java has no Unix datagram sockets, so this class calls the C library. Nothing
- * is loaded unless {@code NOTIFY_SOCKET} is set.
+ * Notifies systemd when the node is ready and when it is stopping. etcd's service is of {@code Type=notify}, and
+ * systemd kills such a service if it never reports readiness. Java has no Unix datagram sockets, so this class calls
+ * the C library. No native code is loaded unless {@code NOTIFY_SOCKET} is set.
  */
 final class ServiceManager {
     private static final Logger LOG = LoggerFactory.getLogger(ServiceManager.class);
@@ -80,7 +80,10 @@ final class ServiceManager {
         }
     }
 
-    /** A leading {@code @} denotes an abstract socket, which the kernel identifies by a leading zero byte. */
+    /**
+     * Builds the address of a Unix domain socket. A leading {@code @} in the name denotes an abstract socket, and is
+     * replaced by the zero byte that the kernel expects.
+     */
     private static MemorySegment address(Arena arena, String name) {
         byte[] bytes = name.getBytes(UTF_8);
         if (bytes[0] == '@') {

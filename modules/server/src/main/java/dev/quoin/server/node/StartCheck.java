@@ -58,7 +58,7 @@ final class StartCheck {
         options.auth().check(host);
     }
 
-    /** Checks the certificates. Any that a provider generates go to a temporary directory. */
+    /** Checks the certificates. If a provider generates certificates, they are written to a temporary directory. */
     private void certificates(ThreadHost host) {
         Path dir = null;
         try {

@@ -13,8 +13,9 @@ import java.util.Locale;
 import java.util.Map;
 
 /**
- * Reads the configuration with the keys of the loaded plugins. An unknown key loads the bundled plugin that it names.
- * All plugins are loaded only as a last resort before an error is reported.
+ * Reads the configuration, and loads bundled plugins as their keys appear. At first, only the keys of the node and of
+ * the already loaded plugins are known. If a key is unknown, this class loads the bundled plugin that may declare the
+ * key, and tries again. As a last resort before it reports an error, it loads all remaining plugins.
  */
 public final class StartSettings {
     private static final String OURS = "QUOIN_";
@@ -24,7 +25,7 @@ public final class StartSettings {
 
     private StartSettings() {}
 
-    /** The settings of this start. */
+    /** Reads the settings from the arguments, the environment variables and the configuration file. */
     public static Settings read(List<String> arguments, Map<String, String> variables, PluginCatalog plugins) {
         while (true) {
             Settings settings;
@@ -43,7 +44,7 @@ public final class StartSettings {
         }
     }
 
-    /** Returns the last word of an error, which is the key if the error is about an unknown one. */
+    /** Returns the last word of an error message. If the error is about an unknown key, that word is the key. */
     private static String unknownKey(RuntimeException error) {
         String message = String.valueOf(error.getMessage());
         String word = message.substring(message.lastIndexOf(' ') + 1);
@@ -54,12 +55,12 @@ public final class StartSettings {
         return variable.substring(OURS.length()).toLowerCase(Locale.ROOT).replace('_', '-');
     }
 
-    /** Loads a plugin that may declare the flag. Returns false if none is left to load. */
+    /** Loads a plugin that may declare the flag. Returns false if no such plugin remains to be loaded. */
     private static boolean loadOwner(String flag, PluginCatalog plugins) {
         return plugins.loadOwner(flag) || WITH_ETCD_FLAGS.stream().anyMatch(plugins::load);
     }
 
-    /** The plugins, and the listener that transports share. */
+    /** Returns the providers that declare configuration keys: the plugins, and the listener that transports share. */
     private static List<Provider> owners(PluginCatalog plugins) {
         List<Provider> owners = new ArrayList<>(plugins.providers());
         owners.add(NetOptions.KEYS);

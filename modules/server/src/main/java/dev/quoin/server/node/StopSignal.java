@@ -9,8 +9,9 @@ import java.lang.reflect.Proxy;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Waits for SIGTERM or SIGINT. Like etcd, it then exits by raising the same signal with its default action, so that the
- * parent process sees the signal as the cause. A second signal during shutdown halts the process immediately.
+ * Waits for SIGTERM or SIGINT. After shutdown, the process exits as etcd does: it restores the signal's default action
+ * and raises the signal again. The parent process therefore sees that the signal ended the process. A second signal
+ * during shutdown halts the process immediately.
  *
  * <p>This class calls {@code sun.misc.Signal} through reflection, because the compiler warning for a direct call cannot
  * be suppressed. The module must still require {@code jdk.unsupported}.
@@ -20,7 +21,7 @@ final class StopSignal {
     private static final String SIGNAL_CLASS = "sun.misc.Signal";
     private static final String HANDLER_CLASS = "sun.misc.SignalHandler";
 
-    /** A signal, by its name without the {@code SIG} prefix and its number. */
+    /** The name and number of a signal. The name has no {@code SIG} prefix. */
     record Signal(String name, int number) {}
 
     private final CompletableFuture<Signal> received = new CompletableFuture<>();
@@ -93,7 +94,7 @@ final class StopSignal {
      */
     void exitProcess(boolean runHooks) {
         Signal signal = received.join();
-        // The kernel does not let a signal end process 1 by default.
+        // The kernel does not apply a signal's default action to PID 1, so exit normally instead.
         if (ProcessHandle.current().pid() == 1) {
             System.exit(0);
         }
@@ -104,7 +105,7 @@ final class StopSignal {
         System.exit(SIGNAL_EXIT + signal.number());
     }
 
-    /** Calls the C library, because Java raises only signals that it handles. */
+    /** Raises a signal through the C library, because Java can raise only the signals for which it has a handler. */
     @SuppressWarnings("restricted") // The launcher enables native access for this module.
     private static void raise(int number) {
         Linker linker = Linker.nativeLinker();

@@ -71,7 +71,10 @@ public record FoundProvider(Kind kind, Provider provider, String name, String mo
         }
     }
 
-    /** Fails early if the provider lacks an interface method because it was compiled for another API version. */
+    /**
+     * Fails early if the provider lacks an interface method. A method can be missing if the provider was compiled for
+     * another API version.
+     */
     void requireAllMethods() {
         try {
             for (Class<? extends Provider> service : kind.services()) {

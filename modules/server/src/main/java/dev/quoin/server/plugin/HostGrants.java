@@ -3,8 +3,9 @@ package dev.quoin.server.plugin;
 import java.util.List;
 
 /**
- * Opens the JDK-internal packages that storage engines need. JVM flags have no effect on modules in a plugin's layer,
- * so the launcher opens the packages to the host, which opens them to plugins.
+ * Gives plugins access to the JDK-internal packages that storage engines need. JVM flags have no effect on modules in a
+ * plugin's layer. The launcher therefore opens these packages to the server module, and this class opens them to the
+ * plugin modules.
  */
 final class HostGrants {
     private static final List<String> PACKAGES = List.of("java.nio", "sun.nio.ch");

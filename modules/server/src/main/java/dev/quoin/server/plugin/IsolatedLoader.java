@@ -17,7 +17,10 @@ final class IsolatedLoader extends URLClassLoader {
         HostGrants.passOn(getUnnamedModule());
     }
 
-    /** The loader lives as long as the process: the plugin's classes need it. */
+    /**
+     * Loads the plugin's providers. The class loader is never closed, because the plugin's classes need it for as long
+     * as the process runs.
+     */
     @SuppressWarnings("resource")
     static List<FoundProvider> load(PluginLocation plugin) {
         return Services.in(new IsolatedLoader(plugin), plugin.path());

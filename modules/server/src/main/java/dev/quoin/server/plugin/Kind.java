@@ -15,7 +15,7 @@ import java.util.List;
 public enum Kind {
     /** Storage backends. */
     BACKEND("backend", StorageBackendProvider.class),
-    /** The replicated log. */
+    /** Consensus engines, which provide the replicated log. */
     CONSENSUS("consensus", ConsensusProvider.class),
     /** A log that is kept outside the cluster. */
     LOG("log", SharedLogProvider.class),
@@ -42,7 +42,7 @@ public enum Kind {
         this.narrower = narrower;
     }
 
-    /** The flag that chooses a provider of this kind, without dashes. */
+    /** Returns the name of the flag that selects a provider of this kind, without the leading dashes. */
     public String flag() {
         return flag;
     }

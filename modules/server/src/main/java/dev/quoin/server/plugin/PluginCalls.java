@@ -5,13 +5,17 @@ import dev.quoin.api.host.Host;
 import java.util.function.Supplier;
 
 /**
- * Calls plugins with their own class loader as the thread's context class loader. Drivers and client libraries load
- * classes by name through it, and the launcher's loader cannot see a plugin's libraries.
+ * Calls a plugin with the plugin's class loader set as the thread's context class loader. Drivers and client libraries
+ * use the context class loader to load classes by name, and the launcher's class loader cannot see a plugin's
+ * libraries.
  */
 public final class PluginCalls {
     private PluginCalls() {}
 
-    /** Calls a provider. Threads that are started meanwhile have the plugin's loader too. */
+    /**
+     * Calls a provider with its plugin's class loader as the context class loader. Threads that are started during the
+     * call inherit that class loader.
+     */
     public static <T> T in(Provider provider, Supplier<T> call) {
         return in(provider.getClass().getClassLoader(), call);
     }
@@ -27,7 +31,10 @@ public final class PluginCalls {
         }
     }
 
-    /** A host for a provider, whose agents have the plugin's loader whenever they are started. */
+    /**
+     * Returns a host for a provider. Every agent that the returned host starts has the plugin's class loader as its
+     * context class loader, even if the agent is started later.
+     */
     public static Host host(Provider provider, Host host) {
         ClassLoader loader = provider.getClass().getClassLoader();
         return loader == PluginCalls.class.getClassLoader() ? host : new PluginHost(host, loader);

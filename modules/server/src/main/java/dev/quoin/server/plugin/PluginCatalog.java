@@ -16,15 +16,18 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * All discovered providers. Selected bundled plugins are already in the boot layer. Third-party plugins in
- * {@code plugins/} are always loaded, so that their names and flags are known. Other bundled plugins are loaded on
- * demand, so that one that is not selected costs no startup time and cannot prevent a start.
+ * All discovered providers. The bundled plugins that the operator selected are already in the boot layer. Third-party
+ * plugins in {@code plugins/} are always loaded, so that their names and flags are known. The other bundled plugins are
+ * loaded on demand. An unused bundled plugin therefore costs no startup time and cannot make startup fail.
  *
- * <p>An operator's copy of a bundled plugin, which has the same module name, replaces the bundled one. The copy may
- * contain additional libraries, such as a login module for Kafka.
+ * <p>If an operator installs a copy of a bundled plugin with the same module name, the copy replaces the bundled
+ * plugin. The copy may contain additional libraries, such as a login module for Kafka.
  */
 public final class PluginCatalog {
-    /** Replaces the jar path in messages about an embedding program's plugins. */
+    /**
+     * A placeholder that messages show instead of a jar path. It is used for plugins that an embedding program
+     * supplies.
+     */
     private static final Path PROGRAM = Path.of("on the class path");
 
     private final Path home;
@@ -47,11 +50,11 @@ public final class PluginCatalog {
     }
 
     /**
-     * Finds the providers in the boot layer and the third-party plugins.
+     * Finds the providers in the boot layer and in the third-party plugins.
      *
-     * @param home the distribution's folder
-     * @param boot names of the plugin folders that the launcher put on the module path
-     * @throws ConfigException for a plugin that cannot be loaded, and for two with one name
+     * @param home the distribution's directory
+     * @param boot names of the plugin directories that the launcher put on the module path
+     * @throws ConfigException if a plugin cannot be loaded or two have the same name
      */
     public static PluginCatalog open(Path home, Set<String> boot) {
         Map<String, String> defaults = lines(home.resolve("lib/defaults")).stream()
@@ -69,9 +72,9 @@ public final class PluginCatalog {
     }
 
     /**
-     * Finds the providers of a program that embeds a node, which has no distribution or plugin directory.
+     * Finds the providers of a program that embeds a node. Such a program has no distribution or plugin directory.
      *
-     * @param given the program's own providers, which override those with the same name on the path
+     * @param given the program's own providers, which override providers of the same name on the class or module path
      * @param defaults the default plugins, by key
      * @throws ConfigException if a plugin cannot be loaded or two have the same name
      */
@@ -104,7 +107,10 @@ public final class PluginCatalog {
         return Arrays.asList(names.split(",")).contains(plugin.name());
     }
 
-    /** Returns an error that names the plugin that threw an unexpected exception, or null if no plugin did. */
+    /**
+     * Converts an unexpected exception from a plugin into an error that names the plugin. Returns null if the exception
+     * did not come from a plugin.
+     */
     public @Nullable ConfigException fault(Throwable thrown) {
         String misfit = misfit(thrown);
         if (misfit != null) {
@@ -126,8 +132,9 @@ public final class PluginCatalog {
     }
 
     /**
-     * Returns a message if a plugin built for another API version caused the error, otherwise null. For a missing
-     * method, Java throws in the caller, and only the error message names the plugin's class.
+     * Returns a message if the error was caused by a plugin built for another API version, otherwise null. If a plugin
+     * lacks a method, the JVM throws the error in the calling code, so the plugin's class appears in the error message
+     * but not in the stack trace.
      */
     public @Nullable String misfit(Throwable thrown) {
         for (Throwable cause = thrown; cause != null; cause = cause.getCause()) {
@@ -178,7 +185,10 @@ public final class PluginCatalog {
         return true;
     }
 
-    /** Loads the bundled plugin whose name is the flag or its prefix. Returns false if none is left to load. */
+    /**
+     * Loads the bundled plugin whose name equals the flag or is a prefix of the flag. Returns false if no such plugin
+     * remains to be loaded.
+     */
     public boolean loadOwner(String flag) {
         for (String name : shipped) {
             if ((flag.equals(name) || flag.startsWith(name + "-")) && load(name)) {
@@ -266,15 +276,15 @@ public final class PluginCatalog {
         return byKind != 0 ? byKind : one.name().compareTo(other.name());
     }
 
-    /** The providers found. */
+    /** Returns the provider instances, sorted by kind and name. */
     public List<Provider> providers() {
         return found().stream().map(FoundProvider::provider).toList();
     }
 
     /**
-     * The provider of a kind with a name.
+     * Returns the provider with the given kind and name.
      *
-     * @throws ConfigException naming those that exist
+     * @throws ConfigException if there is no such provider; the message lists the available ones
      */
     public <P extends Provider> P choose(Kind kind, Class<P> type, String name) {
         Optional<FoundProvider> known = find(kind, name);

@@ -46,7 +46,10 @@ final class PluginDetails {
         return text.toString();
     }
 
-    /** Authentication and pages are also chosen by their own flags that have no prefix. */
+    /**
+     * Describes how to select the plugin. Authentication and pages plugins can also be selected by setting one of their
+     * own unprefixed flags.
+     */
     private static String choice(FoundProvider plugin) {
         String flag = "--" + plugin.kind().flag() + "=" + plugin.name();
         boolean byFlags = plugin.kind() == Kind.AUTH || plugin.provider() instanceof PagesProvider;

@@ -12,7 +12,10 @@ import java.util.stream.Stream;
 
 /** The plugin directories: the distribution's own, and an optional external one for read-only distributions. */
 public record PluginDirectories(List<Path> directories) {
-    /** Set by the launcher, because plugins must be known before the configuration can be read. */
+    /**
+     * The system property that names the external plugin directory. The launcher sets it, because the plugins must be
+     * known before the configuration can be read.
+     */
     private static final String OTHER = "quoin.plugin-dir";
 
     static PluginDirectories none() {
@@ -38,9 +41,10 @@ public record PluginDirectories(List<Path> directories) {
     }
 
     /**
-     * Rejects a directory that the launcher did not see, because its plugins were not loaded.
+     * Rejects a {@code --plugin-dir} setting that the launcher did not see. The plugins in such a directory have not
+     * been loaded.
      *
-     * @throws ConfigException naming the directory
+     * @throws ConfigException if the launcher did not see the setting; the message names the directory
      */
     public static void requireSeen(ConfigValues node) {
         String given = node.optionalText(NodeKeys.PLUGIN_DIR).orElse("");

@@ -25,7 +25,8 @@ final class PluginFault {
             case UnsatisfiedLinkError library ->
                 "cannot load a native library: " + line(library) + ": put one for " + System.getProperty("os.name")
                         + " on " + System.getProperty("os.arch") + " where the plugin looks for it";
-            // Its other message, "Could not initialize class", hides a failure that was thrown before.
+            // Match the error only if its message is just a class name. The message "Could not initialize class" does
+            // not mean that the class is missing, but that its initialization failed earlier.
             case NoClassDefFoundError missing
             when line(missing).indexOf(' ') < 0 ->
                 "class " + line(missing).replace('/', '.')

@@ -9,8 +9,9 @@ import dev.quoin.api.host.Meters;
 import java.util.random.RandomGenerator;
 
 /**
- * A host that starts agents with a plugin's class loader. A thread inherits the context class loader of its creator,
- * and a plugin may start agents when the core calls it.
+ * A host that starts agents with a plugin's class loader as their context class loader. A plugin may start an agent
+ * while the core is calling the plugin. Without this host, the agent's thread would inherit the context class loader of
+ * the core's thread.
  */
 record PluginHost(Host host, ClassLoader loader) implements Host {
     @Override

@@ -13,11 +13,11 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Loads a plugin into its own module layer above the boot layer, so that its dependencies cannot clash with those of
- * the host or other plugins. Its own modules take precedence over those of the boot layer.
+ * Loads a plugin into its own module layer above the boot layer, so that the plugin's dependencies cannot clash with
+ * those of the host or other plugins. The plugin's modules take precedence over the modules of the boot layer.
  */
 final class PluginLayer {
-    /** The one module that a plugin never brings itself. */
+    /** The API module, which is always taken from the host and never from a plugin. */
     static final String API = "dev.quoin.api";
 
     private PluginLayer() {}
@@ -32,12 +32,14 @@ final class PluginLayer {
             Module module = layer.layer().findModule(name).orElseThrow();
             layer.enableNativeAccess(module);
             HostGrants.passOn(module);
-            // A synthesised descriptor cannot require its siblings, which may require it in turn.
+            // A synthesized descriptor cannot require the plugin's other modules, because that could create a cycle.
+            // Add the read edges here instead.
             if (modules.get(name).descriptor().isAutomatic()) {
                 modules.keySet()
                         .forEach(other -> layer.addReads(
                                 module, layer.layer().findModule(other).orElseThrow()));
-                // A bundled plugin's libraries use those in lib/, such as Netty and SLF4J, which its directory omits.
+                // A bundled plugin's directory omits the libraries that are already in lib/, such as Netty and SLF4J.
+                // The plugin's own libraries depend on them, and must therefore read the boot layer.
                 ModuleLayer.boot().modules().forEach(other -> layer.addReads(module, other));
             }
         }

@@ -33,7 +33,8 @@ record PluginLocation(Path path, List<Path> jars) {
     }
 
     /**
-     * Loads the plugin as modules if a descriptor declares a Quoin provider, otherwise with an isolated class loader.
+     * Loads the plugin. If one of its module descriptors declares a Quoin provider, the plugin is loaded as modules.
+     * Otherwise, it is loaded with an isolated class loader.
      */
     List<FoundProvider> load() {
         requireWhole();
@@ -63,7 +64,10 @@ record PluginLocation(Path path, List<Path> jars) {
         }
     }
 
-    /** Returns the plugin's modules by name. A bundled copy of the API is skipped, because the host's must be used. */
+    /**
+     * Returns the plugin's modules by name. If the plugin includes a copy of the API module, that copy is skipped,
+     * because the host's API module must be used.
+     */
     Map<String, ModuleReference> modules() {
         Map<String, ModuleReference> modules = new LinkedHashMap<>();
         for (Path jar : jars) {

@@ -36,7 +36,10 @@ public final class PluginsCommand {
         out.print(json ? PluginJson.of(named, plugins, home) : PluginDetails.of(named, plugins, home));
     }
 
-    /** Finds plugins by name. A kind prefix distinguishes plugins that share a name, as in {@code quoin assemble}. */
+    /**
+     * Finds plugins by name. The name may be prefixed with a kind, as in {@code quoin assemble}, to distinguish plugins
+     * that share a name.
+     */
     private static List<FoundProvider> named(String name, PluginCatalog plugins) {
         List<FoundProvider> named = plugins.found().stream()
                 .filter(plugin ->

@@ -64,7 +64,10 @@ final class Services {
         return found;
     }
 
-    /** A plugin may name a provider under both of a kind's services. */
+    /**
+     * Returns true if the provider was already found. A plugin may declare the same provider under both service
+     * interfaces of a kind.
+     */
     private static boolean isThere(List<FoundProvider> found, Kind kind, Class<?> type) {
         return found.stream()
                 .anyMatch(other -> other.kind() == kind && other.provider().getClass() == type);
@@ -93,7 +96,8 @@ final class Services {
     }
 
     /**
-     * Translates the path of a boot module, which goes through a file descriptor of the launcher, to its usual path.
+     * Returns the path of a boot module's jar under the distribution's directory. The path needs translating, because
+     * the launcher gives the JVM a path that goes through an open file descriptor in {@code /proc/self/fd}.
      */
     private static Path named(Path jar) {
         if (!jar.startsWith(OPEN_FOLDERS)) {

@@ -10,8 +10,8 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * The services, packages and dependencies of one plugin's modules. A module can use or provide a service only if it
- * requires the module with the service's package, and dependencies must not form a cycle.
+ * Tracks the services, packages and dependencies of one plugin's modules. To use or provide a service, a module must
+ * require the module that contains the service's type. This class allows such a dependency only if it creates no cycle.
  */
 final class Siblings {
     private final Map<String, String> ownerOfPackage = new HashMap<>();
@@ -34,7 +34,7 @@ final class Siblings {
         return dot < 0 ? "" : type.substring(0, dot);
     }
 
-    /** All services that one of them provides or uses. */
+    /** Returns all services that any of the plugin's modules provides or uses. */
     Set<String> services() {
         return services;
     }

@@ -12,9 +12,10 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /**
- * Synthesizes descriptors for jars that have none. As automatic modules they would read the whole boot layer and fail
- * on any package that they duplicate. A synthetic module reads the JDK and the API, and exports and opens all packages.
- * It provides the known services from META-INF/services, and may use every service of its sibling modules and the JDK.
+ * Synthesizes module descriptors for jars that have none. If such jars were loaded as automatic modules, they would
+ * read the whole boot layer and fail on any package that the boot layer also contains. A synthetic module reads the JDK
+ * and the API, and exports and opens all packages. It provides the known services from META-INF/services, and may use
+ * every service of its sibling modules and the JDK.
  */
 final class SyntheticModules {
     private final Collection<ModuleReference> modules;
@@ -76,7 +77,10 @@ final class SyntheticModules {
         return new Renamed(built.build(), automatic);
     }
 
-    /** Returns true if the service type is available. Libraries may provide services of absent libraries. */
+    /**
+     * Returns true if the service type is available. A library may implement a service whose type belongs to a library
+     * that is not installed.
+     */
     private boolean isKnown(String service) {
         String home = Siblings.packageOf(service);
         return jdkPackages.contains(home)

@@ -12,8 +12,8 @@ import java.util.ServiceLoader;
 import java.util.spi.ToolProvider;
 
 /**
- * Loads tools on demand from a subdirectory of {@code lib/}. A tool sees the JDK but not the node's libraries, because
- * it has different libraries with the same names.
+ * Loads tools on demand from a subdirectory of {@code lib/}. A tool sees the JDK but not the node's libraries. This
+ * isolation is needed because a tool's library may have the same name as a different library of the node.
  */
 public final class Tools {
     private Tools() {}
@@ -25,7 +25,8 @@ public final class Tools {
         }
         List<Path> jars = PluginLocation.at(dir).jars();
         URL[] urls = jars.stream().map(Tools::url).toArray(URL[]::new);
-        // Not closed: the tool loads classes for as long as it runs. Both are garbage collected afterwards.
+        // The loader is not closed, because the tool loads classes for as long as it runs. The loader and the tool are
+        // garbage collected afterwards.
         ClassLoader loader = new URLClassLoader("tools", urls, ClassLoader.getPlatformClassLoader());
         return ServiceLoader.load(ToolProvider.class, loader).stream()
                 .map(ServiceLoader.Provider::get)

@@ -65,12 +65,12 @@ public record ToolArguments(Arguments read) {
         return Raw.text(read.flags().text(flag));
     }
 
-    /** The values of a flag that takes several. */
+    /** Returns the values of a multi-valued flag. */
     public List<String> texts(String flag) {
         return read.flags().texts(flag).stream().map(Raw::text).toList();
     }
 
-    /** The value of a number. */
+    /** Returns the value of a numeric flag. */
     public long number(String flag) {
         return read.flags().number(flag);
     }
@@ -93,13 +93,13 @@ public record ToolArguments(Arguments read) {
         }
     }
 
-    /** The file that a flag names, which must be given. */
+    /** Returns the path that a flag names. Fails if the flag is missing. */
     public Path required(String flag) {
         require(flag);
         return Path.of(text(flag));
     }
 
-    /** The file that the tool works on, which must be named. */
+    /** Returns the FILE argument. Fails if it is missing. */
     public Path file() {
         if (read.count() == 0) {
             throw wrong("FILE must be given");

@@ -8,7 +8,8 @@ import java.util.HexFormat;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Compression and archive formats in which snapshots are often stored. Each has a magic number that no database has.
+ * Compression and archive formats in which snapshots are often stored. Each format is recognized by its magic number,
+ * which never matches a database file.
  */
 enum ArchiveFormat {
     GZIP("gzip", 0, "1f8b"),

@@ -12,7 +12,7 @@ import dev.quoin.server.tool.ToolArguments;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/** {@code defrag}: gives the space that a stopped member does not use back to the file system. */
+/** {@code defrag}: releases a stopped member's unused disk space to the file system. */
 final class DefragCommand {
     private DefragCommand() {}
 

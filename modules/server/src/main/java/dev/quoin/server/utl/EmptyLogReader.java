@@ -25,7 +25,7 @@ record EmptyLogReader() implements LogReader {
 
     @Override
     public void forEach(Consumer<LoggedEntry> visitor) {
-        // There is none.
+        // The log has no entries.
     }
 
     @Override

@@ -9,8 +9,8 @@ import dev.quoin.server.config.UsageException;
 import java.io.PrintStream;
 
 /**
- * Determines how a tool reports failure. As {@code quoinutl} or {@code etcdutl} it follows etcdutl, for compatibility
- * with scripts. As {@code quoin utl} it follows the other {@code quoin} commands.
+ * Determines how a tool reports failure. If invoked as {@code quoinutl} or {@code etcdutl}, the tool follows etcdutl,
+ * for compatibility with scripts. If invoked as {@code quoin utl}, it follows the other {@code quoin} commands.
  */
 final class ExitStyle {
     private static final String NAME = System.getenv().getOrDefault("QUOIN_UTL_NAME", "");
@@ -23,12 +23,12 @@ final class ExitStyle {
         return NAME.equals("etcdutl");
     }
 
-    /** Returns true if it was called as {@code quoin utl}. */
+    /** Returns true if the program was invoked as {@code quoin utl}. */
     static boolean isPlain() {
         return NAME.isEmpty();
     }
 
-    /** The name by which it was called. */
+    /** Returns the name under which the program was invoked. */
     static String name() {
         return NAME.isEmpty() ? "quoin utl" : NAME;
     }

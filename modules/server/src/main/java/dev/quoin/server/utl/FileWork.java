@@ -6,7 +6,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.FileSystemException;
 
-/** Work on files. */
+/** An operation on files that may throw an {@code IOException}. */
 @FunctionalInterface
 interface FileWork {
     void run() throws IOException;
@@ -19,7 +19,8 @@ interface FileWork {
     /**
      * Runs the work and converts file errors to one-line messages.
      *
-     * @param call the system call that etcdutl names if it cannot access a file
+     * @param call the name of the system call, such as {@code open}, that appears in etcdutl's message for an
+     *     inaccessible file
      */
     static void done(String call, FileWork work) {
         try {

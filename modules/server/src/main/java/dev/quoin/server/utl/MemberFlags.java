@@ -6,7 +6,7 @@ import dev.quoin.seal.KeySealing;
 import dev.quoin.server.config.EncryptionKeys;
 import dev.quoin.server.tool.ToolArguments;
 
-/** The flags of tools that read or make the data of a member, which may be encrypted. */
+/** Flags shared by the tools that read or create a member's data, including the flags for encrypted data. */
 final class MemberFlags {
     static final Flag DATA_DIR = Flag.string("data-dir", "", "the data directory");
 

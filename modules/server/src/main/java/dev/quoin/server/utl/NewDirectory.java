@@ -12,9 +12,9 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * A directory that is built under a temporary name and then renamed atomically. If the target exists and is empty, it
- * may be a mount point, so the content is built in a hidden subdirectory. Leftovers of an interrupted run are removed
- * by the next run.
+ * A directory that is built under a temporary name and then renamed atomically. If the target already exists as an
+ * empty directory, it may be a mount point. In that case, the content is built in a hidden subdirectory of the target.
+ * Leftovers of an interrupted run are removed by the next run.
  */
 final class NewDirectory implements AutoCloseable {
     private static final String SUFFIX = ".unfinished";

@@ -30,7 +30,9 @@ final class NewMember {
     private final @Nullable Path walDir;
     private final Sealing sealing;
 
-    /** Chooses the member's parts. */
+    /**
+     * Selects the member's backend, consensus engine and encryption, and checks that the target directories are empty.
+     */
     NewMember(PluginCatalog plugins, Path dataDir, ToolArguments given) {
         this.sealing = MemberFlags.sealing(given);
         this.backend = plugins.choose(Kind.BACKEND, StorageBackendProvider.class, given.text("backend"));
@@ -43,7 +45,7 @@ final class NewMember {
         }
     }
 
-    /** The flags of tools that make a member. */
+    /** Returns the flags of the tools that create a member. */
     static Flag[] flags() {
         return new Flag[] {
             Flag.string("wal-dir", "", "directory for the new write-ahead log, if not in the data directory"),
@@ -79,7 +81,7 @@ final class NewMember {
         }
     }
 
-    /** Returns the data directory ID that the peers know for a migrated member, or 0 for a new member. */
+    /** Returns the data directory ID that the peers have on record for a migrated member, or 0 for a new member. */
     private static long life(StorageBackend store, long member) {
         try (ReadView view = store.openView()) {
             return ClusterTable.directoryId(view, member);

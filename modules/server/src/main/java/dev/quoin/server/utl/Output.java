@@ -11,11 +11,11 @@ import java.util.List;
 import java.util.Locale;
 import java.util.stream.Collectors;
 
-/** Prints a row of values in one of the forms that etcdutl has. */
+/** Prints a row of values in one of etcdutl's output formats. */
 final class Output {
     private static final String FORM = "write-out";
 
-    /** Chooses the form. */
+    /** The flag that selects the output format. */
     static final Flag FLAG =
             Flag.string(FORM, "simple", "simple, json, table or fields").letter("w");
 

@@ -22,7 +22,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /**
- * {@code snapshot restore}: makes a member of a new cluster from a snapshot. Flags, defaults and texts are etcdutl's.
+ * {@code snapshot restore}: creates a member of a new cluster from a snapshot. Flags, defaults and messages match
+ * etcdutl's.
  */
 final class RestoreCommand {
     private final ToolContext with;

@@ -20,7 +20,7 @@ final class SnapshotInput {
 
     private SnapshotInput() {}
 
-    /** Opens a snapshot. It is decrypted as it is read, and never written in clear. */
+    /** Opens a snapshot. An encrypted snapshot is decrypted as it is read; the plaintext is never written to disk. */
     static DiskFile open(Path file, ToolArguments given) throws IOException {
         Path keys = given.path(KEYS);
         if (Files.isDirectory(file)) {
@@ -43,7 +43,10 @@ final class SnapshotInput {
         }
     }
 
-    /** Rejects a compressed file. If invoked as etcdutl, skips the check so that etcdutl's error is reported later. */
+    /**
+     * Rejects a compressed file. If the tool was invoked as etcdutl, this check is skipped, so that the file fails
+     * later with the same error as in etcdutl.
+     */
     private static void requireUnpacked(Path file, DiskFile opened) throws IOException {
         String format = ExitStyle.isEtcds() ? null : ArchiveFormat.format(opened);
         if (format != null) {

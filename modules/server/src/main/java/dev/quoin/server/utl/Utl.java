@@ -48,7 +48,7 @@ public final class Utl {
         if (command.action() != null || given.on("help") || ExitStyle.isPlain()) {
             given.run(out);
         } else {
-            // etcdutl does not treat this as an error.
+            // etcdutl does not treat a missing subcommand as an error.
             out.println(Usage.line(ExitStyle.name(), command));
         }
     }

@@ -1,4 +1,4 @@
-/** The offline tools, {@code quoin utl}: they work on data directories that no node uses. */
+/** The offline tools of {@code quoin utl}, which work on the data directories of stopped members. */
 @NullMarked
 package dev.quoin.server.utl;
 

@@ -53,7 +53,8 @@ class PolicyFileTest {
 
     @ParameterizedTest
     @CsvSource({
-        // A range is recorded when it touches the keys, and left out when it touches no others.
+        // A rule that records a prefix matches any range that overlaps the prefix. A rule that excludes a prefix
+        // matches only ranges that lie entirely within it.
         "/a, /z, true, true",
         "/events/, /events0, true, false",
         "/events/1, /events/2, true, false",

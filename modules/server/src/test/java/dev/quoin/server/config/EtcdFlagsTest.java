@@ -68,7 +68,7 @@ class EtcdFlagsTest {
         return "| `--" + name + "` | " + (idle == null ? "refused, as by etcd 3.7" : idle) + " |\n";
     }
 
-    /** Names and defaults. */
+    /** Returns etcd's flag names, mapped to their default values. */
     private static Map<String, String> etcd() throws IOException {
         try (InputStream in = EtcdFlagsTest.class.getResourceAsStream("etcd-flags.tsv")) {
             List<String> lines = new String(in.readAllBytes(), StandardCharsets.UTF_8)

@@ -104,7 +104,10 @@ class LauncherTest {
         }
     }
 
-    /** In MiB: the budget, then heap, store, messages, answers and java itself. */
+    /**
+     * The columns are the memory setting, the resulting budget, and its split into heap, store, messages, responses and
+     * JVM overhead. Sizes are in MiB.
+     */
     @ParameterizedTest
     @CsvSource({
         "192MiB, 192, 72 24 12 12 72",
@@ -119,7 +122,7 @@ class LauncherTest {
                 .containsExactly((budget + " " + split).split(" "));
     }
 
-    /** Sizes in MiB; the control group inside may have more than the one around it. */
+    /** Sizes are in MiB. The inner cgroup may have a higher limit than its parent. */
     @ParameterizedTest
     @CsvSource({
         "65536, max, max, 2048",

@@ -7,7 +7,7 @@ import org.junit.jupiter.api.Test;
 
 /** Tests name completion with the resolver's search list. */
 class SearchListTest {
-    /** The file of a pod. */
+    /** The search list from the {@code resolv.conf} of a Kubernetes pod. */
     private static final SearchList POD = SearchList.of(List.of(
             "# made by the kubelet",
             "search default.svc.cluster.local svc.cluster.local. cluster.local",

@@ -11,7 +11,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Remembers the commands in memory, and lets others wait for a number of them. */
+/** A state machine that keeps the applied commands in memory and lets a test wait until a given number are applied. */
 final class CountingMachine implements StateMachine {
     private final List<String> commands = new ArrayList<>();
     private Membership membership = Membership.empty();

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The consensus engine on real threads and real files. The time limit only ends a test that hangs. */
+/** Tests the consensus engine on real threads and real files. The timeout only guards against hangs. */
 @Timeout(120)
 class RaftOnThreadsTest {
     private static final int PRODUCERS = 3;

@@ -95,8 +95,8 @@ class ThreadHostTest {
     }
 
     /**
-     * Many short sleeps against many producers: a lost wakeup would hang, a lost or repeated task would show in the
-     * sum.
+     * Many producers submit tasks to an agent that often sleeps briefly. A lost wakeup would hang the test, and a lost
+     * or repeated task would change the sum.
      */
     @Test
     void losesNoWakeupAndNoTask() throws Exception {
@@ -208,7 +208,7 @@ class ThreadHostTest {
                 new ThreadHost(new dev.quoin.server.metrics.PrometheusMeters(false), new FileDisk(), code -> {
                     codes.add(code);
                     halted.countDown();
-                    // The real one does not return either.
+                    // Block forever, because the real halt function does not return either.
                     await(new CountDownLatch(1));
                 });
         List<String> thrown = Collections.synchronizedList(new ArrayList<>());

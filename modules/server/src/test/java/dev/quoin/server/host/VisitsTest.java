@@ -109,7 +109,7 @@ class VisitsTest {
         assertThat(ran).hasValue(1);
     }
 
-    /** The counts are plain fields: two batches of one agent at once would lose some. */
+    /** The counters are not synchronized, so increments would be lost if two batches of one agent ran concurrently. */
     @Test
     void noTaskIsLostOrRunsOutOfOrder() throws Exception {
         int trips = 100_000;

@@ -130,7 +130,7 @@ class LoggingTest {
             LOG.info(text);
         }
         assertThat(Files.size(dir.resolve("log"))).isLessThan(2 << 20);
-        // They are compressed, and the older ones removed, in the background.
+        // Rotated files are compressed, and the older ones removed, in the background.
         while (!formerFiles().matches("log-[-0-9T]+\\.[0-9]{3}\\.gz")) {
             Thread.onSpinWait();
         }

@@ -64,7 +64,7 @@ class PrometheusMetersTest {
                 .contains("role_sizes_bucket{role=\"le=\",le=\"1\"} 1\n", "sizes_bucket{le=\"+Inf\"} 1\n");
     }
 
-    /** Alerts on slow links read round trips. */
+    /** The peer round-trip histogram is always exported, because alerts for slow links depend on it. */
     @Test
     void onlyCallLatencyRequiresExtensiveMetrics() {
         PrometheusMeters extensive = new PrometheusMeters(true);

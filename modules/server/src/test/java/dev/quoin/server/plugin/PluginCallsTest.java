@@ -9,7 +9,10 @@ import java.net.URLClassLoader;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
-/** Libraries of a plugin look for their parts by the class loader of the thread. */
+/**
+ * Tests calls into plugins. A plugin's libraries use the thread's context class loader to find their classes and
+ * resources.
+ */
 class PluginCallsTest {
     @Test
     void setsAndRestoresContextClassLoader() throws Exception {

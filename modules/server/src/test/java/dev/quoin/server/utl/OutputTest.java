@@ -8,7 +8,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** The forms of etcdutl's output. */
+/** Tests the etcdutl output formats. */
 class OutputTest {
     private static String printed(String form) {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();

@@ -24,7 +24,8 @@ public final class AuthHarness implements AutoCloseable {
     AuthHarness(AuthSubject subject, Path folder) throws IOException {
         this.subject = subject;
         this.folder = Files.createDirectories(folder.resolve("files"));
-        // Set the simulated clock to the real time, because certificates are issued for the real time.
+        // Set the simulated clock to the real time, because the validity periods of the certificates are based on the
+        // real time.
         host.skewWallClock(System.currentTimeMillis() - host.clock().wallMillis());
         authenticator = open(subject.configuration(this.folder));
     }

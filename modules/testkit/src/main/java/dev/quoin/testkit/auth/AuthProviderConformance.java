@@ -7,8 +7,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * The conformance kit for authentication providers. Extend it and name the provider. The interfaces hold the tests, by
- * subject; {@code docs/spi/transports.md} has the rules.
+ * The conformance kit for authentication providers. Extend it and supply the provider under test. The tests are in the
+ * implemented interfaces, grouped by topic; {@code docs/spi/transports.md} specifies the rules.
  */
 public abstract class AuthProviderConformance
         implements AuthSubject, OpeningCases, IdentityCases, MaterialCases, ReloadCases, LoginCases {

@@ -16,15 +16,24 @@ public interface AuthSubject {
     /** Returns the provider under test. */
     AuthProvider provider();
 
-    /** Returns a valid configuration, by key, and writes the files that it names into the initially empty directory. */
+    /**
+     * Returns a valid configuration as a map from key to value. If the configuration refers to files, this method also
+     * creates them in {@code folder}, which is initially empty.
+     */
     Map<String, String> configuration(Path folder) throws IOException;
 
-    /** Returns credentials that the provider recognizes with that configuration, mapped to the expected user names. */
+    /**
+     * Returns a map from credentials to the expected user names. The provider must recognize these credentials when it
+     * is opened with {@link #configuration}.
+     */
     default Map<Credentials, String> known(Path folder) throws IOException {
         return Map.of();
     }
 
-    /** Returns credentials that the provider must not recognize, in addition to the kit's own invalid tokens. */
+    /**
+     * Returns credentials that the provider must not recognize. The kit tests them in addition to its own invalid
+     * tokens.
+     */
     default List<Credentials> strangers(Path folder) throws IOException {
         return List.of();
     }

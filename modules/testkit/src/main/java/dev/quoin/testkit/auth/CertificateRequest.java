@@ -93,7 +93,10 @@ public final class CertificateRequest {
         return issue(new KeyUsage(KeyUsage.digitalSignature), false);
     }
 
-    /** Issues the certificate as an intermediate CA, whose key usage limits that of the certificates it issues. */
+    /**
+     * Issues the certificate as an intermediate CA. If the CA is restricted to server or client authentication, the
+     * restriction also applies to the certificates that it issues.
+     */
     public Authority issueAuthority() {
         IssuedCertificate issued = issue(new KeyUsage(KeyUsage.keyCertSign | KeyUsage.cRLSign), true);
         return new Authority(authority, issued.certificate(), issued.key());

@@ -49,7 +49,10 @@ interface IdentityCases extends AuthCases {
         });
     }
 
-    /** The core attributes a user to a token only if the provider reports the token as the method. */
+    /**
+     * The core treats a user as authenticated by token only if the provider reports that the identity came from a
+     * token.
+     */
     @Test
     default void whetherATokenOrACertificateNamesTheUserIsTold() throws IOException {
         harness().subject().known(harness().folder()).keySet().stream()

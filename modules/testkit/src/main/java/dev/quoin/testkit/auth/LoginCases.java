@@ -20,9 +20,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Tests that a node admits exactly the users that the provider recognizes by token. Skipped without {@code quoin-junit}
- * on the test path, and for providers that do not support tokens. A provider's test implements it in addition to
- * {@link AuthProviderConformance}.
+ * Tests that a node admits exactly the users that the provider recognizes by token. The tests are skipped if
+ * {@code quoin-junit} is not on the test path or the provider does not support tokens. A test class that extends
+ * {@link AuthProviderConformance} inherits these tests.
  */
 public interface LoginCases extends AuthSubject {
     /** The header in which HTTP clients send the token. */

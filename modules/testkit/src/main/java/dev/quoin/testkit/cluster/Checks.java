@@ -20,7 +20,7 @@ import java.util.function.BiConsumer;
 
 /** Runs all safety checks on a running cluster, using the events that its members report. */
 final class Checks implements Violations {
-    /** States are compared at multiples of this index, if a member's apply batch ends there. */
+    /** Member states are compared whenever an apply batch ends at an index that is a multiple of this value. */
     private static final long STATE_EVERY = 4;
 
     private final Simulation simulation;
@@ -64,7 +64,10 @@ final class Checks implements Violations {
                         + ledger.store().revision() + ": " + oneLine(request));
     }
 
-    /** Checks that a member that has applied its whole log uses the configuration in its store for quorums. */
+    /**
+     * Checks that a member's consensus engine uses the same configuration as its store, once the member has applied its
+     * whole log.
+     */
     void configuration(ClusterMember member) {
         ConsensusStatus status = member.running().status();
         if (status.appliedIndex() == status.lastIndex()) {

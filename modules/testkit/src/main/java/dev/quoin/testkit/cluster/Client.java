@@ -68,7 +68,8 @@ abstract class Client {
     }
 
     /**
-     * Sends a request and continues after the response or a timeout. A late response is still passed to the callback.
+     * Sends a request, and schedules the next operation after the response or a timeout. A late response is still
+     * passed to the callback.
      */
     final void send(ClusterMember member, EtcdMethods method, Message request, Consumer<Reply> onReply) {
         world.trace.add(name, () -> "to " + member.name() + ": " + method + " " + Checks.oneLine(request));

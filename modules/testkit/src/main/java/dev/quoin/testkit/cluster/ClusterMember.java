@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 
 /** A simulated member: a machine that runs one process at a time. */
 final class ClusterMember {
-    /** The role of the event loop that handles client calls. */
+    /** The agent role of the event loop that handles client calls. */
     static final String LOOP = "client-loop";
 
     private static final int LOOP_INBOX = 1 << 14;
@@ -100,8 +100,9 @@ final class ClusterMember {
     }
 
     /**
-     * Returns true if this process writes incoming snapshots to files instead of staging them. Any restart may upgrade
-     * the member to staging, and the new process must then install a file that the old one left.
+     * Returns true if this process writes incoming snapshots to files instead of staging them in the store. On any
+     * restart, the simulator may upgrade the member to a version that stages snapshots. The new process must then
+     * install any snapshot file that the old process left.
      */
     boolean spoolsSnapshots() {
         return spoolsSnapshots;

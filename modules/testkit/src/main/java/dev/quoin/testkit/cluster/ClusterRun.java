@@ -115,7 +115,8 @@ public final class ClusterRun {
         world.members.forEach(roster::start);
         if (world.scenario == Scenario.SLOW_LINKS) {
             world.simulation.runUntil("all members are ready", this::isServing, TIMEOUT);
-            // A follower's read takes about a second: two round trips with five members, and one with three.
+            // Choose the latency so that a follower's read takes about a second. The read needs two round trips with
+            // five members, and one with three.
             world.network.setLatency(Duration.ofMillis(random.nextInt(200, 300) * (founders == 5 ? 1L : 2L)));
         }
         startClients();
@@ -143,7 +144,10 @@ public final class ClusterRun {
         };
     }
 
-    /** Pauses all members and clients for the checkpoint interval. Unlike idle time with heartbeats, this is free. */
+    /**
+     * Pauses all members and clients for the lease checkpoint interval. Paused members send no heartbeats, so the
+     * interval takes almost no real time to simulate.
+     */
     private void skipToCheckpoint() {
         world.simulation.runUntil("all members are ready", this::isServing, TIMEOUT);
         world.simulation.runFor(Duration.ofSeconds(1));
@@ -231,7 +235,7 @@ public final class ClusterRun {
         if (!members.stream().allMatch(ClusterMember::isReady)) {
             return false;
         }
-        // An engine may skip indexes, so the last index of a log may not have been applied by any member.
+        // An engine may skip indexes, so the log's last index may be higher than that of the last entry in the ledger.
         long last = members.getFirst().running().status().lastIndex();
         return last >= world.checks.ledger.lastIndex()
                 && members.stream()

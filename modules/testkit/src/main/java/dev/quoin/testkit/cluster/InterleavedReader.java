@@ -7,8 +7,9 @@ import dev.quoin.protocol.rpc.RangeResponse;
 import java.util.random.RandomGenerator;
 
 /**
- * Reads all keys of a member between two transactions of a large request or a compaction. The simulator otherwise runs
- * whole tasks, so no reader would ever meet a partly committed revision. Runs inside the writer's task.
+ * Reads all keys of a member while a large request or a compaction is in progress. Such an operation uses several store
+ * transactions, and the read runs between two of them, inside the writer's task. The simulator runs each task to
+ * completion, so without this class no reader would ever see a partly committed revision.
  */
 final class InterleavedReader implements Runnable {
     private static final RangeRequest ALL_KEYS = RangeRequest.newBuilder()

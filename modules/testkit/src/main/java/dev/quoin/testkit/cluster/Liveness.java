@@ -26,7 +26,7 @@ final class Liveness {
 
     private record Success<T>(T request, Reply reply) {}
 
-    /** @param fault describes the lasting fault in the message of a violation */
+    /** @param fault a description of the lasting fault, for use in violation messages */
     Liveness(World world, String fault) {
         this.world = world;
         this.fault = fault;

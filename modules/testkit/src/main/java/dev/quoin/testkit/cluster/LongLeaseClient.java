@@ -10,8 +10,9 @@ import dev.quoin.testkit.history.LeaseHistory;
 import java.time.Duration;
 
 /**
- * Holds one lease that outlives the checkpoint interval by a few seconds. It renews the lease once after the
- * checkpoint, and from then on checks the remaining time. A second renewal would repair a wrong expiry time.
+ * Holds one lease that outlives the checkpoint interval by a few seconds. The client renews the lease once after the
+ * checkpoint. From then on, the client only checks the remaining time. It does not renew again, because a second
+ * renewal would overwrite a wrong expiry time before the check could detect it.
  */
 final class LongLeaseClient extends LeaseClient {
     /** The interval at which a leader checkpoints leases, as in etcd. */

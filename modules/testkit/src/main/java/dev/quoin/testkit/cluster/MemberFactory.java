@@ -23,7 +23,7 @@ public interface MemberFactory {
 
     /**
      * Returns true if the agents with this role serve reads or watches and never wait for the store's writer. The
-     * simulator runs them between the transactions of one request.
+     * simulator runs such agents between the store transactions of a single request.
      */
     default boolean isLockFreeReader(String role) {
         return false;
@@ -32,7 +32,7 @@ public interface MemberFactory {
     /**
      * Opens the components of a new member process without starting them.
      *
-     * @param site the machine, whose host the process must use for all threads, time and I/O
+     * @param site the machine; the process must use the machine's host for all threads, time and I/O
      * @param tap wraps the state machine before it is passed to the consensus engine
      */
     RunningMember open(MemberSite site, UnaryOperator<StateMachine> tap);

@@ -68,8 +68,8 @@ public final class MemberSite {
     }
 
     /**
-     * Returns the other members that a joining member discovers before its first start. Later calls return an empty
-     * list, because a restarted process reads the members from disk.
+     * Returns the other members that a joining member discovers before its first start. Only the first call returns
+     * them. Later calls return an empty list, because a restarted process reads the members from disk.
      */
     public List<KnownPeer> takeKnown() {
         List<KnownPeer> taken = known;
@@ -92,7 +92,10 @@ public final class MemberSite {
         return network;
     }
 
-    /** Returns the medium for storage backends that guarantee no more than the storage contract requires. */
+    /**
+     * Returns the machine's in-memory storage medium. Backends that use it provide only the minimum guarantees of the
+     * storage contract.
+     */
     public MemoryMedium medium() {
         return medium;
     }

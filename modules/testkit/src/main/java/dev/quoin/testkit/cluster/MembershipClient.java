@@ -8,8 +8,8 @@ import dev.quoin.protocol.rpc.MoveLeaderRequest;
 import java.util.List;
 
 /**
- * A client that adds, promotes and removes members, and transfers leadership. The {@link Roster} learns the outcome
- * from the log.
+ * A client that adds, promotes and removes members, and transfers leadership. The {@link Roster} learns the outcome of
+ * each change from the log.
  */
 final class MembershipClient extends Client {
     private static final int MAX_VOTERS = 5;
@@ -55,7 +55,8 @@ final class MembershipClient extends Client {
     }
 
     /**
-     * Adds a learner, promotes it and removes it. The leader stays: a follower may not learn of its leader's removal.
+     * Takes the next step in a cycle: add a learner, promote it, then remove the voter that is not the leader. The
+     * leader is never removed, because the remaining follower might not learn of the removal.
      */
     private void alternate(List<Long> learners) {
         ClusterMember leader = world.leader();

@@ -11,8 +11,8 @@ import java.util.Set;
 import java.util.random.RandomGenerator;
 
 /**
- * Injects faults into links, machines and processes. Each seed selects a subset of the faults, because a few at a time
- * reach deeper states than all at once.
+ * Injects faults into links, machines and processes. Each seed enables only some kinds of fault, because a run with a
+ * few kinds reaches deeper states than a run with all of them.
  */
 final class Nemesis {
     private static final long MAX_SYNC_NANOS = 5_000_000;
@@ -147,7 +147,7 @@ final class Nemesis {
             }
             case CLOCK -> member.site().host().skewWallClock(random.nextInt(-2000, 2000));
             case STALLED_SYNC -> stallSyncs(random.nextBoolean() ? member : world.leaderOr(member));
-            // A sole voter's stall must stay too short to move leadership; see MembershipClient.
+            // In the SOLE_VOTER scenario, keep the stall too short to cause a leadership change; see MembershipClient.
             case LAGGING_APPLY ->
                 threads.lagApply(
                         random.nextBoolean() ? member : world.leaderOr(member),

@@ -23,8 +23,8 @@ final class ObservedMachine implements StateMachine {
     /**
      * Wraps a state machine.
      *
-     * @param spoolsSnapshots whether to hide that the state machine can stage snapshots, so that the engine writes them
-     *     to files first
+     * @param spoolsSnapshots if true, the wrapper hides the state machine's support for staging snapshots. The engine
+     *     then writes each incoming snapshot to a file first
      */
     ObservedMachine(StateMachine machine, Observer observer, boolean spoolsSnapshots) {
         this.machine = machine;

@@ -16,8 +16,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Tracks the cluster's membership, as seen by the first member to apply each change. It also acts as the operator, who
- * starts the machines of new members and shuts down those of removed members.
+ * Tracks the cluster's membership. A change is recorded as soon as the first member applies it. This class also acts as
+ * the operator: it starts the machines of new members and shuts down the machines of removed members.
  */
 final class Roster {
     private static final Pattern FIRST_URL = Pattern.compile("\"peerURLs\":\\[\"([^\"]+)\"");
@@ -97,7 +97,10 @@ final class Roster {
         return new KnownPeer(change.memberId(), url.getHost(), url);
     }
 
-    /** Returns the first peer URL in a change's context, which is a member as protobuf or as etcd's JSON. */
+    /**
+     * Returns the first peer URL in the context of a membership change. The context describes the member, either as
+     * protobuf or as etcd's JSON.
+     */
     private static String firstUrl(byte[] context) {
         Matcher json = FIRST_URL.matcher(new String(context, StandardCharsets.UTF_8));
         if (json.find()) {

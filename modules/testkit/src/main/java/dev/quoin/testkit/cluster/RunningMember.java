@@ -25,8 +25,8 @@ public interface RunningMember extends AutoCloseable {
     void whenRemoved(Runnable task);
 
     /**
-     * Transfers leadership if this member is the leader and a successor is available. Runs {@code done} when finished,
-     * which may never happen.
+     * Transfers leadership if this member is the leader and a successor is available. Runs {@code done} when finished.
+     * The transfer may never finish, in which case {@code done} is not run.
      */
     void handOver(Runnable done);
 

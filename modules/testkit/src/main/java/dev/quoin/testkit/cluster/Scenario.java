@@ -13,11 +13,17 @@ public enum Scenario {
     LARGE_REQUESTS,
     /** Last digit 4: one member fails permanently, and the others must keep serving. */
     FAULTY_MEMBER,
-    /** Last digit 5: all links become slow and stay slow, and every voter must serve. */
+    /** Last digit 5: all links become slow and stay slow, and every voter must keep serving requests. */
     SLOW_LINKS,
-    /** Last digit 6: leases with checkpoints are renewed while members with a lagging store become leader. */
+    /**
+     * Last digit 6: clients renew checkpointed leases while leadership moves to members whose store lags behind the
+     * log.
+     */
     LONG_LEASES,
-    /** Last digit 7: snapshots overtake a lagging apply thread while the membership changes often. */
+    /**
+     * Last digit 7: snapshots arrive while a lagging apply thread still has earlier entries to apply, and the
+     * membership changes often.
+     */
     OVERTAKING_SNAPSHOTS,
     /** Last digit 8: a member is asked to lead before it has installed a snapshot. */
     INSTALLING_LEADER,
@@ -39,8 +45,8 @@ public enum Scenario {
     }
 
     /**
-     * Returns true if the members of a run start by writing incoming snapshots to files, as earlier releases did. This
-     * holds for 25% of the seeds of each scenario. In the other seeds, members stage snapshots from the start.
+     * Returns true if, for this seed, members initially write incoming snapshots to files, as earlier releases did.
+     * This holds for 25% of the seeds of each scenario. With the other seeds, members stage snapshots from the start.
      */
     public static boolean startsWithSnapshotFiles(long seed) {
         return new Simulation(seed).random("snapshot files").nextInt(4) == 0;

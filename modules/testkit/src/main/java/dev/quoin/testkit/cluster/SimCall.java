@@ -70,7 +70,10 @@ final class SimCall extends MemoryCall {
         return ended;
     }
 
-    /** Allocates a heap buffer. The simulator needs many buffers, and those of real transports cost more. */
+    /**
+     * Allocates a heap buffer. The buffers that real transports use would be too expensive to allocate, because the
+     * simulator needs so many.
+     */
     @Override
     public ByteBuffer allocate(int size) {
         return ByteBuffer.allocate(size);

@@ -5,7 +5,7 @@ import dev.quoin.protocol.rpc.MoveLeaderRequest;
 import java.time.Duration;
 import java.util.random.RandomGenerator;
 
-/** Makes single threads of a member lag while its other threads keep running. */
+/** Delays individual threads of a member while its other threads keep running. */
 final class ThreadFaults {
     private final World world;
     private final RandomGenerator random;
@@ -41,7 +41,10 @@ final class ThreadFaults {
         });
     }
 
-    /** Isolates the leader while no follower applies, so that its successor starts with a store that lacks entries. */
+    /**
+     * Isolates the leader while the followers' apply threads are suspended, so that the next leader starts with
+     * unapplied entries.
+     */
     void electLaggingFollower() {
         ClusterMember leader = world.leader();
         if (leader == null) {

@@ -11,8 +11,8 @@ import dev.quoin.testkit.history.WatchHistory;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A client that watches keys from the first revision on, and sometimes reads slowly. It resumes on another member when
- * its stream ends, and also at random.
+ * A client that watches keys from the first revision on, and sometimes reads slowly. The client resumes its watch on
+ * another member when its stream ends. It also switches members at random times.
  */
 final class WatchClient extends Client {
     private static final KeySpan[] SPANS = {

@@ -24,7 +24,9 @@ public final class Chaos {
     private int commands;
     private int reads;
 
-    /** Prepares fault injection for a running cluster. Members that restart get random values for their knobs. */
+    /**
+     * Prepares fault injection for a running cluster. Members that restart get random values for their tuning settings.
+     */
     public Chaos(SimCluster cluster) {
         this.cluster = cluster;
         this.simulation = cluster.simulation();

@@ -5,9 +5,9 @@ import dev.quoin.testkit.host.Simulation;
 import java.util.Map;
 
 /**
- * The conformance kit for consensus engines with several members, with and without faults. The interfaces group the
- * tests by subject. The system properties {@code quoin.sim.seeds} and {@code quoin.sim.first-seed} set the number of
- * random fault runs and the first seed.
+ * The conformance kit for consensus engines in a multi-member cluster, with and without faults. The tests are in the
+ * implemented interfaces, grouped by topic. The system properties {@code quoin.sim.seeds} and
+ * {@code quoin.sim.first-seed} set the number of random fault runs and the first seed.
  */
 public abstract class ClusterConformance
         implements ReplicationCases, LeadershipCases, CatchUpCases, ReconfigurationCases {
@@ -19,15 +19,16 @@ public abstract class ClusterConformance
 
     /**
      * Returns the provider for the members of one cluster. If the engine needs a service, such as an external log,
-     * override this method to create it in the cluster's simulation, where all members share it.
+     * override this method to create the service in the given simulation. All members of the cluster then share the
+     * service.
      */
     protected ConsensusProvider provider(Simulation simulation) {
         return provider();
     }
 
     /**
-     * Returns the engine's configuration. It must retain so few log entries that a member that misses 300 commands
-     * needs a snapshot.
+     * Returns the engine's configuration. The configuration must keep the retained log short: a member that has missed
+     * 300 commands must need a snapshot to catch up.
      */
     protected abstract Map<String, String> config();
 

@@ -5,9 +5,9 @@ import dev.quoin.testkit.host.Simulation;
 import java.util.Map;
 
 /**
- * The conformance kit for consensus engines with a single member. Extend it, supply the provider, and run it with
- * JUnit. The interfaces group the tests by subject, and {@code docs/spi/consensus.md} states the rules.
- * {@link ClusterConformance} tests several members.
+ * The conformance kit for consensus engines in a single-member cluster. Extend it, supply the provider, and run it with
+ * JUnit. The tests are in the implemented interfaces, grouped by topic, and {@code docs/spi/consensus.md} states the
+ * rules. {@link ClusterConformance} tests multi-member clusters.
  */
 public abstract class ConsensusConformance
         implements SingleMemberCases, LogCases, SealingCases, ChangeCases, RefusalCases, NodeCases {
@@ -19,7 +19,8 @@ public abstract class ConsensusConformance
 
     /**
      * Returns the provider for the members of one cluster. If the engine needs a service, such as an external log,
-     * override this method to create it in the cluster's simulation, where all members share it.
+     * override this method to create the service in the given simulation. All members of the cluster then share the
+     * service.
      */
     protected ConsensusProvider provider(Simulation simulation) {
         return provider();

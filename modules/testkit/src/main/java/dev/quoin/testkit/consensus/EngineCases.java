@@ -69,8 +69,8 @@ public interface EngineCases {
     }
 
     /**
-     * Writes and compacts the log, so that stopped members need a snapshot afterwards. Proposes {@code count} commands,
-     * plus one more after every 20.
+     * Proposes commands and compacts the log, so that stopped members need a snapshot afterwards. Proposes
+     * {@code count} commands, plus an extra one after every 20.
      */
     static void writeAndCompact(SimCluster cluster, SimMember leader, int count) {
         for (int i = 0; i < count; i++) {

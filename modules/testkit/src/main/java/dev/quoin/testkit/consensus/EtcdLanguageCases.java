@@ -13,8 +13,9 @@ import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
 /**
- * Tests that members that are treated as etcd members follow, lead and catch up like any other. If an engine supports
- * etcd's peer protocol, its conformance class should also implement this interface.
+ * Tests a cluster in which the engine treats some members as etcd members. Those members must follow, lead and catch up
+ * like any other. If an engine supports etcd's peer protocol, its conformance class should also implement this
+ * interface.
  */
 public interface EtcdLanguageCases extends EngineCases {
     @Test

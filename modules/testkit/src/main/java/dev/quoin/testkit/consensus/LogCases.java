@@ -153,7 +153,10 @@ public interface LogCases extends EngineCases {
                 .hasMessageContaining(SimMember.DIRECTORY.toString());
     }
 
-    /** Creates a new log that starts after a member's existing state and holds the later entries of the old log. */
+    /**
+     * Creates a new log for a member's existing state. The new log starts at the state's applied index, and receives
+     * the old log's entries after that index.
+     */
     @Test
     default void aLogBegunFromAStateGoesOn() {
         SimCluster cluster = single(17);
@@ -183,8 +186,8 @@ public interface LogCases extends EngineCases {
     }
 
     /**
-     * Builds a seed from the member's log entries after an index. The last entry appears twice, and the second copy
-     * overrides the first.
+     * Builds the initial content of a new log from the member's log entries after {@code applied}. The last entry is
+     * deliberately included twice, to test that a later entry overrides an earlier one with the same index.
      */
     private LogSeed seed(SimMember member, long applied) {
         List<LoggedEntry> entries = new ArrayList<>();

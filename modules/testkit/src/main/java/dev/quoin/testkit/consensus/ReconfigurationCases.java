@@ -64,7 +64,7 @@ public interface ReconfigurationCases extends EngineCases {
             assertThat(survivor.node().status().membership().voters()).isEqualTo(Set.of(survivor.id()));
             assertThat(survivor.machine().membership())
                     .isEqualTo(survivor.node().status().membership());
-            // This start is forced too, but there are no other members left to remove.
+            // This restart also forces a new cluster, but there are no other members left to remove.
             survivor.stop();
             survivor.start();
             cluster.awaitLeader();

@@ -24,7 +24,10 @@ import java.util.function.Predicate;
  * order, applies one twice, or applies one while a snapshot is being installed.
  */
 public final class RecordingMachine implements StateMachine {
-    /** The prefix added to membership changes and {@link #FORMER} commands that are sent to an etcd member. */
+    /**
+     * The prefix that marks data as converted for an etcd member. The conversion adds this prefix to every membership
+     * change, and to each command that starts with {@link #FORMER}.
+     */
     public static final String FOR_ETCD = "for etcd: ";
     /** The prefix of commands that must be converted before they are sent to an etcd member. */
     public static final String FORMER = "former: ";
@@ -42,7 +45,10 @@ public final class RecordingMachine implements StateMachine {
     private long progress;
     private int snapshotsToDamage;
 
-    /** The state that survives a restart, as of the last {@link RecordingMachine#persist} or installed snapshot. */
+    /**
+     * The state that survives a restart. It is updated by each call to {@link RecordingMachine#persist} and by each
+     * snapshot installation.
+     */
     public static final class Durable {
         private State state = new State(0, 0, Membership.empty(), List.of());
 

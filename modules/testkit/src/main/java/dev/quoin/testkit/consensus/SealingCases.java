@@ -60,8 +60,8 @@ public interface SealingCases extends EngineCases {
     }
 
     /**
-     * Turns encryption on, rotates the key, and turns it off, with a restart for each step. The old key is no longer
-     * needed at the following restart.
+     * Turns encryption on, rotates the key, and turns encryption off, with a restart for each step. After a step, the
+     * next restart must succeed without the old key.
      */
     @Test
     default void aLogFollowsWhatTheDiskWants() {
@@ -95,8 +95,8 @@ public interface SealingCases extends EngineCases {
     }
 
     /**
-     * The kit cannot inspect an external log. The engine must either reject encryption, or work and leave no plaintext
-     * on the local disk.
+     * An engine with an external log must either reject encryption, or run with encryption and leave no plaintext on
+     * the local disk. The test checks only the local disk, because the kit cannot inspect an external log.
      */
     @Test
     default void aLogElsewhereIsSealedTooOrSealingIsRefused() {

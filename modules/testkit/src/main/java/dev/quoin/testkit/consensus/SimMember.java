@@ -87,7 +87,7 @@ public final class SimMember {
         config = texts;
     }
 
-    /** Makes future processes force a new cluster in which this is the only member. */
+    /** Configures future processes to force a new cluster, with this member as its only member. */
     public void forceAlone() {
         bootstrap = new Bootstrap(bootstrap.initialMembers(), SimCluster.change(MemberChange.Kind.ADD_VOTER, id));
     }

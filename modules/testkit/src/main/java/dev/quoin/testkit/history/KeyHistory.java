@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 /** Stores all versions of all keys and the changes of each revision. Nothing is ever discarded. */
 final class KeyHistory {
     private final NavigableMap<String, List<KeyValue>> versions = new TreeMap<>();
-    /** The changes of each revision, starting at 2, because an empty store is at revision 1. */
+    /** The changes of each revision. The list starts at revision 2, because an empty store is at revision 1. */
     private final List<List<Change>> revisions = new ArrayList<>();
 
     long revision() {

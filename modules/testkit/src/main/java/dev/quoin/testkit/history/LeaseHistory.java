@@ -62,7 +62,7 @@ public final class LeaseHistory {
                         + " s, promised until " + until / NANOS + " s");
     }
 
-    /** Records that the first member has applied the end of a lease. */
+    /** Records that a lease has ended. Only the time reported by the first member to apply the revocation is kept. */
     public void ended(long lease, long now) {
         if (ended.putIfAbsent(lease, now) == null) {
             Long until = promised.get(lease);

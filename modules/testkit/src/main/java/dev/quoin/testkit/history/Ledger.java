@@ -14,10 +14,10 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 
 /**
- * The single log on which all members of a cluster must agree. The first member to apply an index determines its entry,
- * and marks the indexes that it skipped as empty. Every other member must apply the same entry with the same term. The
- * ledger applies each new request to a {@link ReferenceStore}. It also checks that no put is applied twice, which
- * requires all puts to have distinct values.
+ * The single log on which all members of a cluster must agree. The first member to apply an index determines the entry
+ * at that index. If that member skipped earlier indexes, the ledger marks them as empty. Every other member must apply
+ * the same entry with the same term at each index. The ledger applies each new request to a {@link ReferenceStore}. It
+ * also checks that no put is applied twice; for this check, all puts must have distinct values.
  */
 public final class Ledger {
     private final Violations violations;
@@ -100,10 +100,10 @@ public final class Ledger {
     }
 
     /**
-     * Records that a member is the leader of a term. After a restart it must not lead the same term again, because it
-     * may have lost entries of that term that other members hold.
+     * Records that a member is the leader of a term. After a restart, the member must not lead the same term again,
+     * because it may have lost entries of that term that other members hold.
      *
-     * @param incarnation identifies the member's process incarnation
+     * @param incarnation identifies the member's current process, and changes with each restart
      */
     public void leads(String member, long term, Object incarnation) {
         Object known = lives.putIfAbsent(term, incarnation);

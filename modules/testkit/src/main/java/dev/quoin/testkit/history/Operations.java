@@ -15,11 +15,15 @@ import java.util.Objects;
 
 /**
  * Checks responses against the ledger: each response must be correct at its revision, and revisions must respect
- * real-time order. If operation A completed before operation B began, A's revision must be smaller than B's if B
- * writes, and not greater if B reads. Together these conditions imply linearizability: ordering the operations by
- * revision, with each read after the write of its revision, gives a sequential history that has the same responses and
- * respects real time. Serializable reads need only be correct at some revision, which must not decrease while the same
- * process serves them.
+ * real-time order. If operation A completed before operation B began, B's revision must be greater than A's if B is a
+ * write, and at least A's if B is a read.
+ *
+ * <p>Together these conditions imply linearizability. To see why, order the operations by revision, and place each read
+ * after the write of its revision. The result is a sequential history that has the same responses and respects real
+ * time.
+ *
+ * <p>A serializable read need only be correct at some revision. That revision must not decrease between reads that the
+ * same process serves.
  */
 public final class Operations {
     private final Ledger ledger;
@@ -75,7 +79,10 @@ public final class Operations {
         violations.require(right, () -> "the response to a deletion is wrong: " + request + response + changes);
     }
 
-    /** Checks the response to a transaction that puts distinct keys on success and reads one key on failure. */
+    /**
+     * Checks the response to a transaction. The transaction's success branch must put distinct keys, and its failure
+     * branch must read one key.
+     */
     public void txn(long began, TxnRequest request, TxnResponse response) {
         long revision = response.getHeader().getRevision();
         if (response.getSucceeded()) {
@@ -96,7 +103,8 @@ public final class Operations {
     }
 
     /**
-     * Checks a range response. For a serializable read, {@code began} is the revision that its process last returned.
+     * Checks a range response. For a serializable read, {@code began} is the last revision that the serving process had
+     * returned before the read.
      */
     public void range(long began, RangeRequest request, RangeResponse response) {
         long revision = response.getHeader().getRevision();

@@ -16,9 +16,9 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The state that a store must have after the requests of a log, computed as simply as possible. It supports the
- * requests that the clients of the simulator send: puts with a value, deletions, transactions over single keys without
- * nesting, leases and compactions. All other requests change no keys.
+ * A minimal model of the store, which computes the expected state after the requests of a log. It supports the requests
+ * that the simulator's clients send: puts with a value, deletions, non-nested transactions over single keys, leases and
+ * compactions. All other requests change no keys.
  */
 public final class ReferenceStore {
     private final KeyHistory keys = new KeyHistory();

@@ -4,7 +4,10 @@ import dev.quoin.protocol.rpc.HashKVResponse;
 import java.util.HashMap;
 import java.util.Map;
 
-/** Checks that members with the same applied index have the same state, by full digest and by {@code HashKV}. */
+/**
+ * Checks that members with the same applied index have the same state. Compares both full state digests and
+ * {@code HashKV} responses.
+ */
 public final class StateHistory {
     private final Violations violations;
     private final Map<Long, Seen> states = new HashMap<>();

@@ -9,8 +9,9 @@ import java.util.Objects;
 
 /**
  * Checks the events of one watch, across all streams on which it was resumed. The watch must receive every change to
- * its keys exactly once and in order. The changes of one revision must arrive together, with their previous versions if
- * requested. No change may be skipped between two responses or before a progress notification.
+ * its keys exactly once and in order. The changes of one revision must arrive together. If the watch requested previous
+ * versions, each change must include the previous version. No change may be skipped between two responses or before a
+ * progress notification.
  */
 public final class WatchHistory {
     private final String name;

@@ -35,7 +35,10 @@ final class Bytes {
         size = newSize;
     }
 
-    /** Writes a range that must be inside the file, or zeros if the source is null. Does not change the size. */
+    /**
+     * Writes bytes from the source, or zeros if the source is null. The range must be inside the file, because this
+     * method does not change the file size.
+     */
     void put(long position, byte @Nullable [] source, int offset, long length) {
         for (long done = 0; done < length; ) {
             long at = position + done;
@@ -52,7 +55,7 @@ final class Bytes {
         }
     }
 
-    /** Fills the target up to the end of the file, and returns the number of bytes read. */
+    /** Reads into the target until it is full or the file ends, and returns the number of bytes read. */
     int get(long position, byte[] target) {
         int length = (int) Math.max(0, Math.min(target.length, size - position));
         for (int done = 0; done < length; ) {

@@ -7,8 +7,8 @@ import java.nio.file.Path;
 @FunctionalInterface
 public interface DiskFault {
     /**
-     * Called before an operation, which proceeds if this method returns normally. As on Linux, a
-     * {@link DiskOperation#SYNC} that fails here permanently loses part of the data.
+     * Called before an operation. The operation proceeds if this method returns normally. If this method throws for a
+     * {@link DiskOperation#SYNC}, part of the unsynced data never reaches the disk, as after a failed sync on Linux.
      *
      * @throws IOException to fail the operation with an I/O error
      */

@@ -10,7 +10,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The content of a file in two versions: the one visible to processes, and the durable one. Writes are tracked
- * individually until a sync, so that a crash can decide for each sector how many of them reached the disk.
+ * individually until a sync. On a crash, this class decides for each sector how many of the unsynced writes reached the
+ * disk.
  */
 final class FileContent {
     /** The size of a sector, which disks write atomically. */
@@ -23,7 +24,10 @@ final class FileContent {
     private Bytes seen = new Bytes();
     private Bytes durable = new Bytes();
 
-    /** An unsynced write, with the resulting file size and its time. Null bytes mean zeros. */
+    /**
+     * An unsynced write, with the resulting file size and the time of the write. If {@code bytes} is null, zeros are
+     * written.
+     */
     private record Change(long from, long length, byte @Nullable [] bytes, long sizeAfter, long madeAt) {}
 
     /** A sync that makes the first {@code changes} unsynced changes durable at {@code endsAt}. */
@@ -52,9 +56,10 @@ final class FileContent {
     }
 
     /**
-     * Starts a sync of all earlier writes that completes at {@code endsAt}. Until then, a crash may still lose them.
+     * Starts a sync of all earlier writes. The sync completes at {@code endsAt}; until then, a crash may still lose the
+     * writes.
      *
-     * @param now the simulation's time; the clock of a task that waits for the disk is ahead of it
+     * @param now the simulation's time, which lags behind the clock of a task that has waited for the disk
      */
     void sync(long now, long endsAt) {
         settle(now);
@@ -92,8 +97,8 @@ final class FileContent {
     }
 
     /**
-     * Fails a sync as Linux does: some of the data reaches the disk, the rest is never retried, and processes still see
-     * all of it.
+     * Fails a sync as Linux does. Only some of the unsynced data reaches the disk, and the rest is never retried.
+     * Processes still see all of the data.
      */
     void failSync(RandomGenerator random, long now) {
         settle(now);
@@ -102,7 +107,10 @@ final class FileContent {
         syncs.clear();
     }
 
-    /** Handles a process exit. The writes of its last task are now in the page cache. */
+    /**
+     * Handles a process exit. The process's last task may have run ahead of the simulation's time, so its writes may
+     * have future timestamps. From now on, those writes count as already in the page cache.
+     */
     void onProcessExit(long now) {
         unsynced.replaceAll(change -> change.madeAt <= now
                 ? change
@@ -112,7 +120,8 @@ final class FileContent {
     /** Handles a power loss. Processes now see only the data that reached the disk. */
     void crash(RandomGenerator random, long now) {
         settle(now);
-        // A task that waited for the disk ran ahead of the simulation. Its writes after the crash never happened.
+        // A task that waits for the disk runs ahead of the simulation's time. Discard its writes that are timestamped
+        // after the crash.
         unsynced.removeIf(change -> change.madeAt > now);
         durable = contentAfterCrash(random);
         seen = durable.copy();
@@ -161,8 +170,8 @@ final class FileContent {
     }
 
     /**
-     * Decides for each sector how many of the changes reached it. In 50% of crashes, the number is the same for all
-     * sectors.
+     * Decides for each sector how many of the unsynced changes reached the disk before a crash. In 50% of crashes, all
+     * sectors get the same number of changes.
      */
     private static final class Cutoffs {
         private final Map<Long, Integer> bySector = new HashMap<>();

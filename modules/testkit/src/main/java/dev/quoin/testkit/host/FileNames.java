@@ -120,10 +120,10 @@ final class FileNames {
     }
 
     /**
-     * Starts a sync of the changes made up to {@code begun}, which completes at {@code endsAt}. Until then, a crash may
-     * still lose them.
+     * Starts a sync of the changes made up to the time {@code begun}. The sync completes at {@code endsAt}; until then,
+     * a crash may still lose the changes.
      *
-     * @param now the simulation's time; the clock of a task that waits for the disk is ahead of it
+     * @param now the simulation's time, which lags behind the clock of a task that has waited for the disk
      */
     void sync(Path folder, long now, long begun, long endsAt) throws IOException {
         if (!exists(folder)) {
@@ -147,15 +147,15 @@ final class FileNames {
         unsynced.clear();
     }
 
-    /** Handles a process exit. The operating system keeps all of its changes. */
+    /** Handles a process exit. The operating system keeps all changes that the process made. */
     void onProcessExit(long now) {
         unsynced.forEach(change -> change.madeAt = Math.min(change.madeAt, now));
         files().forEach(content -> content.onProcessExit(now));
     }
 
     /**
-     * Handles a power loss. Any subset of the unsynced changes may survive, applied in order. If a directory is lost,
-     * so is its content.
+     * Handles a power loss. Any subset of the unsynced changes may survive, and the surviving changes are applied in
+     * their original order. If a directory is lost, so is its content.
      */
     void crash(RandomGenerator random, long now) {
         settle(now);

@@ -18,16 +18,18 @@ final class SimAgent implements Agent {
     private final ArrayDeque<Runnable> inbox = new ArrayDeque<>();
     private final ArrayDeque<Runnable> dueTimers = new ArrayDeque<>();
     /**
-     * Tasks accepted while their sender was waiting for a disk. They count toward the capacity, and enter the inbox
-     * when the wait ends.
+     * Tasks that this agent accepted while their sender was waiting for a disk. They already count toward the inbox's
+     * capacity, but enter the inbox only when the sender's wait ends.
      */
     private final List<Runnable> inFlight = new ArrayList<>();
 
-    /** The number of tasks left in the current batch, which consists of those queued when it began. */
+    /** The number of tasks left in the current batch. A batch consists of the tasks that were queued when it began. */
     private int leftInBatch;
 
     private boolean batchToEnd;
-    /** True if an urgent task, a timer or a half-full inbox has woken the agent. Otherwise its tasks wait. */
+    /**
+     * True if an urgent task, a timer or a half-full inbox has woken the agent. While this is false, queued tasks wait.
+     */
     private boolean awake;
 
     private boolean blockedOnDisk;

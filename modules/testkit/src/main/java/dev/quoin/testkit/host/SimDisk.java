@@ -14,8 +14,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * An in-memory disk that provides only the durability that POSIX guarantees. After {@link #crash}, each sector of a
- * file holds an arbitrary prefix of the writes since its last sync. A file has the name that it had at the last
- * {@link #syncDirectory} or at any later time. Not thread-safe.
+ * file reflects only the first n writes since the file's last sync, where n is arbitrary and may differ between
+ * sectors. Similarly, a file may come back under any name that it has had since the last {@link #syncDirectory}. Not
+ * thread-safe.
  */
 public final class SimDisk implements Disk {
     private final RandomGenerator random;
@@ -93,14 +94,14 @@ public final class SimDisk implements Disk {
     }
 
     /**
-     * Makes syncs that begin from now on return no earlier than the given virtual time. Zero ends the stall, but does
-     * not shorten a sync that has begun.
+     * Stalls syncs until the given virtual time. A sync that begins after this call does not return before that time.
+     * Passing zero ends the stall, but does not shorten a sync that has already begun.
      */
     public void stallSyncsUntil(long nanoTime) {
         stalledUntil = nanoTime;
     }
 
-    /** Sets the encryption that files must use from now on, like a restart with different keys. */
+    /** Sets the encryption that files must use from now on. This simulates a restart with different keys. */
     public void setSealing(Sealing wanted) {
         sealing = wanted;
     }
@@ -114,7 +115,7 @@ public final class SimDisk implements Disk {
      * Connects the disk to a virtual clock, so that syncs can take time.
      *
      * @param now the running task's time, including its waits for the disk
-     * @param instant the simulation's time, which is the earliest at which a crash can occur
+     * @param instant the simulation's time, which excludes those waits; a crash can occur at this time or later
      */
     void attachClock(LongSupplier now, LongSupplier instant, LongConsumer taken) {
         clock = now;

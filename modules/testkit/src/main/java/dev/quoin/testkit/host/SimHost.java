@@ -12,8 +12,8 @@ import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One machine of a {@link Simulation}, with a disk and one process at a time. {@link #kill} and {@link #crash}
- * terminate the process, and agents that start afterwards belong to the next one. An unexpected exit through
+ * One machine of a {@link Simulation}. It has a disk and runs one process at a time. {@link #kill} and {@link #crash}
+ * terminate the process, and agents that start afterwards belong to the next process. An unexpected exit through
  * {@link #fatal} fails the test.
  */
 public final class SimHost implements Host {
@@ -76,7 +76,8 @@ public final class SimHost implements Host {
     }
 
     /**
-     * Records a graceful exit, so that the next process gets different random numbers, as it does after {@link #kill}.
+     * Records a graceful exit. The next process then gets different random numbers than this one. {@link #kill} has the
+     * same effect on the random numbers.
      */
     public void ended() {
         process++;
@@ -93,7 +94,10 @@ public final class SimHost implements Host {
         return new SplittableRandom(Simulation.mix(seed + process, purpose.hashCode()));
     }
 
-    /** Gives random knob values to components that are opened from now on. The values differ in each process. */
+    /**
+     * Randomizes the internal tuning values ({@code Knobs}) of components that are opened from now on. The values
+     * differ in each process.
+     */
     public void drawKnobs() {
         drawsKnobs = true;
     }
@@ -103,7 +107,10 @@ public final class SimHost implements Host {
         return (knob, usual) -> drawsKnobs ? draw(random("knob " + knob), usual) : usual;
     }
 
-    /** Picks a knob value. Random values are log-uniform, because a simulation reaches only small limits. */
+    /**
+     * Picks a value for a tuning knob. Random values are log-uniform, which favors small values. Small values are more
+     * useful, because a simulation never reaches a large limit.
+     */
     private static int draw(RandomGenerator random, int usual) {
         return switch (random.nextInt(4)) {
             case 0 -> 0;
@@ -191,10 +198,11 @@ public final class SimHost implements Host {
     }
 
     /**
-     * Suspends some agents of the current process between two tasks, while the others keep running.
+     * Suspends some agents of the current process, while the others keep running. An agent is suspended between tasks,
+     * never during a task.
      *
      * @param roles selects the agents by role; agents that are already suspended are skipped
-     * @return resumes the agents that this call suspended
+     * @return an action that resumes the agents that this call suspended
      */
     public Runnable suspend(Predicate<String> roles) {
         List<SimAgent> selected = agents.stream()
@@ -212,8 +220,9 @@ public final class SimHost implements Host {
     /**
      * Preempts the running task, and runs other agents of this host until they are idle.
      *
-     * @param roles selects the agents by role. It must exclude the running agent, and all agents that can wait for a
-     *     lock that the running task holds: the simulation has one thread, so a reentrant lock would let them in.
+     * @param roles selects the agents by role. It must exclude the running agent. It must also exclude every agent that
+     *     may need a lock that the running task holds. All agents share one thread, so such an agent would re-enter the
+     *     lock instead of blocking.
      */
     public void preempt(Predicate<String> roles) {
         boolean ran = true;

@@ -38,7 +38,7 @@ public final class Simulation {
         this.order = new SplittableRandom(seed);
     }
 
-    /** An action scheduled for a point in time. {@link #runUntilIdle} does not wait for timers. */
+    /** An action scheduled for a point in time. If the event is a timer, {@link #runUntilIdle} does not wait for it. */
     final class Event implements Comparable<Event> {
         private final long time;
         private final long number = sequence++;
@@ -149,7 +149,10 @@ public final class Simulation {
         }
     }
 
-    /** Runs one task of an agent. May be nested in a task of another agent that waits for this one to terminate. */
+    /**
+     * Runs one task of an agent. Calls may be nested: while a task waits for another agent to terminate, this method
+     * runs that other agent's tasks.
+     */
     void turn(SimAgent agent) {
         SimAgent before = running;
         long previousDiskWaitNanos = diskWaitNanos;
@@ -195,7 +198,10 @@ public final class Simulation {
         return now;
     }
 
-    /** Returns true if the running task has waited for a disk, so that its {@link #now} is ahead of other agents'. */
+    /**
+     * Returns true if the running task has waited for a disk. For such a task, {@link #now} returns a later time than
+     * it does for other agents.
+     */
     public boolean isTaskAhead() {
         return diskWaitNanos > 0;
     }
@@ -207,8 +213,8 @@ public final class Simulation {
     }
 
     /**
-     * Fails the test after the current step. Use this for checks that are called from the code under test, which must
-     * not see the exception.
+     * Fails the test after the current step. A check that is called from the code under test should use this method
+     * instead of throwing, because the code under test must not see the exception.
      */
     public void runFailed(AssertionError cause) {
         if (failure == null) {

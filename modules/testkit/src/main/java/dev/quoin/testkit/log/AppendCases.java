@@ -43,7 +43,10 @@ interface AppendCases extends LogCases {
         assertThat(LogHarness.append(after, "c")).isEqualTo(3);
     }
 
-    /** Three clients each have 8 appends in flight. Each is stored once, after all previously acknowledged records. */
+    /**
+     * Three clients each have 8 appends in flight. Each record must be stored once, after all previously acknowledged
+     * records.
+     */
     @Test
     default void manyAppendsAtATimeLandOnceEach() {
         List<SharedLog> clients =

@@ -14,7 +14,7 @@ import dev.quoin.api.peer.MemberIdentity;
 import java.nio.file.Path;
 import java.util.Set;
 
-/** Wraps an engine so that its members use a simulated log in place of the one that an operator would configure. */
+/** Wraps an engine so that its members use a simulated log instead of an operator-configured log. */
 record EngineOnLog(ConsensusProvider engine, SimulatedLog log) implements ConsensusProvider {
     @Override
     public String name() {

@@ -10,7 +10,7 @@ import java.util.SplittableRandom;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.random.RandomGenerator;
 
-/** A host with real threads and clocks, because a log's service has them too. */
+/** A host with real threads and clocks, because the service behind a shared log also runs in real time. */
 final class KitHost implements Host {
     private final SimDisk disk = new SimDisk(new SplittableRandom(1));
     private final List<ThreadAgent> agents = new CopyOnWriteArrayList<>();

@@ -55,7 +55,7 @@ public final class LogHarness implements AutoCloseable {
         return client;
     }
 
-    /** Appends texts, and returns the position of the last. */
+    /** Appends the strings as records, and returns the position of the last record. */
     static long append(SharedLog log, String... records) {
         Reply<Long> reply = new Reply<>();
         log.append(0, Arrays.stream(records).map(text -> text.getBytes(UTF_8)).toList(), reply);

@@ -12,8 +12,8 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An in-memory shared log for any number of clients. It does not survive the process. Completions run on the caller's
- * thread or, for a waiting read, on the thread of the append that wakes it.
+ * An in-memory shared log for any number of clients. The log is lost when the process exits. Completions normally run
+ * on the caller's thread. If a read has to wait for an append, the read's completion runs on the appending thread.
  */
 public final class MemoryLog {
     private final List<byte[]> records = new ArrayList<>();
@@ -152,7 +152,10 @@ public final class MemoryLog {
         }
     }
 
-    /** An operation that returns its result immediately, or null if it will be completed later. */
+    /**
+     * An operation on the log. It returns its result if the result is available immediately, and null if the operation
+     * completes later.
+     */
     private interface Step<T> {
         @Nullable
         T run();

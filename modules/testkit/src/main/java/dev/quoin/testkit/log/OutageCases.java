@@ -47,7 +47,7 @@ interface OutageCases extends LogCases {
         assertThat(LogHarness.readUpTo(harness().open(), 0, 1)).containsExactly("a");
     }
 
-    /** Threads leaked per client would accumulate. A few threads may be shared by all clients. */
+    /** Closing a client must not leak threads. The test tolerates a few threads that all clients share. */
     @Test
     default void noThreadsAreLeftBehind() {
         int before = Thread.activeCount();

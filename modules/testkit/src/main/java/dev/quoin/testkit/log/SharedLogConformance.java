@@ -6,8 +6,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 
 /**
- * The conformance kit for logs that are kept outside the cluster. Extend it, name the provider, and say how a new log
- * is chosen:
+ * The conformance kit for logs that are kept outside the cluster. Extend it, and supply the provider and the
+ * configuration of a new log:
  *
  * <pre>{@code
  * class MyLogConformanceTest extends SharedLogConformance {
@@ -21,8 +21,8 @@ import org.junit.jupiter.api.BeforeEach;
  * }
  * }</pre>
  *
- * <p>The interfaces hold the tests, by subject; {@code docs/spi/shared-log.md} has the rules. The tests use real
- * threads and time.
+ * <p>The tests are in the implemented interfaces, grouped by topic; {@code docs/spi/shared-log.md} specifies the rules.
+ * The tests use real threads and time.
  */
 public abstract class SharedLogConformance implements AppendCases, ReadCases, TrimCases, OutageCases {
     private LogHarness harness;

@@ -30,8 +30,9 @@ public final class SimulatedLog {
     }
 
     /**
-     * Creates a log that is colocated with the initial members: a member can reach it while it can reach a majority of
-     * them. The log is therefore unavailable whenever an engine with its own replicated log would be.
+     * Creates a log that is colocated with the initial members. A member can reach the log only while it can reach a
+     * majority of the initial members. The log is therefore unavailable in the same situations as an engine's own
+     * replicated log.
      */
     public static SimulatedLog besideMembers(Simulation simulation) {
         return new SimulatedLog(simulation, false, Duration.ZERO);
@@ -40,13 +41,13 @@ public final class SimulatedLog {
     /**
      * Creates a log on separate machines. Occasionally one member or all members lose their connection to it.
      *
-     * @param outages how long outages occur, from the start of the simulation
+     * @param outages the period, from the start of the simulation, during which outages can occur
      */
     public static SimulatedLog apart(Simulation simulation, Duration outages) {
         return new SimulatedLog(simulation, true, outages);
     }
 
-    /** Wraps an engine so that the members of this cluster open it on this log. */
+    /** Wraps an engine so that the members of this cluster use this log when they open the engine. */
     public ConsensusProvider under(ConsensusProvider engine) {
         return new EngineOnLog(engine, this);
     }

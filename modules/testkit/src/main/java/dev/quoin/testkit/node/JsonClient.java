@@ -11,7 +11,7 @@ import java.util.Base64;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** A client of a node's JSON API, which needs no library. */
+/** A client of a node's JSON API. It needs no etcd client library. */
 public final class JsonClient implements AutoCloseable {
     private static final Duration PATIENCE = Duration.ofSeconds(60);
     private static final Pattern VALUE = Pattern.compile("\"value\":\\s*\"([^\"]*)\"");

@@ -20,7 +20,8 @@ public interface NodeLauncher {
      * Starts a single-member cluster and waits until it serves requests.
      *
      * @param dataFolder the data directory, which may hold data from an earlier start
-     * @param plugin a plugin to offer in addition to those on the path; the flags select it
+     * @param plugin a plugin to make available in addition to those on the class or module path; select it with
+     *     {@code flags}
      * @param flags the command-line flags
      * @param users the users to create, without passwords; if there are any, all other callers are denied
      */

@@ -14,7 +14,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** A blocking HTTP/1.1 connection that implements as much as etcd's peer protocol needs. */
+/** A blocking HTTP/1.1 connection that implements only the parts of HTTP that etcd's peer protocol needs. */
 public final class EtcdHttp implements Closeable {
     private final Socket socket;
     private final DataInputStream in;

@@ -17,8 +17,9 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.LinkedBlockingQueue;
 
 /**
- * A fake etcd member, as its peers see it: it serves and requests the routes under {@code /raft}. A test writes its
- * output byte by byte, and can therefore inject any fault.
+ * A fake etcd member that implements only the peer protocol. It serves the routes under {@code /raft}, and sends
+ * requests to the same routes on its peers. The test controls every byte that the fake sends, and can therefore inject
+ * any fault.
  */
 public final class EtcdNeighbour implements AutoCloseable {
     private final long cluster;
@@ -29,11 +30,11 @@ public final class EtcdNeighbour implements AutoCloseable {
     final BlockingQueue<EtcdHttp> messages = new LinkedBlockingQueue<>();
 
     final BlockingQueue<EtcdHttp> appends = new LinkedBlockingQueue<>();
-    /** Bodies of single requests. */
+    /** The bodies of messages that were posted to {@code /raft} instead of being sent on a stream. */
     final BlockingQueue<byte[]> posts = new LinkedBlockingQueue<>();
 
     final BlockingQueue<byte[]> snapshots = new LinkedBlockingQueue<>();
-    /** If not empty, the status for stream requests instead of 200. */
+    /** If not empty, stream requests are answered with this status instead of 200. */
     volatile String refusal = "";
 
     volatile String version = "3.7.1";
@@ -86,7 +87,7 @@ public final class EtcdNeighbour implements AutoCloseable {
         try {
             socket.close();
         } catch (IOException e) {
-            // The socket is no longer used.
+            // Ignore the error, because the socket is no longer used.
         }
     }
 
@@ -154,7 +155,10 @@ public final class EtcdNeighbour implements AutoCloseable {
         return new EtcdHttp(new Socket(other.getHost(), other.getPort()));
     }
 
-    /** Returns the headers with which etcd identifies itself. The caller may replace the last one. */
+    /**
+     * Returns the headers with which etcd identifies itself. The last header is {@code X-Raft-To}, which the caller may
+     * replace with another header.
+     */
     String[] headers(long ofCluster, long to) {
         return new String[] {
             "Host: other",

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 
 /** Tests snapshot transfer between members. */
 public interface PeerSnapshotCases extends PeerCases {
-    /** A snapshot size that exceeds the buffers in transit. */
+    /** A snapshot size that is larger than all buffers between the sender and the receiver. */
     int SNAPSHOT_BYTES = 5 << 20;
 
     @Test

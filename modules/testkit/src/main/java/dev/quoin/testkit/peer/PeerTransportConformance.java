@@ -5,8 +5,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 
 /**
- * The conformance kit for peer transports. Extend it and name the provider. The interfaces hold the tests, by subject;
- * {@code docs/spi/transports.md} has the rules.
+ * The conformance kit for peer transports. Extend it and supply the provider under test. The tests are in the
+ * implemented interfaces, grouped by topic; {@code docs/spi/transports.md} specifies the rules.
  */
 public abstract class PeerTransportConformance implements PeerMessageCases, PeerSnapshotCases, PeerQuestionCases {
     private PeerHarness harness;

@@ -13,7 +13,10 @@ import java.util.Arrays;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 
-/** A handler that records its transport's callbacks. It echoes RPCs, except {@code refuse} and {@code silent}. */
+/**
+ * A handler that records its transport's callbacks. It echoes every RPC, with two exceptions: the method {@code refuse}
+ * fails, and {@code silent} never responds.
+ */
 final class RecordingPeer implements PeerHandler {
     final BlockingQueue<byte[]> messages = new LinkedBlockingQueue<>();
     final BlockingQueue<byte[]> ofEtcds = new LinkedBlockingQueue<>();

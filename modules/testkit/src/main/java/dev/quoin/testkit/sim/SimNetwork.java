@@ -43,7 +43,10 @@ public final class SimNetwork {
         this.random = simulation.random("network");
     }
 
-    /** Returns the transport for a new process of a member, and disconnects that of its previous process, if any. */
+    /**
+     * Returns the transport for a new process of a member. Disconnects the transport of the member's previous process,
+     * if any.
+     */
     public PeerTransport connect(long memberId) {
         disconnect(memberId);
         SimPeerTransport transport = new SimPeerTransport(this, memberId);
@@ -70,7 +73,8 @@ public final class SimNetwork {
     }
 
     /**
-     * Delivers messages from now on only if the sender knows the recipient's URLs, as the transport contract requires.
+     * Enforces the transport contract's rule that a sender must know the recipient's URLs. From now on, messages to any
+     * other recipient are not delivered.
      */
     public void requireDialling() {
         dialledOnly = true;
@@ -94,14 +98,18 @@ public final class SimNetwork {
         mostDelayNanos = Math.max(leastDelayNanos + 1, most.toNanos());
     }
 
-    /** Adds a fixed time to every message, in each direction. The parts of a snapshot are pipelined and pay it once. */
+    /**
+     * Adds a fixed delay to every message, in each direction. The chunks of a snapshot are pipelined, so a whole
+     * snapshot is delayed only once.
+     */
     public void setLatency(Duration latency) {
         latencyNanos = latency.toNanos();
     }
 
     /**
-     * Orders the messages of a lane by the virtual time of their departure, as a real link does. By default they keep
-     * the order of the calls, so a message that waits for a slow sync holds back those of the sender's other threads.
+     * Delivers the messages of a lane in the order of their virtual departure times, as a real link does. Without this
+     * call, messages are delivered in the order of the send calls. In that default order, a message that waits for a
+     * slow sync also delays the messages that the sender's other threads send later.
      */
     public void orderByDeparture() {
         ordersByDeparture = true;

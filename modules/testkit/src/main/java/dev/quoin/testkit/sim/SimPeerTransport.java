@@ -76,7 +76,7 @@ final class SimPeerTransport implements PeerTransport {
         if (!network.losesNext()) {
             deliverLater(memberId, lane, language, bytes);
         }
-        // An etcd member cannot detect a duplicated proposal.
+        // Duplicate messages only in Quoin's own protocol, because an etcd member cannot detect a duplicated proposal.
         if (language == PeerLanguage.OWN && network.duplicatesNext()) {
             deliverLater(memberId, lane, language, bytes.clone());
         }
@@ -117,7 +117,8 @@ final class SimPeerTransport implements PeerTransport {
     }
 
     /**
-     * Overwrites the buffer after delivery, as a real transport may, to expose handlers that keep a reference to it.
+     * Passes a message to the receiver, and then overwrites the message's buffer, as a real transport may. Overwriting
+     * exposes any handler that keeps a reference to the buffer.
      */
     private void handOver(PeerHandler receiver, PeerLanguage language, byte[] bytes) {
         if (language == PeerLanguage.OWN) {
@@ -129,7 +130,7 @@ final class SimPeerTransport implements PeerTransport {
         }
     }
 
-    /** A member that dials advertises its own URLs. */
+    /** Makes this member's URLs known to the peer. A real member advertises its URLs when it dials. */
     private void introduce(long to) {
         SimPeerTransport other = network.member(to);
         if (other != null) {
@@ -149,7 +150,7 @@ final class SimPeerTransport implements PeerTransport {
         }
     }
 
-    /** Returns the peer's transport, or null if it is currently unreachable. */
+    /** Returns the peer's handler, or null if the peer is currently unreachable. */
     @Nullable
     PeerHandler receiver(long to) {
         SimPeerTransport other = network.member(to);

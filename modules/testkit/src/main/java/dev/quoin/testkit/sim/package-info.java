@@ -1,4 +1,4 @@
-/** A simulated network between hosts, which loses, delays and reorders messages and cuts links, in virtual time. */
+/** A simulated network between hosts, in virtual time. It can lose, delay and reorder messages, and cut links. */
 @NullMarked
 package dev.quoin.testkit.sim;
 

@@ -16,7 +16,10 @@ import org.junit.jupiter.api.Test;
 
 /** Tests that no operation moves a cursor outside its bounds. */
 public interface BoundsTests extends StorageFixture {
-    /** Checks every pair of bounds and every seek target over a small key set, half of which is stored. */
+    /**
+     * Checks every pair of bounds and every seek target from a small set of keys. Only half of these keys are in the
+     * store.
+     */
     @Test
     default void everyBoundAndTarget() {
         TreeMap<String, String> stored = new TreeMap<>();

@@ -26,7 +26,7 @@ public interface BufferTests extends StorageFixture {
         }
     }
 
-    /** Keys and values stay valid in a transaction, for both stored records and its own writes. */
+    /** Keys and values stay valid in a transaction, for both stored records and the transaction's own writes. */
     @Test
     default void keyAndValueStayInATransaction() {
         try (StorageBackend backend = open()) {
@@ -40,7 +40,7 @@ public interface BufferTests extends StorageFixture {
         }
     }
 
-    /** An array outlives later reads, later writes and its view. */
+    /** A returned array stays unchanged after later reads and writes, and after its view is closed. */
     @Test
     default void arraysStay() {
         try (StorageBackend backend = open()) {

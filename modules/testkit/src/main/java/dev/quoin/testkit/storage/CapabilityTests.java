@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 
 /** Tests that declared capabilities work and undeclared ones are rejected. */
 public interface CapabilityTests extends StorageFixture {
-    /** An engine without a capability throws, and does nothing. */
+    /** An operation that needs an undeclared capability throws and has no effect. */
     @Test
     default void undeclaredIsRefused() {
         try (StorageBackend backend = open()) {
@@ -64,7 +64,10 @@ public interface CapabilityTests extends StorageFixture {
         }
     }
 
-    /** Reclaiming returns most of the space freed by deletions and changes no record. Reads and writes still work. */
+    /**
+     * Reclaiming releases most of the space freed by deletions, and does not change any record. Reads and writes still
+     * work.
+     */
     @Test
     default void reclaimShrinksTheStore() {
         reclaimShrinks(ONE);

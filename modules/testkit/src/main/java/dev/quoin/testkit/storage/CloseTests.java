@@ -59,7 +59,10 @@ public interface CloseTests extends StorageFixture {
         }
     }
 
-    /** A commit closes the transaction and its cursors, whether they are on stored or on newly written records. */
+    /**
+     * A commit closes the transaction and all of its cursors. This applies both to cursors on stored records and to
+     * cursors on newly written records.
+     */
     @Test
     default void endedTransactionRefusesEverything() {
         try (StorageBackend backend = open()) {
@@ -82,7 +85,10 @@ public interface CloseTests extends StorageFixture {
         }
     }
 
-    /** Views left open fail after the store is closed, can still be closed, and do not prevent reopening it. */
+    /**
+     * Closing the store makes its open views fail. Those views can still be closed, and they do not prevent the store
+     * from being reopened.
+     */
     @Test
     default void whatIsLeftOpenFailsAfterClose() {
         StorageBackend backend = open();

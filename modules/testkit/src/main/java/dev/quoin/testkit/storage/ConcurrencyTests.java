@@ -22,7 +22,8 @@ import org.junit.jupiter.api.Test;
 /** Tests concurrent access from several threads. */
 public interface ConcurrencyTests extends StorageFixture {
     /**
-     * Readers on other threads always see the same sum, while the writer moves amounts between records of two tables.
+     * The writer moves amounts between the records of two tables. Readers on other threads must always see the same
+     * total.
      */
     @Test
     default void readersSeeWholeCommits() throws Exception {
@@ -80,7 +81,7 @@ public interface ConcurrencyTests extends StorageFixture {
         return reads;
     }
 
-    /** A view moves between threads, and transactions come from different ones. */
+    /** A view can be passed between threads, and successive transactions can run on different threads. */
     @Test
     default void viewsAndTransactionsChangeThreads() throws Exception {
         try (StorageBackend backend = open()) {

@@ -8,7 +8,10 @@ import java.util.NavigableMap;
 import java.util.Random;
 import java.util.TreeMap;
 
-/** A sequence of commits determined by a seed, so that the expected state can be computed from the index. */
+/**
+ * A sequence of commits that is determined by a seed. The expected state after any commit can therefore be computed
+ * from that commit's index.
+ */
 final class CrashScript {
     private static final int KEYS = 200;
     private static final int MAX_WRITES = 30;
@@ -23,7 +26,7 @@ final class CrashScript {
         this.seed = seed;
     }
 
-    /** Returns the script at the state after the commit with this index. */
+    /** Returns a script that has been advanced to just after the commit with the given index. */
     static CrashScript at(long seed, long index) {
         CrashScript script = new CrashScript(seed);
         while (script.index < index) {

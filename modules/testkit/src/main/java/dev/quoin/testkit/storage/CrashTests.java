@@ -9,7 +9,10 @@ import java.nio.file.Files;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 
-/** Tests process crashes: synced commits survive, a prefix of the unsynced ones may, and no commit is partial. */
+/**
+ * Tests process crashes. Synced commits must survive. A prefix of the unsynced commits may also survive. No commit may
+ * survive only in part.
+ */
 public interface CrashTests extends StorageFixture {
     /** Kills the process between two calls, with unsynced commits. */
     @Test
@@ -68,7 +71,9 @@ public interface CrashTests extends StorageFixture {
         }
     }
 
-    /** Commits enough without a sync that the engine may start flushing by itself. Commits must still be atomic. */
+    /**
+     * Makes so many commits without a sync that the engine may start flushing by itself. Commits must still be atomic.
+     */
     @Test
     default void killAfterManyCommitsWithoutSync() throws Exception {
         long seed = 13;
@@ -96,7 +101,7 @@ public interface CrashTests extends StorageFixture {
         checkState(1, 0, 0);
     }
 
-    /** Starts the process on the store of this test. */
+    /** Starts a {@link CrashChild} process that opens this test's store. */
     default ChildJvm startChild(long seed) throws IOException {
         Files.createDirectories(directory());
         return ChildJvm.start(CrashChild.class, CrashChild.arguments(this, seed));

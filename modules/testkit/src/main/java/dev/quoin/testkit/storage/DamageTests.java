@@ -13,14 +13,14 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
 /**
- * Tests that damage files while the store is closed. Either {@code open} or the first read that hits the damage must
- * report it and name the store, or the damage must be harmless and leave every record intact. A store must never return
- * wrong or missing records without an error.
+ * Tests how a store handles files that were damaged while it was closed. Two outcomes are allowed. Either {@code open}
+ * or the first read that hits the damage fails with an error that names the store, or the damage is harmless and every
+ * record is intact. A store must never return wrong or missing records without an error.
  */
 public interface DamageTests extends StorageFixture {
     /**
-     * Returns the number of single-bit flips per file, which {@code -Dquoin.kit.flips} overrides. Each flip reopens the
-     * store.
+     * Returns the number of single-bit flips to test per file. {@code -Dquoin.kit.flips} overrides the default. The
+     * test reopens the store for each flip.
      */
     default int flipsPerFile() {
         return Integer.getInteger("quoin.kit.flips", 20);

@@ -15,8 +15,9 @@ import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Test;
 
 /**
- * Tests that a full volume only delays writes and loses nothing. Implement this in addition to the other tests if the
- * engine continues after a sync fails for lack of space. The tests are skipped if the user cannot mount file systems.
+ * Tests that a full volume only delays writes and loses nothing. Some engines keep running after a sync has failed for
+ * lack of space. The test class of such an engine should implement this interface in addition to the other tests. The
+ * tests are skipped if the user cannot mount file systems.
  */
 public interface FullVolumeTests extends StorageFixture {
     /** The size of the volume in mebibytes. */
@@ -81,8 +82,9 @@ public interface FullVolumeTests extends StorageFixture {
     }
 
     /**
-     * A node keeps deleted records in a history table until compaction. Deletions therefore need space temporarily, and
-     * in total more than is free.
+     * Deletes all records on a full volume. Like a node, the test moves each deleted record to a history table, where
+     * it stays until compaction. Each deletion therefore needs space temporarily, and together the deletions need more
+     * space than is free.
      */
     @Test
     default void deletesByWayOfTheHistory() throws IOException {

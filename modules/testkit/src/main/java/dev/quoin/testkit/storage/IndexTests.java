@@ -7,7 +7,9 @@ import dev.quoin.api.storage.StorageBackend;
 import dev.quoin.api.storage.WriteTxn;
 import org.junit.jupiter.api.Test;
 
-/** Tests that each commit sets the applied index and each sync advances the durable index to it. */
+/**
+ * Tests that each commit sets the applied index, and that each sync advances the durable index to the applied index.
+ */
 public interface IndexTests extends StorageFixture {
     /** Both indexes are 0 before the first commit. */
     @Test
@@ -19,7 +21,7 @@ public interface IndexTests extends StorageFixture {
         }
     }
 
-    /** The durable index never runs ahead of the applied one, and reaches it with a sync. */
+    /** The durable index never exceeds the applied index. After a sync, the two are equal. */
     @Test
     default void durableFollowsApplied() {
         try (StorageBackend backend = open()) {

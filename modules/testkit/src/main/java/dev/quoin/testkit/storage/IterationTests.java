@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 
 /** Tests that a transaction's cursor stays usable while records are added and deleted. */
 public interface IterationTests extends StorageFixture {
-    /** Reads, removes and moves on, as a compaction does. */
+    /** Deletes each record under the cursor while iterating forward, as a compaction does. */
     @Test
     default void deletingUnderTheCursorForward() {
         try (StorageBackend backend = open()) {

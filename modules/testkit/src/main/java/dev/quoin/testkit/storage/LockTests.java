@@ -36,7 +36,7 @@ public interface LockTests extends StorageFixture {
         open().close();
     }
 
-    /** A refused open in the same process does not release the lock to other processes. */
+    /** After a second open in the same process is refused, the store stays locked against other processes. */
     @Test
     default void aRefusedOpenLeavesTheFirstItsLock() throws Exception {
         try (StorageBackend backend = open()) {

@@ -11,14 +11,15 @@ import java.util.Random;
 import org.junit.jupiter.api.Test;
 
 /**
- * Tests in which the machine loses power. Of the pages written since the last sync, any may have reached the disk, in
- * any order. The tests take the files after a sync and the files some commits later, and mix the two page by page.
+ * Tests in which the machine loses power. Any subset of the pages written since the last sync may have reached the
+ * disk, in any order. The tests copy the store's files just after a sync and again some commits later, and mix the two
+ * copies page by page.
  *
- * <p>The tests assume that the store does not flush by itself between the two points, which holds if it has little to
+ * <p>The tests assume that the store does not flush by itself between the two copies, which holds if it has little to
  * write.
  */
 public interface PowerLossTests extends StorageFixture {
-    /** Checks many page mixtures of one pair of states, in each of several stores. */
+    /** For each of several stores, takes one pair of copies and checks many random mixtures of their pages. */
     @Test
     default void anyMixtureOfPagesIsAWholeCommit() throws Exception {
         for (int seed = 21; seed < 25; seed++) {

@@ -23,7 +23,7 @@ public interface ProviderTests extends StorageFixture {
                 .noneMatch(String::isBlank);
     }
 
-    /** Backups and copies of a directory must be able to read all of it. */
+    /** Backup and copy tools must be able to read everything in the store's directory. */
     @Test
     default void directoryHoldsOnlyRegularFilesAndFolders() throws IOException {
         try (StorageBackend backend = open()) {
@@ -35,7 +35,7 @@ public interface ProviderTests extends StorageFixture {
         }
     }
 
-    /** A store with no table at all can hold an index. */
+    /** A store without any tables can still record an applied index. */
     @Test
     default void opensWithoutTables() {
         try (StorageBackend backend = open(directory())) {

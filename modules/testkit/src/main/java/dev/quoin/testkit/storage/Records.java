@@ -23,7 +23,7 @@ public final class Records {
         return text.getBytes(StandardCharsets.ISO_8859_1);
     }
 
-    /** Decodes a buffer, and fails if its position is not 0 as the contract requires. */
+    /** Decodes a buffer. Fails if the buffer's position is not 0, because the contract requires position 0. */
     public static @Nullable String text(@Nullable ByteBuffer buffer) {
         if (buffer == null) {
             return null;

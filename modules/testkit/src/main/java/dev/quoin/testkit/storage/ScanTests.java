@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 
 /** Tests bulk scans: {@code nextValues} and {@code sweep} cursors. */
 public interface ScanTests extends StorageFixture {
-    /** The scan passes values of any length, from the record after the cursor to the upper bound. */
+    /** The scan starts at the record after the cursor and ends at the upper bound. It delivers values of any length. */
     @Test
     default void handsOverWhatFollows() {
         try (StorageBackend backend = open()) {
@@ -34,7 +34,9 @@ public interface ScanTests extends StorageFixture {
         }
     }
 
-    /** After a scan stops, the cursor is on the last record passed, and can be read and moved in any direction. */
+    /**
+     * After a scan stops, the cursor is on the last record delivered, and can be read and moved in either direction.
+     */
     @Test
     default void standsWhereTheTakerHadEnough() {
         try (StorageBackend backend = open()) {
@@ -79,7 +81,7 @@ public interface ScanTests extends StorageFixture {
         }
     }
 
-    /** An exception from the taker propagates and leaves the cursor and the view usable. */
+    /** An exception from the scan's callback propagates to the caller, and leaves the cursor and the view usable. */
     @Test
     default void takerMayFail() {
         try (StorageBackend backend = open()) {

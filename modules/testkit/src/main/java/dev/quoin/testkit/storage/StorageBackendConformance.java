@@ -1,7 +1,7 @@
 package dev.quoin.testkit.storage;
 
 /**
- * The conformance kit for storage backends. Extend it, name the provider, and run it:
+ * The conformance kit for storage backends. Extend it, supply the provider, and run it:
  *
  * <pre>{@code
  * class MyBackendConformanceTest extends StorageBackendConformance {
@@ -11,11 +11,11 @@ package dev.quoin.testkit.storage;
  * }
  * }</pre>
  *
- * <p>With {@code quoin-junit} on the test path too, a node is started on the backend.
+ * <p>If {@code quoin-junit} is also on the test path, the kit starts a node on the backend.
  *
- * <p>Some tests start further JVMs with the class path, module path and flags of this one.
- * {@link StorageFixture#config} sets configuration keys, for example small buffers that make a short test reach engine
- * behavior that otherwise takes hours.
+ * <p>Some tests start child JVMs with the class path, module path and flags of the test JVM. Override
+ * {@link StorageFixture#config} to set configuration keys. For example, small buffers let a short test trigger engine
+ * behavior that would otherwise take hours to reach.
  */
 public abstract class StorageBackendConformance extends InProcessStorageConformance
         implements CrashTests, PowerLossTests, DamageTests, LockTests, NodeTests {

@@ -18,7 +18,7 @@ public interface StorageFixture {
     /** The second table that most tests use. It is marked as seldom read. */
     Table TWO = new Table(1, "two", true);
 
-    /** Returns the provider under test. Its class has a public constructor without arguments. */
+    /** Returns the provider under test. Its class must have a public no-argument constructor. */
     StorageBackendProvider provider();
 
     /** Returns the configuration that differs from the defaults. */

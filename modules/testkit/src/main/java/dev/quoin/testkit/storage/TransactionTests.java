@@ -91,7 +91,7 @@ public interface TransactionTests extends StorageFixture {
         }
     }
 
-    /** A transaction that is closed without a commit leaves nothing, not even its index. */
+    /** A transaction that is closed without a commit changes neither the records nor the applied index. */
     @Test
     default void closeWithoutCommitDropsTheWrites() {
         try (StorageBackend backend = open()) {

@@ -90,7 +90,10 @@ public interface ViewTests extends StorageFixture {
         }
     }
 
-    /** A buffer starts at 0 and ends with the value, and a lookup does not affect the result of the next one. */
+    /**
+     * A returned buffer has position 0 and a limit equal to the value's length. A lookup does not affect the result of
+     * the next one.
+     */
     @Test
     default void buffersHoldExactlyTheValue() {
         try (StorageBackend backend = open()) {

@@ -17,8 +17,8 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
 /**
- * The conformance kit for tracing providers. Extend it, name the provider, and report the received spans;
- * {@code docs/developers/plugins.md} has the rules.
+ * The conformance kit for tracing providers. Extend it, supply the provider, and implement {@code seen()} to return the
+ * spans that the collector has received. {@code docs/developers/plugins.md} specifies the rules.
  */
 public abstract class TracingConformance {
     private static final String TRACE = "0af7651916cd43dd8448eb211c80319c";
@@ -42,7 +42,10 @@ public abstract class TracingConformance {
     /** Returns all spans received so far. */
     protected abstract List<SeenSpan> seen();
 
-    /** Waits for this many spans. Tracing closes without waiting for a slow collector, so spans may arrive late. */
+    /**
+     * Waits until {@code count} spans have arrived, and returns all spans received. Spans may arrive late, because
+     * closing the tracer does not wait for a slow collector.
+     */
     protected final List<SeenSpan> seen(int count) {
         long until = System.nanoTime() + PATIENCE.toNanos();
         while (seen().size() < count && System.nanoTime() < until) {

@@ -6,7 +6,10 @@ import dev.quoin.api.transport.StatusCode;
 import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 
-/** Sends a response in chunks as the client consumes them, or whole if the transport does not support chunks. */
+/**
+ * Sends a response in chunks, at the pace of the client. If the transport does not support chunks, sends the whole
+ * response at once.
+ */
 final class ChunkedSender implements CallListener {
     private static final int PIECE = 70_000;
 

@@ -5,8 +5,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 
 /**
- * The conformance kit for client transports. Extend it, name the provider and a client. The interfaces hold the tests,
- * by subject; {@code docs/spi/transports.md} has the rules.
+ * The conformance kit for client transports. Extend it, and supply the provider and a client factory. The tests are in
+ * the implemented interfaces, grouped by topic; {@code docs/spi/transports.md} specifies the rules.
  */
 public abstract class ClientTransportConformance
         implements UnaryCases, StreamCases, FlowControlCases, EndingCases, LoadCases, LifecycleCases {

@@ -94,7 +94,10 @@ public interface EndingCases extends StreamCases {
         assertThat(sides.server().isQuiet()).isTrue();
     }
 
-    /** This happens if the leader is lost while a reader thread is writing the next message. */
+    /**
+     * A buffer that a stream has allocated stays valid even if another thread ends the stream. For example, the loss of
+     * the leader can end a stream while a reader thread is writing the next response into such a buffer.
+     */
     @Test
     default void lentMemoryStaysTheWritersWhenAStreamIsEndedFromElsewhere() throws Exception {
         Sides sides = openCall(MethodKind.BIDIRECTIONAL);

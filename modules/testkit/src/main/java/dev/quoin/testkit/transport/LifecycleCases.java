@@ -81,7 +81,7 @@ public interface LifecycleCases extends Cases {
                 socket.shutdownOutput();
                 socket.getInputStream().readAllBytes();
             } catch (java.net.SocketException reset) {
-                // Resetting a connection that sends garbage is acceptable.
+                // The server may reset a connection that sends garbage.
             }
         }
         assertEchoes(client, someBytes(10));

@@ -8,8 +8,8 @@ import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An in-memory call for tests and the simulator, from an anonymous client and without headers or a deadline. A subclass
- * defines how the client handles messages and the end of the call.
+ * An in-memory call for tests and the simulator. The client is anonymous, and the call has no headers and no deadline.
+ * A subclass defines what the client does when a message arrives and when the call ends.
  */
 public abstract class MemoryCall implements Call {
     private final String method;

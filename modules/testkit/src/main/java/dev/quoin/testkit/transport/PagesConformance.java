@@ -20,13 +20,13 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
 /**
- * The conformance kit for plugins that add pages. Extend it, and supply the provider and one of its pages that calls no
- * API method. {@code docs/spi/transports.md} states the rules.
+ * The conformance kit for plugins that add HTTP pages. Extend it, and supply the provider and the path of one of its
+ * pages. That page must not call any API method. {@code docs/spi/transports.md} states the rules.
  */
 public abstract class PagesConformance {
     private static final long PATIENCE_SECONDS = 30;
 
-    /** Tasks submitted to the connection's event loop. The next queue holds the responses. */
+    /** Tasks submitted to the connection's event loop. */
     private final BlockingQueue<Runnable> tasks = new LinkedBlockingQueue<>();
 
     private final BlockingQueue<Page> answers = new LinkedBlockingQueue<>();

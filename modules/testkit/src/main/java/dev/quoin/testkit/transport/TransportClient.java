@@ -7,8 +7,8 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A single-connection client of the transport under test, built on an independent implementation of the protocol if one
- * exists. Thread-safe.
+ * A client that opens one connection to the transport under test. The client is built on an independent implementation
+ * of the protocol, if such an implementation exists. Thread-safe.
  */
 public interface TransportClient extends AutoCloseable {
     /**
@@ -24,7 +24,7 @@ public interface TransportClient extends AutoCloseable {
     @Override
     void close();
 
-    /** A call. */
+    /** The client's side of a call. */
     interface ClientCall {
         /** Sends a message. */
         void send(byte[] message);

@@ -16,7 +16,7 @@ final class LedgerFixture {
     final Violations violations = found::add;
     final Ledger ledger = new Ledger(violations);
 
-    /** Puts values {@code v<revision>} to keys, one revision each. */
+    /** Puts each key in a separate revision, with the value {@code v<revision>}. */
     LedgerFixture puts(String... keys) {
         for (String key : keys) {
             commit(request(put(key, "v" + (ledger.store().revision() + 1))));

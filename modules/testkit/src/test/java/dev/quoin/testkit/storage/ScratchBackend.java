@@ -14,11 +14,14 @@ import org.jspecify.annotations.Nullable;
 final class ScratchBackend implements StorageBackend {
     /** The scope in which a buffer is reused. */
     enum Scratch {
-        /** One for each cursor's key, one for each cursor's value, and one for each view, as the contract requires. */
+        /**
+         * Each cursor has one buffer for its key and another for its value, and each view has its own buffer. This
+         * reuse complies with the contract.
+         */
         OF_EACH_KIND,
-        /** One for key and value of a cursor. */
+        /** One buffer per cursor, shared by its key and its value. */
         OF_A_CURSOR,
-        /** One for a view and all its cursors. */
+        /** One buffer shared by a view and all its cursors. */
         OF_A_VIEW
     }
 

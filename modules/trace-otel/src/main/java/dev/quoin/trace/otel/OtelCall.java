@@ -5,7 +5,7 @@ import dev.quoin.api.transport.StatusCode;
 import io.opentelemetry.api.common.AttributeKey;
 import io.opentelemetry.api.trace.Span;
 
-/** The span of a call, and the mark that propagates it to other members. */
+/** The span of a call, and the encoded trace context ({@link Mark}) that propagates the span to other members. */
 final class OtelCall implements TracedCall {
     private static final AttributeKey<Long> CODE = AttributeKey.longKey("rpc.grpc.status_code");
 

@@ -52,7 +52,8 @@ final class OtelTracing implements Tracing {
      * @param rate the fraction of calls to trace if the client sent no trace context
      */
     static OtelTracing open(String address, String service, String instance, double rate, Clock clock) {
-        // Otherwise, OpenTelemetry looks up a context storage provider from a module that lacks the "uses" directive.
+        // Select the default context storage explicitly. Otherwise OpenTelemetry calls ServiceLoader from a module that
+        // lacks the "uses" directive.
         System.setProperty("io.opentelemetry.context.contextStorageProvider", "default");
         Resource resource =
                 Resource.getDefault().toBuilder().put("service.name", service).build();
@@ -110,13 +111,17 @@ final class OtelTracing implements Tracing {
         long begun = from == SINCE_MARKED ? call.epochMicros() * 1000 : over - (to - from);
         tracer.spanBuilder(name)
                 .setParent(Context.root().with(Span.wrap(call.span())))
-                // The clock of the member that created the mark may be ahead.
+                // The span must not start after it ends. That could happen if the mark comes from a member whose clock
+                // is ahead of ours.
                 .setStartTimestamp(Math.min(begun, over), TimeUnit.NANOSECONDS)
                 .startSpan()
                 .end(over, TimeUnit.NANOSECONDS);
     }
 
-    /** Converts a monotonic time to epoch nanoseconds. Reads the wall clock each time, because it can be adjusted. */
+    /**
+     * Converts a monotonic time to epoch nanoseconds. Each call reads the wall clock again, because the wall clock may
+     * have been adjusted.
+     */
     private long epochNanos(long at) {
         Instant now = Instant.now();
         return now.getEpochSecond() * 1_000_000_000 + now.getNano() - (clock.nanoTime() - at);

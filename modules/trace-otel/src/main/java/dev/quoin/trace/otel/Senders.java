@@ -6,8 +6,8 @@ import java.util.List;
 import java.util.ServiceLoader;
 
 /**
- * Loads the gRPC span sender. OpenTelemetry's default loader would not find it, because its module lacks the
- * {@code uses} directive.
+ * Loads the gRPC span sender. OpenTelemetry's default loader would not find the sender, because the loader's module
+ * lacks the {@code uses} directive.
  */
 final class Senders implements ComponentLoader {
     @Override

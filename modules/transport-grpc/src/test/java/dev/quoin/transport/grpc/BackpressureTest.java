@@ -25,7 +25,7 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Tests that requests which the member cannot process yet apply backpressure to their clients, and are not refused. */
+/** Tests that the server applies backpressure, instead of refusing requests, if the member cannot process them yet. */
 final class BackpressureTest extends RawTest {
 
     private static final String WRITE = "/quoin.test.Kit/Write";

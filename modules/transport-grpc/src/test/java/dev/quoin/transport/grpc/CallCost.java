@@ -18,9 +18,10 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 
 /**
- * Prints the server CPU time per unary call. This benchmark runs only if named ({@code -Dtest=CallCost}). It uses 100
- * connections with 10 calls in flight each, minimal clients and 256-byte responses. It measures the CPU time of the
- * process minus the client threads, so JIT compilation and garbage collection are included.
+ * Prints the server CPU time per unary call. This benchmark runs only if selected with {@code -Dtest=CallCost}. It uses
+ * minimal clients on 100 connections. Each connection has 10 calls in flight, and each response is 256 bytes. The
+ * benchmark subtracts the client threads' CPU time from the CPU time of the whole process. The result therefore
+ * includes JIT compilation and garbage collection.
  */
 final class CallCost extends RawTest {
     private static final int CONNECTIONS = 100;

@@ -33,7 +33,10 @@ final class GrpcProtocolTest extends RawTest {
         }
     }
 
-    /** A client closes the connection if the server does not acknowledge a smaller table (RFC 7541, section 4.2). */
+    /**
+     * The server must acknowledge a reduced header table size, or the client closes the connection (RFC 7541, section
+     * 4.2).
+     */
     @Test
     void acknowledgesSmallerHeaderTable() throws Exception {
         int tableSize = 1;

@@ -197,7 +197,7 @@ final class Http2ErrorsTest extends RawTest {
         }
     }
 
-    /** The client's frames are throttled from then on, but none may be lost or reordered. */
+    /** After many resets, the server throttles the client's frames, but it must not lose or reorder any of them. */
     @Test
     void stillServesClientThatResetsManyCalls() throws Exception {
         try (RawConnection connection = RawConnection.open(start())) {

@@ -63,7 +63,10 @@ final class MemoryTest extends RawTest {
         }
     }
 
-    /** Leaves two responses unread: the client resets one, and the other ends with its connection. */
+    /**
+     * Leaves two responses unread. The client resets the stream of one response, and then closes the connection while
+     * the other is still pending.
+     */
     private static void unreadResponses(InetSocketAddress address, Recorder recorder) throws Exception {
         try (RawConnection connection = RawConnection.open(address, INITIAL_WINDOW, 100)) {
             for (int stream = 1; stream <= 3; stream += 2) {
@@ -81,7 +84,7 @@ final class MemoryTest extends RawTest {
         return call.allocate(size).put(new byte[size]).flip();
     }
 
-    /** Sends messages that the handler has not requested, and half of one that it has. */
+    /** Sends messages that the handler has not requested, and half of a message that the handler has requested. */
     private static void unfinishedRequests(InetSocketAddress address, Recorder recorder) throws Exception {
         try (RawConnection connection = RawConnection.open(address)) {
             connection.request(1, 0, STREAM).frame(DATA, 0, 1, message(new byte[1000]));

@@ -25,7 +25,10 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
-/** Tests the fallback for a proxy that forwards the agreement on plain framing but supports only HTTP/2. */
+/**
+ * Tests the fallback to HTTP/2 behind a proxy that supports only HTTP/2. The proxy forwards the handshake, so the
+ * members agree on plain framing, but the proxy cannot carry it.
+ */
 final class PeerFallbackTest {
     private static final Duration IDLE = Duration.ofMinutes(1);
     private static final long TIMEOUT = TimeUnit.SECONDS.toNanos(30);

@@ -7,7 +7,11 @@ import org.junit.jupiter.api.Test;
 
 /** Tests a non-member that sends HTTP/2 to the peer port. */
 final class PeerStrangerTest {
-    /** The kernel buffers a few megabytes. An unthrottled client would send far more in the second before the close. */
+    /**
+     * After the server stops reading, the client can send only the few megabytes that fit into the kernel's buffers.
+     * The server closes the connection 1 second later. If the server kept reading during that second, the client would
+     * send far more.
+     */
     @Test
     void stopsReadingDuringPingFlood() throws Exception {
         byte[] ping = RawConnection.frameBytes(RawConnection.PING, 0, 0, new byte[8]);

@@ -124,7 +124,10 @@ final class RawConnection implements AutoCloseable {
                 .array();
     }
 
-    /** Requires that later headers fit a table of this size, and acknowledge it if it has shrunk. */
+    /**
+     * Sets the header table size that this client allows for later responses. If the size is smaller than before, the
+     * server must acknowledge the change.
+     */
     RawConnection wantHeaderTable(int size) throws Http2Exception {
         decoder.configuration().maxHeaderTableSize(size);
         return this;

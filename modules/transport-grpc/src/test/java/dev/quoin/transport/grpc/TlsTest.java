@@ -242,7 +242,8 @@ final class TlsTest {
     }
 
     /**
-     * Uses a curve that is too large for BoringSSL, to force Java's TLS. BoringSSL refuses renegotiation by default.
+     * Tests Java's TLS implementation. To make the server use it, the server's key has a curve that is too large for
+     * BoringSSL. BoringSSL needs no such test, because it refuses renegotiation by default.
      */
     @Test
     void refusesRenegotiation() throws Exception {
@@ -283,7 +284,10 @@ final class TlsTest {
         assertThat(ask(address, server, null)).isEqualTo(StatusCode.UNAVAILABLE);
     }
 
-    /** The native library supports only some key types, and the client's type is not known in advance. */
+    /**
+     * The native TLS library supports only some key types, and the server cannot know the client's key type in advance.
+     * The client's first attempt therefore fails. The server then uses Java's TLS for the retry.
+     */
     @ParameterizedTest
     @ValueSource(strings = {"Ed25519", "secp521r1"})
     void servesClientWithUnsupportedKeyTypeOnRetry(String kind) throws Exception {
@@ -291,12 +295,15 @@ final class TlsTest {
         InetSocketAddress address = start(new ByCertificate(true));
         assertThat(ask(address, server, client)).isEqualTo(StatusCode.UNAVAILABLE);
         assertThat(ask(address, server, client)).isEqualTo(StatusCode.OK);
-        // Other clients at the same address do not undo the fallback.
+        // Other clients at the same address do not undo the fallback to Java's TLS.
         assertThat(ask(address, server, null)).isEqualTo(StatusCode.UNAVAILABLE);
         assertThat(ask(address, server, client)).isEqualTo(StatusCode.OK);
     }
 
-    /** Go clients find no signature algorithm and close the connection, possibly before their alert is read. */
+    /**
+     * If a Go client finds no usable signature algorithm, it sends a TLS alert and closes the connection. The
+     * connection may close before the server has read the alert.
+     */
     @Test
     void servesClientOnRetryAfterAbortedHandshake() throws Exception {
         issueClient("Ed25519");

@@ -7,8 +7,9 @@ import io.grpc.Status;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Captures the call information that grpc-java reports only to tracers. Also removes the timeout from the headers:
- * grpc-java would reset the stream at the deadline, but the client must receive a status.
+ * Captures the call information that grpc-java reports only to tracers. The tracer also removes the timeout from the
+ * headers. If grpc-java saw the timeout, it would reset the stream at the deadline, but the client must receive a
+ * status instead.
  */
 final class CallTracer extends ServerStreamTracer {
     private static final Context.Key<CallTracer> KEY = Context.key("quoin-course");

@@ -35,7 +35,7 @@ final class Head {
             return Long.MAX_VALUE;
         }
         long nanos = Timeout.nanos(timeout);
-        // Beyond half of the clock's range, time differences would overflow.
+        // Treat a timeout beyond half of the clock's range as infinite, because time differences would overflow.
         return nanos > Long.MAX_VALUE / 2 ? Long.MAX_VALUE : System.nanoTime() + nanos;
     }
 

@@ -15,9 +15,9 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Adapts a grpc-java call for the core. grpc-java hands output from other threads to the event loop, but allows only
- * one thread at a time. Sending and closing are therefore synchronized, because the loop may end a call while another
- * thread responds.
+ * Adapts a grpc-java call for the core. Any thread may send on a grpc-java call, because grpc-java passes the output to
+ * the event loop. However, only one thread at a time may use the call. The event loop may end a call while another
+ * thread is responding, so sending and closing are synchronized.
  */
 final class JavaCall implements Call {
     private final ServerCall<ByteBuffer, List<ByteBuffer>> call;
@@ -114,7 +114,10 @@ final class JavaCall implements Call {
         return call.isReady();
     }
 
-    /** Returns true if the handler is waiting for the call to become ready, and clears that flag. */
+    /**
+     * Returns and clears the {@code full} flag. The flag is true if the handler is waiting for the call to become
+     * ready.
+     */
     boolean wasFull() {
         boolean was = full;
         full = false;
@@ -122,8 +125,8 @@ final class JavaCall implements Call {
     }
 
     /**
-     * Requests messages. If called on the event loop, defers the request, because grpc-java would deliver them
-     * reentrantly.
+     * Asks grpc-java for more messages. On the event loop, this method defers the request. If it did not, grpc-java
+     * would deliver the messages before this method returned.
      */
     @Override
     public void request(int messages) {

@@ -9,8 +9,8 @@ import io.netty.util.concurrent.EventExecutor;
 import java.util.concurrent.TimeUnit;
 
 /**
- * The event loops that all servers of a transport share. Each thread records its own loop, because grpc-java does not
- * expose it.
+ * The event loops that all servers of a transport share. Each event loop thread stores its loop in a thread-local,
+ * because grpc-java does not expose the loop on which a call runs.
  */
 final class Loops implements AutoCloseable {
     private static final ThreadLocal<EventLoop> CURRENT = new ThreadLocal<>();

@@ -20,8 +20,8 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The registry of the core's methods for grpc-java. An unknown method gets a handler that fails with the message that
- * etcd's clients know.
+ * The registry in which grpc-java looks up the core's methods. A call to an unknown method fails with the error message
+ * that etcd clients expect.
  */
 final class Methods extends HandlerRegistry {
     private final Map<String, ServerMethodDefinition<ByteBuffer, List<ByteBuffer>>> methods = new HashMap<>();

@@ -9,7 +9,7 @@ import java.util.concurrent.TimeUnit;
 
 /** The configuration of this transport. */
 record Settings(ConfigValues values) {
-    /** The cap on open calls per connection. More is an attack or a bug. */
+    /** The maximum number of open calls per connection. A client that opens more is malicious or has a bug. */
     private static final int MAX_CALLS = 65_536;
 
     private static final String MAX_VALUE = "2147483647";

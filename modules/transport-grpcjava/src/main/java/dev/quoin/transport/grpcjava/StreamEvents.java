@@ -27,7 +27,10 @@ final class StreamEvents extends CallEvents {
         }
     }
 
-    /** Delivers a request. For a server stream, holds it until the half-close proves that there is no second one. */
+    /**
+     * Delivers a request to the handler. A server-streaming call allows only one request. For such a call, delivery
+     * waits until the client half-closes, which shows that no second request follows.
+     */
     @Override
     public void onMessage(ByteBuffer message) {
         if (kind == MethodKind.SERVER_STREAM) {

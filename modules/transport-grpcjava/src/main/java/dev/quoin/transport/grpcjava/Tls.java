@@ -23,7 +23,7 @@ import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLSessionContext;
 
-/** A JDK TLS context that gets the current material from the authenticator for each handshake. */
+/** A JDK TLS context that asks the authenticator for the current certificates and key on each handshake. */
 final class Tls extends SslContext {
     private static final List<String> TLS_1_3 =
             List.of("TLS_AES_128_GCM_SHA256", "TLS_AES_256_GCM_SHA384", "TLS_CHACHA20_POLY1305_SHA256");

@@ -33,6 +33,6 @@ final class UnaryEvents extends CallEvents {
 
     @Override
     void notifyCancelled() {
-        // A unary handler polls for cancellation.
+        // Nothing to notify: a unary handler polls its call to detect cancellation.
     }
 }

@@ -56,7 +56,7 @@ final class TlsTest {
         transport.close();
     }
 
-    /** Presents a certificate from the current CA. */
+    /** An authenticator that presents a server certificate from a CA that the test can replace. */
     private final class Changing implements Authenticator {
         private Authority servers = Authority.named("servers 1");
         private TlsMaterial material = material(1);
@@ -112,7 +112,7 @@ final class TlsTest {
             TransportClient.ClientCall call = client.call(METHOD, MethodKind.UNARY, Map.of(), null);
             call.send(new byte[0]);
             call.halfClose();
-            // Complete the admission while the call is already waiting. All connections share this result.
+            // Admit the connection while the call is already waiting. All connections share this future.
             verdict.completeAsync(Optional::empty);
             return call.outcome();
         }

@@ -21,8 +21,8 @@ final class HostAndOriginPolicy {
     }
 
     /**
-     * Adds the CORS headers. Returns false if the request has already been answered, because it was refused or was a
-     * preflight request.
+     * Checks the request's host and adds the CORS headers. If the request is refused or is a preflight request, this
+     * method sends the response itself and returns false.
      */
     boolean admit(Exchange exchange) {
         if (!exchange.connection().tls() && !isKnownHost(exchange)) {

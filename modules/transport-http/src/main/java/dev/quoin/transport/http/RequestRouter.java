@@ -45,7 +45,8 @@ final class RequestRouter implements RequestHandler {
 
     @Override
     public RequestBody begin(Exchange exchange) {
-        // Ports without the API serve probes and scrapers, not browsers.
+        // Skip the host and origin checks on a port that does not serve the API. The checks are meant for browsers, and
+        // only probes and metrics scrapers use such a port.
         if (serves && !visitors.admit(exchange)) {
             return RequestBody.NONE;
         }
@@ -77,7 +78,7 @@ final class RequestRouter implements RequestHandler {
         }
     }
 
-    /** Encodes a path again, because the decoded form may contain any character, including line breaks. */
+    /** Percent-encodes a decoded path, which may contain any character, including line breaks. */
     private static String encode(String path) {
         try {
             return new URI(null, null, path, null).toASCIIString();

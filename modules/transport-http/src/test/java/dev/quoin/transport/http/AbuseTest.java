@@ -59,7 +59,11 @@ final class AbuseTest extends HttpTest {
         assertThat(status(firstAnswer(chunked.toString()))).isEqualTo("413");
     }
 
-    /** The kernel buffers a few megabytes. An unthrottled client would send hundreds in the second before the close. */
+    /**
+     * After the server stops reading, the client can send only the few megabytes that fit into the kernel's buffers.
+     * The server closes the connection 1 second later. If the server kept reading during that second, the client could
+     * send hundreds of megabytes.
+     */
     @Test
     void stopsReadingEndlessBody() throws Exception {
         serve();

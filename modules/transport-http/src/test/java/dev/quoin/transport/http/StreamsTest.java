@@ -77,7 +77,7 @@ final class StreamsTest extends HttpTest {
         }
     }
 
-    /** Leaves all sending to the test. */
+    /** A listener that sends nothing and never ends the call. The test sends the responses itself. */
     private final class Endless implements CallListener {
         @Override
         public void onMessage(ByteBuffer message) {}

@@ -216,7 +216,7 @@ final class TwoProtocolsTest {
         InetSocketAddress address = start(tls, new GrpcClientTransportProvider(), new HttpTransportProvider());
         HttpResponse<String> json = range(address, tls);
         assertThat(json.body()).isEqualTo("{\"count\":\"5\"}");
-        // Java's client asks for HTTP/2 by ALPN alone, not by the preface.
+        // Java's client negotiates HTTP/2 only through ALPN. It does not send the HTTP/2 preface in plaintext.
         assertThat(json.version()).isEqualTo(tls ? HttpClient.Version.HTTP_2 : HttpClient.Version.HTTP_1_1);
         assertThat(call(address, tls)).isEqualTo(ANSWER);
         assertThat(range(address, tls).body()).isEqualTo("{\"count\":\"5\"}");

@@ -133,7 +133,10 @@ final class KeysPage implements V2Pages.BlockingHandler {
         }
     }
 
-    /** Returns the Raft index and term. They need not be exact, but clients expect the headers. */
+    /**
+     * Returns the Raft index and term for the response headers. Clients expect these headers, but the values need not
+     * be exact.
+     */
     private static V2Responses.Raft raft(Api api) {
         StatusResponse status =
                 api.call(EtcdMethods.MAINTENANCE_STATUS, StatusRequest.getDefaultInstance(), StatusResponse.class);

@@ -34,7 +34,7 @@ final class V2Pages implements Pages {
 
     V2Pages(ClientTransportContext context, String prefix) {
         logIns = new LogIns(context.handler());
-        // Form encoding takes up to 3 bytes per byte.
+        // Form encoding can expand each byte to 3 bytes.
         maxBodyBytes = (int) Math.min(3L * context.limits().maxMessageBytes(), Integer.MAX_VALUE);
         Counts counts = new Counts();
         keys = new KeysPage(prefix, counts);

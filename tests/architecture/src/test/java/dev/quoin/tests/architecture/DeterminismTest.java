@@ -61,8 +61,9 @@ class DeterminismTest {
             "java.util.concurrent.ThreadPoolExecutor");
 
     /**
-     * The exempt package. Its offline tools work on etcd files that an operator names and never run in a simulator. A
-     * member accesses files through its host.
+     * The package that is exempt from these checks. It contains offline tools, which never run in a simulator. The
+     * tools directly access the etcd files that an operator names, whereas a running member accesses files through its
+     * host.
      */
     private static final String OFFLINE_PACKAGE = "dev.quoin.core.backup..";
 
@@ -118,7 +119,10 @@ class DeterminismTest {
                         + access.getTarget().getName()));
     }
 
-    /** The variants without an executor run on the JVM's common pool, which no simulator controls. */
+    /**
+     * Matches calls to a completion stage's async methods that do not pass an executor. Such calls run their task on
+     * the JVM's common pool, which no simulator controls.
+     */
     private static DescribedPredicate<JavaAccess<?>> runsOnTheCommonPool() {
         return describe("complete a stage on the common pool", access -> {
             String name = access.getTarget().getName();

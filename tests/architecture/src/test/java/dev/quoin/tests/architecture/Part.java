@@ -9,8 +9,9 @@ import java.util.Set;
 /**
  * Quoin's modules, each with its root package, minimum class count and allowed dependencies.
  *
- * <p>A rule that matches no classes would always pass. Each module therefore has a minimum just below its actual class
- * count; raise it as code is added. {@code -Dquoin.architecture.counts=true} prints the current counts.
+ * <p>An architecture rule that matches no classes would always pass. To detect that case, each module has a minimum
+ * class count just below its actual count. Raise the minimum as code is added. {@code -Dquoin.architecture.counts=true}
+ * prints the current counts.
  */
 enum Part {
     API("dev.quoin.api", 110),
@@ -95,8 +96,8 @@ enum Part {
     }
 
     /**
-     * Returns the Java module name. The server's module name differs from its package and must stay, because it was
-     * released.
+     * Returns the Java module name. The server's module name differs from its package name. That module name has been
+     * released, so it cannot be changed.
      */
     String module() {
         return this == SERVER ? "dev.quoin.distribution" : root;

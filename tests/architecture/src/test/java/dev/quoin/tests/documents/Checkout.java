@@ -50,7 +50,7 @@ final class Checkout {
         }
     }
 
-    /** Reads a file as ISO 8859-1, so that binary files cause no error. */
+    /** Reads a file as ISO 8859-1, so that binary files do not cause a decoding error. */
     static String text(Path file) {
         try {
             return Files.readString(file, StandardCharsets.ISO_8859_1);

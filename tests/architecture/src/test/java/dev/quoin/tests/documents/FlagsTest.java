@@ -51,7 +51,10 @@ class FlagsTest {
                 .isEmpty();
     }
 
-    /** Returns true for production code and scripts, which spell out their flags with dashes. */
+    /**
+     * Returns true for production code and scripts. These files contain the flags that they accept as literal
+     * {@code --name} text.
+     */
     private static boolean isOfTools(Path file) {
         String name = file.toString();
         return name.contains("/src/main/java/")

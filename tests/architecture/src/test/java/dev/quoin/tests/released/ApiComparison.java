@@ -21,8 +21,9 @@ final class ApiComparison {
     private ApiComparison() {}
 
     /**
-     * Returns the changes that break binary or source compatibility with the released version, with japicmp's names for
-     * them. Changes that affect only a method's generic types have no such name.
+     * Returns the changes that break binary or source compatibility with the released version. Each change is labeled
+     * with japicmp's name for its kind. A change that affects only a method's generic types has no label, because
+     * japicmp has no name for it.
      */
     static List<String> breaks(Path released, Path today) {
         JarArchiveComparatorOptions options = new JarArchiveComparatorOptions();

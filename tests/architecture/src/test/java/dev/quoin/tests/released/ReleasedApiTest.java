@@ -26,7 +26,9 @@ class ReleasedApiTest {
     @TempDir
     private Path directory;
 
-    /** Takes one class from each module that plugins or their tests compile against. */
+    /**
+     * Runs once for each module that plugins or their tests compile against. The parameter is any class of that module.
+     */
     @ParameterizedTest
     @ValueSource(classes = {Provider.class, Bytes.class, NetOptions.class, MemoryBackendProvider.class})
     void staysCompatibleWithReleasedApi(Class<?> member) throws IOException, URISyntaxException {

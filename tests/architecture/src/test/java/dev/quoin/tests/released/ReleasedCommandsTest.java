@@ -17,11 +17,14 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** Checks the commands and flags of all tools. In the list, a flag that takes a value ends with an equals sign. */
+/**
+ * Checks that the released commands and flags of all tools still exist. In the list of released commands, a flag that
+ * takes a value ends with an equals sign.
+ */
 class ReleasedCommandsTest {
     private static final Pattern FLAG = Pattern.compile("--[a-z][a-z-]*");
 
-    /** A line of the help of {@code quoin}, beginning with the command's name. */
+    /** Matches a usage line in the help output of {@code quoin}. The line begins with the name of a command. */
     private static final Pattern USAGE = Pattern.compile("(?m)^  quoin ([a-z-]+)(.*)$");
 
     private static final Pattern DECLARED = Pattern.compile("names = (\\{[^}]*}|\"[^\"]*\")");
@@ -47,7 +50,10 @@ class ReleasedCommandsTest {
                 });
     }
 
-    /** Records a flag. Skips the help flag, which every command has, and empty shorthands. */
+    /**
+     * Records a flag. Skips the help flag, because every command has it. Also skips the empty name, which means that a
+     * flag has no short form.
+     */
     private void flag(String command, String name, String value) {
         if (!Set.of("", "-", "-h", "--help").contains(name)) {
             present.add(command + " " + name + value);

@@ -12,14 +12,17 @@ import java.util.TreeSet;
 import java.util.function.Predicate;
 
 /**
- * A sorted file of released names of one kind, one per line. Programs rely on each entry, so entries may be added but
- * never removed.
+ * A sorted file that lists released names of one kind, such as flags or metrics, one per line. Programs rely on each
+ * entry, so entries may be added but never removed.
  *
  * @param file the path of the list
  * @param entries the lines of the file
  */
 record ReleasedList(Path file, SortedSet<String> entries) {
-    /** The system property that adds the product's new entries to the lists. Set it for a release. */
+    /**
+     * The system property that makes the tests add new names from the current build to the lists. Set it when making a
+     * release.
+     */
     private static final String ADD = "quoin.released.add";
 
     static ReleasedList named(String name) throws IOException {
@@ -35,7 +38,7 @@ record ReleasedList(Path file, SortedSet<String> entries) {
     /**
      * Fails if a released entry no longer exists.
      *
-     * @param present the current entries, as far as the product can list them
+     * @param present the entries that the current build can enumerate, which may not be all that exist
      * @param exists tests whether an entry still exists
      */
     void require(Collection<String> present, Predicate<String> exists) throws IOException {

@@ -78,7 +78,10 @@ class ReleasedNodeIT {
         ReleasedList.named("paths").require(gateway(), ReleasedNodeIT::isServed);
     }
 
-    /** Returns the paths in the gateway's routing table, so that new paths are added to the list. */
+    /**
+     * Returns the paths in the gateway's routing table. At a release, any new paths among them are added to the list of
+     * released paths.
+     */
     private static Set<String> gateway() throws ReflectiveOperationException {
         Field methods = Class.forName("dev.quoin.transport.http.gateway.Routes").getDeclaredField("METHODS");
         methods.setAccessible(true);
@@ -86,7 +89,10 @@ class ReleasedNodeIT {
                 .keySet().stream().map(path -> "client " + path).collect(Collectors.toSet());
     }
 
-    /** Probes a path with GET. API methods reject GET, which shows that they exist without changing any data. */
+    /**
+     * Probes a path with a GET request. An API method rejects GET with a status other than 404, so the probe finds the
+     * method without changing any data.
+     */
     private static boolean isServed(String path) {
         String[] words = path.split(" ");
         String port =
@@ -95,7 +101,10 @@ class ReleasedNodeIT {
         return get(port + words[1] + "?seconds=0").statusCode() != NOT_FOUND;
     }
 
-    /** The list has an entry for each metric with its type, and one for each label. */
+    /**
+     * The list of released metrics has one entry for each metric, which includes the metric's type. Each label of a
+     * metric has a separate entry.
+     */
     @Test
     void releasedMetricsAreExposed() throws IOException {
         work();

@@ -38,7 +38,10 @@ class ReleasedProtocolTest {
                         .collect(Collectors.toSet()));
     }
 
-    /** Protobuf identifies fields by number, and JSON by name. A member's log stores the same messages. */
+    /**
+     * Both the number and the name of a field must stay the same, because the protobuf encoding uses the number and
+     * JSON uses the name. The check also covers the messages that a member stores in its log.
+     */
     @Test
     void fieldsKeepNumberNameAndType() throws IOException {
         Set<String> fields = new HashSet<>();

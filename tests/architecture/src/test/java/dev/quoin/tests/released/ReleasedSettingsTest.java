@@ -39,8 +39,8 @@ class ReleasedSettingsTest {
     private Path directory;
 
     /**
-     * Entries have the form {@code --name}, {@code --name=} for a flag with a value, or {@code --name=word} for each
-     * choice.
+     * An entry has the form {@code --name} for a flag without a value, or {@code --name=} for a flag with a value. A
+     * flag with a fixed set of values has an entry {@code --name=word} for each of them.
      */
     @Test
     void releasedFlagsAreAccepted() throws IOException {
@@ -72,7 +72,10 @@ class ReleasedSettingsTest {
         return isKnown(() -> CommandLine.parse(List.of(flag), table));
     }
 
-    /** Returns true if the member recognizes the setting names. Invalid values are ignored. */
+    /**
+     * Runs {@code reading}, which parses some settings, and returns true if the member recognizes the names of those
+     * settings. A name counts as recognized even if its value is rejected as invalid.
+     */
     private static boolean isKnown(Runnable reading) {
         try {
             reading.run();

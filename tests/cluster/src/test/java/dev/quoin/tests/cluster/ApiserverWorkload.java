@@ -14,8 +14,8 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * Creates, gets, lists, updates and deletes its own objects, as an apiserver does. It tracks the revision of each
- * object, so it detects any lost acknowledged write.
+ * A workload that creates, gets, lists, updates and deletes its own set of objects, as an apiserver does. It tracks the
+ * revision of each object, so that it detects the loss of any acknowledged write.
  */
 final class ApiserverWorkload {
     private static final int MAX_OBJECTS = 200;
@@ -134,7 +134,9 @@ final class ApiserverWorkload {
         assertThat(unconfirmed).containsAll(there.keySet());
     }
 
-    /** Checks that an object has its acknowledged value, or the value of a request that got no response. */
+    /**
+     * Checks that an object has the value of its last acknowledged write, or the value of a write that got no response.
+     */
     private void seen(String name, List<KeyValue> found) {
         Known before = known.get(name);
         String value = found.isEmpty() ? DELETED : found.getFirst().getValue().toStringUtf8();

@@ -31,11 +31,12 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Clients send far more than a member can have in flight, and every request succeeds.
+ * Tests that every request succeeds when clients send far more requests than a member can have in flight.
  *
- * <p>The short form uses one member. The options {@code quoin.bulk.backends}, {@code members}, {@code rounds},
- * {@code passes} (over the same keys) and {@code connections} select the long form. With several members, the load goes
- * through the leader and then through a follower.
+ * <p>By default, the test is short and uses one member. For a longer run, set the system properties
+ * {@code quoin.bulk.backends}, {@code quoin.bulk.members}, {@code quoin.bulk.rounds}, {@code quoin.bulk.passes} (the
+ * number of passes over the same keys) and {@code quoin.bulk.connections}. With several members, the load goes through
+ * the leader and then through a follower.
  */
 class BulkLoadIT {
 

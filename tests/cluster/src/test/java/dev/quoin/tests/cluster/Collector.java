@@ -35,8 +35,8 @@ final class Collector implements AutoCloseable {
     }
 
     /**
-     * Returns the executable named by {@code -Dquoin.collector}. The value {@code build} builds it now, which requires
-     * Go and takes minutes.
+     * Returns the executable named by {@code -Dquoin.collector}. If the property is set to {@code build}, builds the
+     * executable first, which requires Go and takes minutes.
      */
     static Optional<Path> program() {
         return Optional.ofNullable(System.getProperty("quoin.collector"))

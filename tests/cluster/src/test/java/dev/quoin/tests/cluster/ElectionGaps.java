@@ -11,8 +11,9 @@ import java.util.concurrent.TimeUnit;
 /**
  * Checks that requests fail only during elections.
  *
- * <p>A gap starts when the test announces that it will remove the leader. It ends with the first successful request
- * that started after the leader was gone. Every failed request must overlap a gap.
+ * <p>A gap is a period in which requests may fail. A gap starts when the test announces that it will remove the leader.
+ * The gap ends when a request succeeds, but only if that request was sent after the leader was gone. Every failed
+ * request must overlap a gap.
  */
 final class ElectionGaps {
     /** Much longer than an election. This guards against a hang and does not measure performance. */
@@ -47,7 +48,10 @@ final class ElectionGaps {
         gaps.add(new Gap(cause, lastSuccess, 0));
     }
 
-    /** Adds a gap from the given time until now for an unplanned election, which a brief machine stall can cause. */
+    /**
+     * Adds a gap that lasts from the given time until now. Use it for an unplanned election, for example after the
+     * machine stalled briefly.
+     */
     synchronized void tolerate(String cause, long from) {
         gaps.addFirst(new Gap(cause, from, System.nanoTime()));
     }

@@ -8,7 +8,10 @@ import java.util.function.Supplier;
 
 /** Polls until a condition holds. */
 final class Eventually {
-    /** The default timeout, generous enough for a slow machine. Long runs raise it, because their snapshots grow. */
+    /**
+     * The default timeout, generous enough for a slow machine. Long test runs set a higher value, because their
+     * snapshots are larger.
+     */
     static final Duration TIMEOUT = Duration.ofSeconds(Integer.getInteger("quoin.cluster.patience", 60));
 
     private static final long PAUSE_NANOS = 20_000_000;

@@ -18,7 +18,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Tests the migration check against a member that still serves clients although its peer certificate has expired. */
+/** Runs the migration check on a member whose peer certificate has expired, but which still serves clients. */
 class ExpiredMemberIT {
     @TempDir
     Path directory;

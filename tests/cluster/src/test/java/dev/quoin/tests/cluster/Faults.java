@@ -65,7 +65,10 @@ final class Faults {
         }
     }
 
-    /** Returns counts of the injected faults, and of the snapshots by sender and receiver (etcd or Quoin). */
+    /**
+     * Returns how many faults of each kind were injected, and how many snapshots were sent. Snapshots are counted
+     * separately by whether the sender and the receiver run etcd or Quoin.
+     */
     Map<String, Integer> counts() {
         return counts;
     }
@@ -78,7 +81,7 @@ final class Faults {
         }
     }
 
-    /** Records the time and term after which no election is expected. */
+    /** Records the current time and term. No election is expected from this point on. */
     private void recordTerm() {
         since = System.nanoTime();
         termBefore = members.term();
@@ -137,7 +140,8 @@ final class Faults {
         long now = members.up().getFirst().revision();
         victims.forEach(victim -> {
             Eventually.until(victim + " catches up", () -> victim.revision() >= now);
-            // In etcd's peer protocol, each direction uses its own connections, so they recover separately.
+            // Catching up does not prove that the member can reach the leader. In etcd's peer protocol, each direction
+            // uses its own connections, which recover separately.
             Eventually.until(victim + " reaches the leader", victim::readsLinearizably);
             victim.resume();
         });

@@ -8,8 +8,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Tests that an acknowledged put survives a lost disk. Two of three members store the put, and one of them loses its
- * data. That member must not form a majority with the member that never received the put.
+ * Tests that an acknowledged put survives the loss of a disk. Two of three members store the put, and one of those two
+ * then loses its data. The wiped member must not form a majority with the third member, which never received the put.
  */
 class ForgottenPromiseIT {
     @TempDir

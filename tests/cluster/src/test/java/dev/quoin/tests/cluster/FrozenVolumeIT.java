@@ -22,10 +22,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * The volume with the leader's data directory and log file hangs, while a client reads and writes through a follower.
- * Only root can create the volume.
+ * Freezes the volume that holds the leader's data directory and log file. Meanwhile, a client reads and writes through
+ * a follower. Only root can create the volume.
  *
- * <p>{@code -Dquoin.frozen.backends=rocksdb,lmdb,mapdb} runs it on each backend.
+ * <p>{@code -Dquoin.frozen.backends=rocksdb,lmdb,mapdb} runs the test on each backend.
  */
 class FrozenVolumeIT {
     private static final String VALUE = "x".repeat(16 << 10);
@@ -93,7 +93,10 @@ class FrozenVolumeIT {
         assertThat(members.leader()).isSameAs(wanted);
     }
 
-    /** Returns the last revision. A put during the election may fail, as in etcd, but none may time out. */
+    /**
+     * Alternates reads and puts, and returns the revision of the last successful put. As in etcd, a put may fail during
+     * the election, but no put may time out.
+     */
     private long readAndWrite(MemberClient client, int puts) {
         long revision = 0;
         long last = System.nanoTime();

@@ -17,8 +17,9 @@ import org.junit.jupiter.api.io.TempDir;
  * Tests that {@code InitialCorruptCheck} rejects a member with divergent data, logs the reason, and accepts a
  * consistent member.
  *
- * <p>To make the data diverge, the test restores the cluster from a copy and writes different values at the same
- * revisions. It then gives one member its data from before the restore.
+ * <p>To make the data diverge, the test restores the cluster from an earlier copy. It then writes different values at
+ * revisions that were already used before the restore. Finally, it gives one member back the data that this member had
+ * before the restore.
  */
 class InitialCheckIT {
     private static final int SIZE = 3;

@@ -42,11 +42,12 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Requests that touch more data than the heap holds succeed, cause no election, and are atomic.
+ * Tests requests that touch more data than fits in the heap. They must succeed, be atomic, and cause no election.
  *
- * <p>The short form uses the smallest memory budget. The options {@code quoin.large.memory} (empty for the default),
- * {@code quoin.large.megabytes}, {@code quoin.large.keys} and {@code quoin.large.clusters} (such as
- * {@code lmdb:1,lmdb:3}) select a longer one. The test prints the time and the peak memory of each request.
+ * <p>By default, the test is short and uses the smallest memory budget. For a longer run, set the system properties
+ * {@code quoin.large.memory} (empty for the member's default budget), {@code quoin.large.megabytes},
+ * {@code quoin.large.keys} and {@code quoin.large.clusters} (such as {@code lmdb:1,lmdb:3}). The test prints the time
+ * and the peak memory of each request.
  */
 class LargeRequestIT {
     private static final String MEMORY = System.getProperty("quoin.large.memory", "192MiB");
@@ -99,7 +100,8 @@ class LargeRequestIT {
 
     @Test
     void largeResponseFailsOnlyForItsClient() {
-        // The request timeout grows with the election timeout. The last of the puts waits for all others.
+        // The last put waits for all the others, so it needs a long request timeout. The request timeout is derived
+        // from the election timeout, so raise the election timeout.
         try (Members members = founders("rocksdb", 1)
                         .each(spec -> spec.flag("--election-timeout", "30000"))
                         .start();
@@ -205,7 +207,8 @@ class LargeRequestIT {
         Runnable sample = () -> memory.forEach(process -> peakMib.accumulate(process.anonymousMib()));
         try (MemberClient client = leader.client(TIMEOUT);
                 ApiStream watch = client.api().open(EtcdMethods.WATCH)) {
-            // The test's own heap could not hold the long form as one message.
+            // In a large run, ask for fragmented watch responses. A single response with all events would not fit in
+            // the test's own heap.
             WatchCreateRequest.Builder create = WatchCreateRequest.newBuilder()
                     .setKey(FROM)
                     .setRangeEnd(TO)

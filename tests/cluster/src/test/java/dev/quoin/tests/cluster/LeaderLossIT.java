@@ -44,7 +44,7 @@ class LeaderLossIT {
         load.gap("kill of " + victims);
         victims.forEach(Member::kill);
         Duration gap = load.awaitGapEnd();
-        // With a shared log, puts resume before a new leader is elected.
+        // Wait for a leader explicitly, because with a shared log, puts resume before a new leader is elected.
         members.leader();
         load.awaitPuts(PUTS);
         Duration pause = load.longestPause();

@@ -11,10 +11,11 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * Runs several writers and one reader against a cluster. The reader checks linearizability on a counter that one writer
- * increments.
+ * Runs several writers and one reader against a cluster. One writer increments a counter, and the reader reads that
+ * counter to check linearizability.
  *
- * <p>Each client has one request in flight and uses only available members, so that every failure is significant.
+ * <p>Each client has one request in flight and sends requests only to available members. A failed request therefore
+ * always points to a problem in the cluster.
  */
 final class Load implements AutoCloseable {
     private static final int WRITERS = 4;
@@ -81,7 +82,10 @@ final class Load implements AutoCloseable {
         put(client, ByteString.copyFromUtf8(key), ByteString.copyFromUtf8(name + "/" + number), MemberClient::put);
     }
 
-    /** Increments the counter with a conditional put, so that a timed-out put that is applied late cannot lower it. */
+    /**
+     * Increments the counter with a conditional put. A put that timed out may still be applied later, and the condition
+     * keeps such a put from lowering the counter.
+     */
     private void count(Client client) {
         long number = ++sent;
         ByteString value = ByteString.copyFromUtf8(COUNTER + "/%012d".formatted(number));
@@ -137,7 +141,10 @@ final class Load implements AutoCloseable {
         }
     }
 
-    /** Opens a gap just before the leader is removed. Call {@link #awaitGapEnd} afterwards. */
+    /**
+     * Opens an election gap, a period in which requests may fail. Call this just before removing the leader, and call
+     * {@link #awaitGapEnd} afterwards.
+     */
     void gap(String cause) {
         puts.begin(cause);
         reads.begin(cause);

@@ -18,7 +18,10 @@ final class LockHolder {
     private final RequestSender attempts;
     private final AtomicInteger holders;
 
-    /** Revoking this lease also releases a lock that was acquired by a request with no response. */
+    /**
+     * The lease for the current lock attempt. A lock request may succeed although its response is lost. Revoking the
+     * lease releases the lock even in that case.
+     */
     private long lease;
 
     /** @param holders the number of current lock holders, shared by all instances */

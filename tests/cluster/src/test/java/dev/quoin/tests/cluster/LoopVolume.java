@@ -18,7 +18,10 @@ final class LoopVolume implements AutoCloseable {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
-    /** Thaws the volume when stdin closes or after 2 minutes, so that a killed test leaves no frozen file system. */
+    /**
+     * A shell script that waits until its stdin closes or 2 minutes have passed, and then thaws the volume. The script
+     * keeps a killed test from leaving the file system frozen.
+     */
     private static final String THAW_LATER = "timeout 120 cat; mountpoint -q \"$0\" && fsfreeze --unfreeze \"$0\"";
 
     private final Path directory;
@@ -40,7 +43,7 @@ final class LoopVolume implements AutoCloseable {
                     && run("mount", "-o", "loop", image, directory.toString()).exitCode() == 0;
             return mounted ? Optional.of(new LoopVolume(directory)) : Optional.empty();
         } catch (UncheckedIOException e) {
-            // A command is missing.
+            // mkfs.ext4 or mount is not installed.
             return Optional.empty();
         }
     }
@@ -51,7 +54,8 @@ final class LoopVolume implements AutoCloseable {
 
     /** Blocks every write and sync on the volume until {@link #thaw}. */
     void freeze() throws IOException {
-        // On a plain directory, fsfreeze would freeze the file system around it.
+        // Check that the volume is mounted. On a plain directory, fsfreeze would freeze the file system that contains
+        // the directory.
         run("mountpoint", "-q", directory.toString()).expectSuccess();
         thawer = new ProcessBuilder("sh", "-c", THAW_LATER, directory.toString()).start();
         run("fsfreeze", "--freeze", directory.toString()).expectSuccess();

@@ -54,8 +54,9 @@ final class Member implements AutoCloseable {
     }
 
     /**
-     * Returns true if this member has been available continuously since the given time. {@link #isUp} is not enough,
-     * because a short fault can end before the request that it dropped times out.
+     * Returns true if this member has been available continuously since the given time. {@link #isUp} is not enough to
+     * judge a failed request. A short fault can drop the request, and the member can be up again before the request
+     * times out.
      */
     boolean isUpSince(long nanoTime) {
         return up && upSince - nanoTime <= 0;
@@ -131,7 +132,7 @@ final class Member implements AutoCloseable {
         return tls == null ? new MemberClient(spec.ports(), timeout) : new MemberClient(spec.ports(), timeout, tls);
     }
 
-    /** Makes new clients of this member use these client certificates. */
+    /** Sets the TLS client certificates that clients of this member use from now on. */
     void secure(SslContext forOperator, SslContext forUser) {
         operator = forOperator;
         user = forUser;

@@ -58,7 +58,10 @@ final class MemberClient implements AutoCloseable {
                 .getRevision();
     }
 
-    /** Replaces a lower value with this one and returns the revision. Fails if the current value is not lower. */
+    /**
+     * Sets a key to {@code value} and returns the revision. Fails unless the key's current value is less than
+     * {@code value}.
+     */
     long raise(ByteString key, ByteString value) {
         TxnRequest request = TxnRequest.newBuilder()
                 .addCompare(Compare.newBuilder()

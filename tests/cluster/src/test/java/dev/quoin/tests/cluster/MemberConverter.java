@@ -15,7 +15,10 @@ import java.util.List;
 record MemberConverter(String oldest) {
     private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
-    /** Converts the data of a stopped member and switches its program. Does not start the member. */
+    /**
+     * Converts a stopped member's data to the format of the given server program, and configures the member to run that
+     * program. Does not start the member.
+     */
     void replace(Member member, ServerProgram by) {
         Path from = member.spec().dataDir();
         Path to = Path.of(from + "+");

@@ -80,7 +80,7 @@ final class Members implements AutoCloseable {
         members.add(member);
     }
 
-    /** Records that a member has left the cluster. It is still closed with the others. */
+    /** Records that a member has left the cluster. Closing this object still closes that member. */
     void left(Member member) {
         members.remove(member);
         gone.add(member);

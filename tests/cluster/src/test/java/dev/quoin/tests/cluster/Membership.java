@@ -15,8 +15,8 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /**
- * Changes cluster membership. Like an operator, it retries changes that are rejected with "unhealthy cluster" because a
- * member has not been connected for long enough.
+ * Changes the cluster membership. The cluster rejects a change with "unhealthy cluster" if a member has not been
+ * connected for long enough. This class then retries, as an operator would.
  */
 final class Membership {
     private static final String NOT_YET = "UNAVAILABLE: etcdserver: unhealthy cluster";

@@ -19,8 +19,9 @@ import org.junit.jupiter.api.io.TempDir;
  * only during elections, no acknowledged write may be lost, and hashes must match after each step. Requires etcd.
  *
  * <p>{@code -Dquoin.migration.etcds=/a:/b:/c} names three etcd installations, whose minor versions may differ by one.
- * {@code -Dquoin.migration.members=3} sets how many members are replaced. {@code -Dquoin.migration.requests=10000} sets
- * how many requests run under an etcd leader and under a Quoin leader after each step.
+ * {@code -Dquoin.migration.members=3} sets how many members are replaced. After each step, the workload runs once under
+ * an etcd leader and once under a Quoin leader. {@code -Dquoin.migration.requests=10000} sets the number of requests in
+ * each run.
  */
 class MigrationIT {
     private static final int EXCHANGED = Integer.getInteger("quoin.migration.members", 1);
@@ -97,7 +98,10 @@ class MigrationIT {
         System.out.println(member + " is " + by + ", equal hashes");
     }
 
-    /** Runs the workload under an etcd leader and a Quoin leader, if present, and then compares hashes. */
+    /**
+     * Runs the workload once under an etcd leader and once under a Quoin leader, and then compares the members' hashes.
+     * If the cluster has only one kind of member, the workload runs only once.
+     */
     private static void step(Members members, ControlPlane plane) {
         for (ServerProgram.Kind kind : ServerProgram.Kind.values()) {
             members.all().stream()

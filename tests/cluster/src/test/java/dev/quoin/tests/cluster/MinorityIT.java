@@ -16,11 +16,14 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Tests members that cannot reach a majority. They serve serializable reads, fail other requests with etcd's error
- * before the client times out, and catch up when the partition heals.
+ * Tests members that cannot reach a majority. Such members must still serve serializable reads. They must reject other
+ * requests with etcd's error before the client times out. After the partition heals, they must catch up.
  */
 class MinorityIT {
-    /** Longer than the member's 7 s request timeout, so that the member reports the error, but less than twice that. */
+    /**
+     * The client's timeout. It is longer than the member's 7 s request timeout, so that the error comes from the
+     * member. It is shorter than twice that timeout, so that the test detects a request that waits twice.
+     */
     private static final Duration CLIENT_TIMEOUT = Duration.ofSeconds(12);
 
     private static final Duration LATER = Duration.ofSeconds(2);
@@ -114,7 +117,7 @@ class MinorityIT {
                             EtcdMethods.KV_PUT,
                             PutRequest.newBuilder().setKey(key).build());
             CompletableFuture<Message> reading = client.api().callAsync(EtcdMethods.KV_RANGE, request);
-            // A read that arrives while another waits for a quorum must time out independently of it.
+            // Send a second read while the first is waiting for a quorum. The two must time out independently.
             Eventually.until("a moment", () -> System.nanoTime() - begun > LATER.toNanos());
             CompletableFuture<Message> readingLater = client.api().callAsync(EtcdMethods.KV_RANGE, request);
             String put = error(putting);

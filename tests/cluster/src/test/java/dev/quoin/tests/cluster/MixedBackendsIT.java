@@ -157,7 +157,10 @@ class MixedBackendsIT {
                 + watchers.getFirst().events().size() + " events on each member, equal hashes");
     }
 
-    /** Verifies the acknowledged writes on every member. The idle watchers may time out while this runs. */
+    /**
+     * Verifies that every member has the acknowledged writes. The watchers receive no events during this check, so they
+     * may time out.
+     */
     private void verifyAcknowledged(Members members) {
         for (Member member : members.all()) {
             try (MemberClient client = member.client()) {

@@ -69,7 +69,8 @@ class MixedMembersIT {
     }
 
     /**
-     * Waits until etcd has checked every peer. Only the leader checks, and it skips peers with an unusable response.
+     * Waits until the etcd member has run a corruption check that covers every peer. Only the leader runs this check,
+     * so the etcd member is made the leader first. A check does not cover a peer whose response is unusable.
      */
     private static void awaitCorruptionCheck(Members members, Member etcd) {
         String withAll = "\"number-of-peers-checked\":" + (members.all().size() - 1);

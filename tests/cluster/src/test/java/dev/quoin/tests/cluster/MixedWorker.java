@@ -24,8 +24,9 @@ import java.util.Random;
 import java.util.Set;
 
 /**
- * Runs puts, deletes, transactions and leases on its own keys, so that it knows their expected values. It stops using
- * the keys of a failed request, because that request may have been applied or may still be applied.
+ * Runs puts, deletes, transactions and leases. No other worker uses this worker's keys, so the worker knows which value
+ * each key should have. If a request fails, the worker stops using the keys in that request, because the request may
+ * have been applied or may still be applied.
  */
 final class MixedWorker {
     private static final int KEYS = 200;

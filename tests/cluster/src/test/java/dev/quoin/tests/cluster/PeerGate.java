@@ -13,10 +13,10 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /**
- * A TCP proxy in front of a member's peer port, which the member advertises as its peer URL.
+ * A TCP proxy in front of a member's peer port. The member advertises the proxy's address as its peer URL.
  *
- * <p>While cut, the proxy silently blocks traffic in both directions, like an unplugged cable. Healing it closes all
- * existing connections.
+ * <p>While the link is cut, the proxy silently blocks traffic in both directions, like an unplugged cable. Healing the
+ * link closes all existing connections.
  */
 final class PeerGate implements AutoCloseable {
     private static final int BUFFER = 64 << 10;
@@ -121,7 +121,10 @@ final class PeerGate implements AutoCloseable {
         }
     }
 
-    /** Blocks while the link is cut. Returns false if the link was cut or closed, which ends the connection. */
+    /**
+     * Blocks while the link is cut. Returns false if this call had to wait, or if the proxy is closed. If the result is
+     * false, the caller ends the connection.
+     */
     private synchronized boolean mayPass(int length) {
         passed += cut ? 0 : length;
         if (passed >= cutAt) {

@@ -19,8 +19,8 @@ import org.junit.jupiter.api.io.TempDir;
  * Runs three members on a PostgreSQL shared log under load. The primary, which is the first host in the URL, starts to
  * drop all packets, and the standby is promoted. Writes must resume, and no acknowledged write may be lost.
  *
- * <p>The scenario runs in a child JVM in its own network namespace, with the primary in a second one, so it does not
- * change the machine's network. Requires root, PostgreSQL and iproute2.
+ * <p>The test does not change the machine's network. The scenario runs in a child JVM that has its own network
+ * namespace, and the primary runs in a second namespace. Requires root, PostgreSQL and iproute2.
  */
 final class PostgresPartitionIT {
     private static final Duration TIMEOUT = Duration.ofMinutes(4);

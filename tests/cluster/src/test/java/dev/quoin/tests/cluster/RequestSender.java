@@ -5,8 +5,8 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /**
- * Sends one client's requests to the members in turn. A failure fails the test, unless the test took that member down
- * during the request or an election was running.
+ * Sends one client's requests to the members in turn. A request is allowed to fail during an election, or if the test
+ * took the member down during the request. Any other failure fails the test.
  */
 record RequestSender(Client client, ElectionGaps gaps) {
 

@@ -11,8 +11,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Starts three members with the flags from etcd's guides. Checks that each serves the writes of the others, and that
- * etcdctl reports them correctly.
+ * Starts three members with the flags from etcd's guides. Checks that a write through one member can be read from the
+ * other members, and that etcdctl reports the members correctly.
  */
 class ServingIT {
     private static final int SIZE = 3;

@@ -13,10 +13,12 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * A member whose volume holds 2.5 times the data installs a snapshot, after refusing it while too little was free. Only
- * root can create the volume.
+ * Tests snapshot installation on a member whose volume is 2.5 times the size of the data. The member refuses the
+ * snapshot while the volume has too little free space, and installs it once there is enough. Only root can create the
+ * volume.
  *
- * <p>{@code -Dquoin.small.megabytes=1024 -Dquoin.small.backend=lmdb} sets the size of the data and the backend.
+ * <p>{@code -Dquoin.small.megabytes=1024} sets the data size, and {@code -Dquoin.small.backend=lmdb} selects the
+ * backend.
  */
 class SmallVolumeSnapshotIT {
     private static final int MEGABYTES = Integer.getInteger("quoin.small.megabytes", 200);
@@ -68,7 +70,11 @@ class SmallVolumeSnapshotIT {
         }
     }
 
-    /** The leader sends a snapshot only for entries that it has compacted, and a log shrinks by whole segments. */
+    /**
+     * Keeps writing until the running members have compacted away the log entries that the stopped member needs. The
+     * leader sends a snapshot only after those entries are gone. Many writes are needed, because the log is compacted
+     * only in whole segments.
+     */
     private static long writeUntilLogsAreCompacted(Members members) {
         try (MemberClient client = members.leader().client()) {
             long missed = client.status().getRaftIndex() + 1;

@@ -16,12 +16,13 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Tests that a lagging member catches up from a snapshot under load and with small heaps, even if the sender or
- * receiver is killed during the transfer.
+ * Tests that a lagging member catches up from a snapshot, even if the sender or the receiver is killed during the
+ * transfer. The members run under load and have small heaps.
  *
- * <p>{@code -Dquoin.snapshot.megabytes=2048} sets the data size. {@code -Dquoin.snapshot.kill.megabytes=…} sets it for
- * the kill test. In that test the cluster has no quorum until the restarted transfer completes, so the transfer must
- * fit within the timeout for puts to resume.
+ * <p>{@code -Dquoin.snapshot.megabytes=2048} sets the data size. {@code -Dquoin.snapshot.kill.megabytes=…} sets the
+ * data size for the test that kills a member. In that test, the cluster has no quorum until the restarted transfer
+ * completes. The test waits only a limited time for puts to resume, so the data must be small enough to transfer in
+ * that time.
  */
 class SnapshotCatchUpIT {
     private static final int SLICE_MEGABYTES = 64;
@@ -32,7 +33,10 @@ class SnapshotCatchUpIT {
     /** The number of retained log entries, small enough that a stopped member soon needs a snapshot. */
     private static final int LOG_ENTRIES = 100;
 
-    /** The sender's allowed memory growth for caches, buffers and read views. It is independent of the data size. */
+    /**
+     * How much the sender's memory use may grow for caches, buffers and read views. The limit does not depend on the
+     * data size.
+     */
     private static final int GROWTH_MIB = 256;
 
     /** The memory use of a member whose heap and caches are full. */
@@ -183,7 +187,8 @@ class SnapshotCatchUpIT {
     }
 
     /**
-     * Asserts that exactly one snapshot was sent. One suffices, because the leader retains its log during the transfer.
+     * Asserts that the leader sent exactly one snapshot. The leader retains its log during the transfer, so the
+     * receiver should never need a second snapshot.
      */
     private static void requireSentOnce(Member leader, Member to) {
         String receiver = Long.toHexString(to.id());

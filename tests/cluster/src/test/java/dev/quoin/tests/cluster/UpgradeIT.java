@@ -61,14 +61,17 @@ class UpgradeIT {
                 members.requireEqualHashes(member.revision());
             }
             load.verify();
-            // Later releases support table format 3.
+            // Only this old version must reject the upgraded data. Later releases can read table format 3.
             if (previous.toString().contains("2faccaae")) {
                 isRefusedBy(previous, members.get(0));
             }
         }
     }
 
-    /** Checks that the old version rejects the upgraded data, to which it would otherwise apply its old rules. */
+    /**
+     * Checks that the old version refuses to open the upgraded data. If it opened the data, it would process it by
+     * outdated rules.
+     */
     private static void isRefusedBy(Path previous, Member member) {
         Eventually.until(
                 "the cluster upgrades its data format",

@@ -32,7 +32,10 @@ final class Watcher {
         return last;
     }
 
-    /** Returns the revision and checksum of each received event. Whole events would use too much memory. */
+    /**
+     * Returns the revision and checksum of each received event. Storing the events themselves would use too much
+     * memory.
+     */
     synchronized List<String> events() {
         return List.copyOf(events);
     }

@@ -15,8 +15,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Checks that custom distributions list only their selected plugins and behave like etcd for etcdctl. Skipped by
- * default; {@code -Dquoin.assembled.sets=3} tests all three.
+ * Tests three custom distributions. Each must list only its selected plugins, and etcdctl must print the same output
+ * against it as against etcd. Skipped by default; {@code -Dquoin.assembled.sets=3} tests all three.
  */
 class AssembledIT {
     private static final int SETS = Integer.getInteger("quoin.assembled.sets", 0);

@@ -28,7 +28,7 @@ class AuthCompatIT {
         compare(Peer.findOfServedVersion().orElseThrow(), "auth.script");
     }
 
-    /** Requires the newest etcd, because older versions allow anonymous clients more. */
+    /** Requires the newest etcd, because older versions allow anonymous clients to do more. */
     @Test
     void anonymousAccessMatchesNewestEtcd() throws IOException {
         assumeTrue(Peer.findOfServedVersion().isPresent(), Peer.tooOld());

@@ -14,7 +14,10 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 
-/** Compares etcdctl's output for each command against etcd and against another server on the same ports. */
+/**
+ * Runs each etcdctl command against etcd and against another server, and compares the two outputs. Both servers use the
+ * same ports.
+ */
 final class EtcdctlComparison {
     private static final Script SCRIPT = Script.beside(EtcdctlCompatIT.class, "etcdctl.script");
 

@@ -28,7 +28,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Checks that the same history has the same hash on etcd and Quoin, at 10 revisions before and after each compaction.
+ * Checks that the same history has the same hash on etcd and Quoin. Before and after each compaction, the test compares
+ * the hashes at 10 revisions.
  */
 class HashKvIT {
     private static final long SEED = 20_26;

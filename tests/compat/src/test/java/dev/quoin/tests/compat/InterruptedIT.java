@@ -25,8 +25,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Tests SIGINT after a command has started but before it reaches the cluster. A proxy holds the connection until the
- * signal is sent. The command must then behave like etcdctl, which has already requested the lock by that time.
+ * Tests a SIGINT that arrives while a lock command is running but has not reached the cluster yet. A proxy holds back
+ * the connection until the signal has been sent. etcd's etcdctl would already have requested the lock by that time, so
+ * Quoin's command must behave as if it had too.
  */
 class InterruptedIT {
     private static final int TIMEOUT_SECONDS = 60;
@@ -137,7 +138,10 @@ class InterruptedIT {
         }
     }
 
-    /** Matches etcdctl, which has not installed its signal handler at that point. */
+    /**
+     * etcd's etcdctl also terminates in this case, because it installs its signal handler only after the server has
+     * responded.
+     */
     @Test
     void interruptTerminatesCommandIfServerDoesNotRespond() throws Exception {
         Process process = start("100ms", "lock", "door");

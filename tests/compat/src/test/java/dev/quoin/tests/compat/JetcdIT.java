@@ -195,7 +195,7 @@ class JetcdIT {
 
         @Override
         public void onError(Throwable error) {
-            // The test fails when no response arrives.
+            // No handling is needed: after an error, no response arrives, which fails the test.
         }
 
         @Override

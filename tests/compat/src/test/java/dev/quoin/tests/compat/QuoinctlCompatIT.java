@@ -27,8 +27,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Runs the same commands with etcd's etcdctl and with quoinctl invoked as etcdctl, each against a fresh member. Output
- * in every format and exit codes must match. Help texts and client log lines are ignored.
+ * Runs the same commands with etcd's etcdctl and with quoinctl, which is invoked under the name etcdctl. Each tool gets
+ * a fresh member. The exit codes must match, and so must the output in every format. Help texts and client log lines
+ * are ignored.
  */
 class QuoinctlCompatIT {
 

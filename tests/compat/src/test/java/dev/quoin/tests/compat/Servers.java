@@ -11,7 +11,8 @@ public final class Servers {
     private Servers() {}
 
     /**
-     * Returns a member that sends watch progress notifications every second. etcd 3.5 uses the setting's older name.
+     * Returns the configuration of a member that sends watch progress notifications every second. For etcd, the
+     * interval is also set under its older name, which etcd 3.5 uses.
      */
     public static NodeSpec spec(ServerProgram program, Ports ports, Path dataDir) {
         NodeSpec spec = NodeSpec.on(ports, program, dataDir);

@@ -60,7 +60,7 @@ final class Apiserver implements AutoCloseable {
         process.errors().awaitLine(line -> line.contains("Serving securely"), TIMEOUT, "the start of kube-apiserver");
     }
 
-    /** Creates an object from YAML, and returns the stored object as the API formats it in YAML. */
+    /** Creates an object from YAML. Returns the API's response, which is the stored object in YAML. */
     String create(String collection, String yaml) throws IOException, InterruptedException {
         HttpRequest request = HttpRequest.newBuilder(URI.create("https://127.0.0.1:" + port + collection))
                 .timeout(TIMEOUT)

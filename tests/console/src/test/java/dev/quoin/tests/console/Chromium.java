@@ -72,8 +72,8 @@ final class Chromium implements AutoCloseable {
     }
 
     /**
-     * Returns a context whose tabs share connections, because members throttle TLS handshakes. The tabs do not share a
-     * login, which is kept in session storage.
+     * Returns a browser context whose tabs share connections. Sharing avoids new TLS handshakes, which members
+     * throttle. Each tab still has its own login, because the login is kept in session storage.
      */
     BrowserContext sharedContext() {
         return sharedContext;

@@ -117,7 +117,8 @@ class ClusterIT {
 
     @Test
     void showsRecentRates() {
-        // The member needs two metric samples, 10 seconds apart.
+        // Wait longer than usual, because the member needs two metric samples, taken 10 seconds apart, to compute a
+        // rate.
         session.page()
                 .locator(".plot canvas")
                 .first()

@@ -13,8 +13,8 @@ import org.junit.jupiter.api.extension.BeforeAllCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
 
 /**
- * Shares one browser, and one cluster per {@link Access}, among all test classes of a run, because starting them costs
- * more than most tests do. Skips a class if Chromium is missing.
+ * Provides one browser, and one cluster for each {@link Access}. All test classes of a run share them, because starting
+ * them costs more than most tests do. If Chromium is missing, the test classes are skipped.
  */
 final class Fixtures implements BeforeAllCallback {
     private static Running running;

@@ -5,7 +5,10 @@ import com.google.protobuf.CodedOutputStream;
 import java.io.IOException;
 import java.time.Instant;
 
-/** Builds objects as kube-apiserver stores them: a message in an envelope that names its type. */
+/**
+ * Builds objects in the format in which kube-apiserver stores them. Each object is a message inside an envelope, and
+ * the envelope names the message's type.
+ */
 final class KubernetesObjects {
     private static final ByteString MAGIC = ByteString.copyFromUtf8("k8s\0");
 

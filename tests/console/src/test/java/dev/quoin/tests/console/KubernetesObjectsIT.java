@@ -51,7 +51,8 @@ class KubernetesObjectsIT {
                 objects.put(header[2], parse(apiserver.create(header[1], document)));
             }
             objects.forEach((key, expected) -> {
-                // The API server derives the resource version from the key's revision, and does not store it.
+                // The resource version is not part of the stored object. The API server derives it from the key's
+                // revision.
                 ((Map<?, ?>) expected.get("metadata")).remove("resourceVersion");
                 String shown = show(session, key, expected.get("kind").toString());
                 Assertions.assertThat(parse(shown))

@@ -21,8 +21,9 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Browses a tree of {@code -Dquoin.console.keys} keys, and prints the time until it appears and the member's memory and
- * CPU use. With {@code -Dquoin.console.minutes}, also prints the CPU use while a page stays open.
+ * Browses a large key tree, whose size is set by {@code -Dquoin.console.keys}. Prints how long the tree takes to
+ * appear, and the member's memory and CPU use. With {@code -Dquoin.console.minutes}, also prints the CPU use while a
+ * page stays open.
  */
 @ExtendWith(Fixtures.class)
 class ManyKeysIT {

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Tests logging in, and that users see only the keys and actions that they have permission for. */
+/** Tests logging in. Also tests that users see only the keys and actions for which they have permission. */
 @ExtendWith(Fixtures.class)
 class UsersIT {
     @TempDir

@@ -20,7 +20,10 @@ final class Addresses {
     private final Map<String, Integer> ports = new HashMap<>();
     private final Map<String, String> everywhere;
 
-    /** @param everywhere maps each member name to the host at which peers reach its 0.0.0.0 listeners */
+    /**
+     * @param everywhere maps each member name to the host at which peers reach that member if the member listens on
+     *     0.0.0.0
+     */
     Addresses(Map<String, String> everywhere) {
         this.everywhere = everywhere;
     }

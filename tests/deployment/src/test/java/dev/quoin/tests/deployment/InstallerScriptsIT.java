@@ -14,8 +14,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Uses {@code etcd} and {@code etcdctl} as the start scripts of third-party images do. They configure only through
- * environment variables, expect etcd's auto-TLS file paths, and parse output with {@code grep} and {@code awk}.
+ * Runs {@code etcd} and {@code etcdctl} in the same way as the start scripts of third-party images. Those scripts pass
+ * all settings in environment variables, expect the auto-TLS files at etcd's paths, and parse output with {@code grep}
+ * and {@code awk}.
  */
 class InstallerScriptsIT {
     private static final Duration TIMEOUT = Duration.ofMinutes(2);
@@ -93,7 +94,7 @@ class InstallerScriptsIT {
         return directory.resolve(name);
     }
 
-    /** Runs a shell command, with etcdctl configured through environment variables to use the auto-TLS certificates. */
+    /** Runs a shell command. The command's environment variables make etcdctl use the auto-TLS certificates. */
     private String sh(String line) {
         Path made = data("m1").resolve("fixtures/client");
         return new Command(List.of("sh", "-c", "PATH=" + programs + ":$PATH; " + line))

@@ -14,7 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
-/** Runs members from only a command line and environment variables. */
+/** Runs members, each defined only by a command line and environment variables. */
 class RunningMembers implements AutoCloseable {
     private static final Duration TIMEOUT = Duration.ofMinutes(5);
     private static final Duration PAUSE = Duration.ofMillis(200);
@@ -35,7 +35,7 @@ class RunningMembers implements AutoCloseable {
         return running.getLast();
     }
 
-    /** Creates a command that prefers the image's programs to the host's. */
+    /** Creates a command that looks for its executable in the image first, and then on the host. */
     Command command(List<String> words) {
         List<String> whole = new ArrayList<>(words);
         Path program = programs.resolve(words.getFirst());

@@ -10,8 +10,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Bootstraps the StatefulSet, recovers a member that lost its volume by following the steps in the manifest, and scales
- * up.
+ * Tests three operations on the StatefulSet: bootstrapping it, recovering a member that lost its volume, and scaling
+ * up. The recovery follows the steps in the manifest.
  */
 class StatefulSetIT {
     private static final String LOST = "quoin-1";

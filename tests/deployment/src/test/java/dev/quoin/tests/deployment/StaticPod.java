@@ -74,7 +74,10 @@ final class StaticPod {
                 .replace("/root/", directory + "/cp" + node + "/root/");
     }
 
-    /** Returns the two alternative flags that kubeadm writes for etcd 3.5, from a comment in the manifest. */
+    /**
+     * Returns the two alternative flags that kubeadm writes for etcd 3.5. This method reads the flags from a comment in
+     * the manifest.
+     */
     static List<String> flagsOf35() throws IOException {
         return FLAG_OF_3_5
                 .matcher(Files.readString(FILE))

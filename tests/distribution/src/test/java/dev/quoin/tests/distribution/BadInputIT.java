@@ -13,7 +13,10 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Tests that each common operator mistake produces a one-line error that names the problem. Prints a table of them. */
+/**
+ * Tests that each common operator mistake produces a one-line error that names the problem. Prints a table of the
+ * errors.
+ */
 class BadInputIT {
     private static final int USAGE = 2;
     private static final int FAILED = 1;

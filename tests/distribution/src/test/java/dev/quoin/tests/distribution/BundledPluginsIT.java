@@ -31,7 +31,10 @@ class BundledPluginsIT {
         }
     }
 
-    /** The error for an unreachable service shows that the client library runs, and that it logs through the member. */
+    /**
+     * The log service is unreachable. The resulting error shows that the plugin's client library runs, and that the
+     * library's log messages go to the member's log.
+     */
     @ParameterizedTest
     @CsvSource({
         "postgres, --postgres-url=postgresql://quoin@%s/quoin, PostgreSQL at",
@@ -71,7 +74,9 @@ class BundledPluginsIT {
             Files.delete(tree.plugin(name));
             Files.writeString(Files.createDirectory(tree.plugin(name)).resolve("damaged.jar"), "not a jar");
         }
-        // The launcher does not load the console, and Kubernetes sets this variable for a service named quoin.
+        // Use two settings that the server does not know at first, and that must not make it open every plugin. The
+        // first is --console, whose plugin the launcher does not load. The second is a variable that Kubernetes sets
+        // for a service named quoin.
         ProcessBuilder command = tree.command("--console", dataDir());
         command.environment().put("QUOIN_SERVICE_PORT", "2379");
         try (RunningNode node = RunningNode.start(command)) {
@@ -86,7 +91,10 @@ class BundledPluginsIT {
         assertThat(Outcome.of(command).errors()).contains("its plugin kafka is not selected");
     }
 
-    /** The launcher recognizes a copy by the name of its directory, and the server by the name of its module. */
+    /**
+     * A copy must be recognized in two places. The launcher recognizes it by its directory name, and the server
+     * recognizes it by its module name.
+     */
     @ParameterizedTest
     @CsvSource({"grpcjava", "renamed"})
     void copyInPluginDirReplacesBundledPlugin(String name) throws Exception {

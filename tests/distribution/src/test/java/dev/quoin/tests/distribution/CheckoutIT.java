@@ -16,7 +16,10 @@ class CheckoutIT {
     @TempDir
     private Path root;
 
-    /** The launcher exists long before the build finishes, so it does not prove that the build is complete. */
+    /**
+     * The build creates the launcher long before it finishes. The presence of the launcher therefore does not prove
+     * that the build is complete.
+     */
     @Test
     void anInterruptedBuildIsRepeated() throws Exception {
         script("quoin", Files.readString(Path.of("../../quoin")));

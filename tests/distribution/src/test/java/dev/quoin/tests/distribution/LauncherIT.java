@@ -115,7 +115,10 @@ class LauncherIT {
                         "quoin: " + file + ": unknown backend \"stone\" for --backend: found lmdb, mapdb, rocksdb");
     }
 
-    /** These sizes leave no space for the objects in the AOT cache. */
+    /**
+     * With these young generation sizes, the heap has no space for the objects in the AOT cache. The JVM must still
+     * start.
+     */
     @ParameterizedTest
     @ValueSource(strings = {"-Xmn96m", "-Xmn31m", "-XX:NewSize=96m"})
     void acceptsYoungGenerationSizes(String option) throws Exception {

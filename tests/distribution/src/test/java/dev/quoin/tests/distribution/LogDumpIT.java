@@ -68,7 +68,8 @@ class LogDumpIT {
                 "--raft-segment-bytes=64KiB",
                 "--max-wals=4"))) {
             String value = "v".repeat(300);
-            // Fewer than four segments. More puts could outrun the first trim, which would then delete a segment.
+            // Fill fewer than four segments. With more puts, the log could already exceed --max-wals when it is trimmed
+            // for the first time. That trim would then delete a segment.
             for (int i = 0; i < 400; i++) {
                 node.put("more", value);
             }

@@ -10,7 +10,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Tests that the memory budget is applied to the JVM and the member's components, however it is configured. */
+/**
+ * Tests that the memory budget is applied to the JVM and the member's components, regardless of how the budget is
+ * configured.
+ */
 class MemoryIT {
     private final Tree tree = Tree.built();
 

@@ -21,7 +21,7 @@ final class NotifySocket implements AutoCloseable {
     private static final int SOL_SOCKET = 1;
     private static final int SO_RCVTIMEO = 20;
 
-    /** Guards against a hang and does not measure performance. */
+    /** The timeout only guards against a hang. It is not a performance requirement. */
     private static final long TIMEOUT_SECONDS = 60;
 
     private final int socket;

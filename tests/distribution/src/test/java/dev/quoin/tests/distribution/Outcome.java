@@ -10,7 +10,7 @@ import java.util.concurrent.TimeUnit;
 
 /** The exit code and output of a finished process. */
 record Outcome(int exitCode, String output, String errors) {
-    /** Guards against a hang and does not measure performance. */
+    /** The timeout only guards against a hang. It is not a performance requirement. */
     private static final long TIMEOUT_SECONDS = 60;
 
     static Outcome of(ProcessBuilder command) throws IOException, InterruptedException {

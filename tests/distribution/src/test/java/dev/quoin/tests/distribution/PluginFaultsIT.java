@@ -105,7 +105,10 @@ class PluginFaultsIT {
         expect("other methods", "it lacks the method open of", "use a version of the plugin that was built for it");
     }
 
-    /** An incompatible class that a provider creates is detected only when it is used. */
+    /**
+     * The provider is compatible, but the store that it creates is not. The problem is therefore detected only when the
+     * store is used.
+     */
     @Test
     void reportsIncompatibleStore() throws Exception {
         PluginBuild.in(directory)

@@ -165,7 +165,10 @@ class QuoinctlIT {
         return "--" + what + "=" + directory.resolve(name + (what.equals("cert") ? ".crt" : ".key"));
     }
 
-    /** Runs only bash, which is always installed. The other shells' scripts are checked for the same words. */
+    /**
+     * Runs the completion script only for bash, which is always installed. For the other shells, checks only that the
+     * script contains command and flag names.
+     */
     @Test
     void bashCompletesCommandsAndFlags() throws Exception {
         Path script = java.nio.file.Files.writeString(directory.resolve("completion"), run("completion", "bash"));

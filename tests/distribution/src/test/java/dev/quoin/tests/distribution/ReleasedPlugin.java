@@ -10,7 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.spi.ToolProvider;
 
-/** Builds a plugin with a provider for each extension point against the released API. */
+/** Builds a plugin that has a provider for each extension point. The plugin is compiled against the released API. */
 final class ReleasedPlugin {
     /** The released API signatures, which tests/architecture also compares with the current API. */
     private static final Path API = Path.of("../architecture/released/api/dev.quoin.api.jar");

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Runs a member that uses a plugin built against the released API for every extension point. */
+/** Runs a member in which every extension point is served by a plugin that was built against the released API. */
 class ReleasedPluginIT {
     private static final Pattern SHARED = Pattern.compile("\"traffic\":\"grpc\\+http\".*\"address\":\"([^\"]+)\"");
 

@@ -80,7 +80,7 @@ class SrvDiscoveryIT {
         command.command()
                 .addAll(List.of("--listen-peer-urls=http://127.0.0.1:0", "--listen-client-urls=http://127.0.0.1:0"));
         command.command().add("--advertise-client-urls=http://127.0.0.1:2379");
-        // One member of two has no quorum, so it never becomes ready.
+        // The cluster has two members and only this one runs, so it has no quorum and never becomes ready.
         Process node = command.redirectOutput(ProcessBuilder.Redirect.DISCARD).start();
         String self = "\"node\":\"m0=http://localhost:" + port + "\"";
         List<String> log = new ArrayList<>();

@@ -11,7 +11,10 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Tests that the AOT caches contain the startup classes, and that training them does not touch a member's data. */
 class StartCacheIT {
-    /** Out of thousands of classes. The JVM never caches a few, and a few more depend on timing. */
+    /**
+     * The maximum number of classes that may be loaded from jars instead of the AOT cache. Startup loads thousands of
+     * classes. The JVM never caches some of them, and timing decides whether it caches a few others.
+     */
     private static final int MAX_FROM_JARS = 10;
 
     @TempDir

@@ -63,7 +63,8 @@ class ThirdPartyIT {
 
     @Test
     void pluginDirectoryBundlesAutomaticModules() throws Exception {
-        // org.jctools.core is also in lib. The plugin's copy must win, and an automatic module must not see both.
+        // The distribution's lib directory also contains org.jctools.core. The plugin's copy must take precedence, and
+        // an automatic module must not see both copies.
         Path library = PluginBuild.in(directory)
                 .source("com/example/library/Library.java", "VERSION", "its own")
                 .text("META-INF/MANIFEST.MF", "Manifest-Version: 1.0\nAutomatic-Module-Name: org.jctools.core\n\n")
@@ -79,7 +80,8 @@ class ThirdPartyIT {
 
     @Test
     void backendUsesItsOwnSupportJar() throws Exception {
-        // This jar is also in lib, for the bundled backends. The plugin's copy must win.
+        // The distribution's lib directory also contains this jar, for the bundled backends. The plugin's copy must
+        // take precedence.
         Path parts = Tree.built().jar("lib", "quoin-backend-support");
         Files.createDirectories(tree.plugin("treemap"));
         Files.copy(parts, tree.plugin("treemap/quoin-backend-support.jar"));
@@ -125,7 +127,10 @@ class ThirdPartyIT {
         assertServesFrom("--treemap-motto=unused", "growing by service");
     }
 
-    /** Runs with and without a module descriptor. A provider declared under both extension points is loaded once. */
+    /**
+     * Runs with and without a module descriptor. A provider that is declared as both a pages provider and a client
+     * transport provider must be loaded only once.
+     */
     @ParameterizedTest
     @ValueSource(
             strings = {

@@ -61,7 +61,10 @@ public final class ApiClient implements AutoCloseable {
         this.channel = connection;
     }
 
-    /** Creates a client with its own event loop. Other clients share threads and can delay each other. */
+    /**
+     * Creates a client with its own event loop. By contrast, clients that are created with a constructor share threads,
+     * so they can delay each other.
+     */
     public static ApiClient withOwnEventLoop(Ports ports, Duration timeout) {
         EventLoopGroup loop = new MultiThreadIoEventLoopGroup(1, NioIoHandler.newFactory());
         NettyChannelBuilder builder =

@@ -10,7 +10,9 @@ import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.TimeUnit;
 
-/** A bidirectional stream. It buffers a few responses and applies backpressure to the server for the rest. */
+/**
+ * A bidirectional stream. It buffers a few responses, and applies backpressure to the server when the buffer is full.
+ */
 public final class ApiStream implements AutoCloseable {
 
     private static final int WINDOW = 16;

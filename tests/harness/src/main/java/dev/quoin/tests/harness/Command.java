@@ -19,8 +19,9 @@ import java.util.concurrent.TimeUnit;
 public final class Command {
 
     /**
-     * Disables C2 by default. Most test members run for only seconds, in which C2 uses 1/6 of their CPU time for no
-     * gain. {@code ./quoin test} clears the property, so that long runs use production settings.
+     * The JVM options for started commands. The default disables C2, because most test members run for only a few
+     * seconds. In that time, C2 would use 1/6 of their CPU time for no gain. {@code ./quoin test} clears the system
+     * property, so that long runs use production settings.
      */
     private static final String JAVA_OPTIONS = System.getProperty("quoin.tests.java", "-XX:TieredStopAtLevel=1");
 

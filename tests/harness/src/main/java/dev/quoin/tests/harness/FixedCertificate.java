@@ -9,7 +9,8 @@ import javax.net.ssl.SSLEngine;
 import javax.net.ssl.X509ExtendedKeyManager;
 
 /**
- * Always presents the same certificate. Java's default key manager withholds certificates that the server would reject.
+ * A key manager that always presents the same certificate. Java's default key manager would withhold a certificate that
+ * it expects the server to reject.
  */
 final class FixedCertificate extends X509ExtendedKeyManager {
     private static final String ALIAS = "own";

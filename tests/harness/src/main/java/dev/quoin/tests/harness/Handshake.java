@@ -16,7 +16,7 @@ import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLSocket;
 import javax.net.ssl.TrustManagerFactory;
 
-/** TLS helpers for tests, with an optional certificate. */
+/** Creates TLS contexts and performs handshakes for tests, with or without a client certificate. */
 public final class Handshake {
     private static final int TIMEOUT_MILLIS = 30_000;
 
@@ -47,10 +47,10 @@ public final class Handshake {
     }
 
     /**
-     * Returns true if the server on a loopback port accepts the certificate.
+     * Returns true if the server on a loopback port accepts the client certificate.
      *
-     * <p>With TLS 1.3, the server validates the certificate after the client's handshake has completed. This method
-     * therefore waits for the first bytes from the server, which a member sends unprompted.
+     * <p>With TLS 1.3, the server validates the certificate only after the client has completed its side of the
+     * handshake. This method therefore sends the HTTP/2 preface and waits for the first bytes from the server.
      */
     public static boolean isAccepted(int port, IssuedCertificate shown, Authority trusted) {
         try (SSLSocket socket =

@@ -15,7 +15,10 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** Records which puts were sent and at which revisions they were acknowledged, and verifies a member against them. */
+/**
+ * Records the puts that were sent and the revisions at which they were acknowledged. Verifies that a member's data
+ * matches these records.
+ */
 public class History {
 
     private static final ByteString ALL = ByteString.copyFrom(new byte[1]);
@@ -60,7 +63,10 @@ public class History {
         }
     }
 
-    /** Returns a snapshot of this history, for verifying a copy of the member taken at this point. */
+    /**
+     * Returns a copy of this history as it is now. If the member's data is copied at the same time, the returned
+     * history can verify that data.
+     */
     public synchronized History soFar() {
         History copy = new History(before);
         copy.sent.putAll(sent);
@@ -89,9 +95,9 @@ public class History {
     }
 
     /**
-     * Reads the member's events from the first unverified revision, and compares them with the recorded puts.
+     * Reads the member's events, starting at the first unverified revision, and compares them with the recorded puts.
      *
-     * @return the number of newly verified puts that were stored but never acknowledged
+     * @return how many of the puts that this call verified were stored but never acknowledged
      */
     public synchronized int verify(ApiClient client) {
         long from = observed.isEmpty() ? before + 1 : observed.lastKey() + 1;

@@ -7,8 +7,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The configuration of a node, in etcd's flags, which both servers accept. The default is a single-member cluster on
- * the loopback interface. Restarts reuse the data directory.
+ * The configuration of a node, expressed as etcd flags, which both Quoin and etcd accept. The default is a
+ * single-member cluster on the loopback interface. Restarts reuse the data directory.
  */
 public final class NodeSpec {
 

@@ -49,9 +49,10 @@ public final class OutputLines {
     }
 
     /**
-     * Waits until the function returns a result for the lines, calling it again when new lines arrive.
+     * Waits until {@code probe} returns a result for the lines collected so far. The probe runs again whenever new
+     * lines arrive.
      *
-     * @throws AssertionError with all lines, on timeout or if the stream ends first
+     * @throws AssertionError on timeout, or if the stream ends first; the message contains all lines
      */
     private synchronized <T> T await(Duration timeout, String what, Function<List<String>, Optional<T>> probe) {
         long deadline = System.nanoTime() + timeout.toNanos();

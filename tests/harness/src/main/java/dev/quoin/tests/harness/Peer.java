@@ -51,7 +51,7 @@ public record Peer(Path bin) {
         return named == null || named.isEmpty() ? find() : complete(Path.of(named));
     }
 
-    /** Returns the newest installation if it is at least 3.7, the version whose responses Quoin matches. */
+    /** Returns the newest installation, or empty if it is older than 3.7. Quoin's responses match those of etcd 3.7. */
     public static Optional<Peer> findOfServedVersion() {
         return findNewest().filter(Peer::isOfServedVersion);
     }
@@ -67,7 +67,10 @@ public record Peer(Path bin) {
                 + " or later to compare with: point QUOIN_PEER_NEWEST_BIN at the folder of one";
     }
 
-    /** Returns a flag's name in this version. Up to 3.5, it has the {@code --experimental-} prefix. */
+    /**
+     * Returns the name that a flag has in this etcd version. In 3.5 and earlier, the name has the
+     * {@code --experimental-} prefix.
+     */
     public String flag(String name) {
         return minor() < FIRST_WITHOUT_EXPERIMENTS ? name.replaceFirst("--", "--experimental-") : name;
     }

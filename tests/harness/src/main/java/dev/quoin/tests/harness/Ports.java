@@ -20,7 +20,10 @@ public record Ports(int client, int peer) {
     /** The start of Linux's ephemeral port range. */
     private static final int EPHEMERAL_PORTS = 32_768;
 
-    /** A port stays unbound until its server starts, so a successful bind does not prove that it is unassigned. */
+    /**
+     * The ports that this class has already handed out. Such a port stays unbound until its server starts, so a
+     * successful bind alone does not prove that a port is available.
+     */
     private static final Set<Integer> ASSIGNED = ConcurrentHashMap.newKeySet();
 
     /** Returns two distinct ports that are currently free. */
@@ -45,7 +48,10 @@ public record Ports(int client, int peer) {
         return "http://127.0.0.1:" + peer;
     }
 
-    /** Binds a port below the ephemeral range, so that no outgoing connection takes it before the node starts. */
+    /**
+     * Binds a port below the ephemeral range. Outgoing connections use only ephemeral ports, so none of them can take
+     * this port before the node starts.
+     */
     private static ServerSocket bind() throws IOException {
         while (true) {
             int port = ThreadLocalRandom.current().nextInt(FIRST_PORT, EPHEMERAL_PORTS);

@@ -31,7 +31,7 @@ public final class ProcessMemory {
         }
     }
 
-    /** Returns the resident memory without mapped files, which the kernel can evict. */
+    /** Returns the resident memory, excluding memory-mapped files, whose pages the kernel can evict. */
     public long anonymousMib() {
         return mib("RssAnon:");
     }

@@ -8,9 +8,9 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Finds third-party programs for tests. A test skips itself if its program is missing, unless the variable
- * {@code QUOIN_REQUIRED_PROGRAMS} lists that program. CI lists all that it installs, so that no test is skipped by
- * accident.
+ * Finds third-party programs for tests. If a program is missing, its tests are normally skipped. However, if the
+ * variable {@code QUOIN_REQUIRED_PROGRAMS} lists the missing program, its tests fail. CI lists every program that it
+ * installs, so that no test is skipped by accident.
  */
 public final class Programs {
     private static final String REQUIRED = "QUOIN_REQUIRED_PROGRAMS";

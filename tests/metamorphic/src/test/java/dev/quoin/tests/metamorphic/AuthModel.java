@@ -19,9 +19,9 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * A minimal model of users, roles and leases, in which a key range is a set of cells. Each key of a small key space is
- * a cell, and so is each gap between two adjacent keys. A request is permitted if the user has permission for every
- * cell that it needs.
+ * A minimal model of users, roles and leases. It divides a small key space into cells: one for each key, and one for
+ * each gap between two adjacent keys. A key range is then a set of cells. A request is permitted if the user has
+ * permission for every cell that the request accesses.
  */
 final class AuthModel {
     static final List<ByteString> WORLD = List.of("\0", "a", "aa", "ab", "b", "ba", "c").stream()
@@ -32,7 +32,7 @@ final class AuthModel {
 
     final Map<String, Map<List<ByteString>, Permission.Type>> roles = new HashMap<>();
     final Map<String, TreeSet<String>> users = new HashMap<>();
-    /** The keys attached to each lease. */
+    /** Maps each key that is attached to a lease to the ID of that lease. */
     final Map<ByteString, Long> leaseOf = new TreeMap<>(ByteString.unsignedLexicographicalComparator());
 
     private static BitSet cells(ByteString key, ByteString end) {

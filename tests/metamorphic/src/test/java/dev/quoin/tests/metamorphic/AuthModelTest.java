@@ -24,9 +24,9 @@ import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 
 /**
- * Sends random requests with random users and roles to a node and to the model, and checks that both permit the same
- * ones. {@code -Dquoin.auth.pairs=N} sets the number of requests and {@code -Dquoin.firstSeed=S} the seed. A failure
- * reports both.
+ * Sends random requests to a node and to the model, using random users and roles. Checks that the node and the model
+ * permit the same requests. {@code -Dquoin.auth.pairs=N} sets the number of requests and {@code -Dquoin.firstSeed=S}
+ * sets the seed. A failure message includes both values.
  */
 class AuthModelTest {
     private static final List<String> ROLES = List.of("r0", "r1", "r2");

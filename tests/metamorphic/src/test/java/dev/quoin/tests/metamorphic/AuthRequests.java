@@ -42,7 +42,7 @@ final class AuthRequests {
         };
     }
 
-    /** Returns a range that can be granted, because it is neither reversed nor empty. */
+    /** Returns a range that is valid in a permission grant, meaning that it is neither reversed nor empty. */
     List<ByteString> permissionRange() {
         int from = random.nextInt(WORLD.size() - 1);
         return switch (random.nextInt(4)) {

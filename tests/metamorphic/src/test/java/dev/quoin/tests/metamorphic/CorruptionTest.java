@@ -30,8 +30,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Corrupts a row in the store of a stopped member. Checks that the next compaction detects it, and that the alarm
- * identifies the member.
+ * Corrupts a row in the store of a stopped member. Checks that the corruption is detected at the next compaction, and
+ * that the alarm identifies the corrupt member.
  */
 class CorruptionTest {
     private static final Duration CHECKED = Duration.ofMinutes(3);
@@ -60,7 +60,8 @@ class CorruptionTest {
             altered.start();
             altered.awaitReady();
             trio.run(CHECKED);
-            // There has been no new compaction, and the earlier ones were already compared.
+            // The corruption is not detected yet: there has been no new compaction, and the members already compared
+            // the hashes of the earlier ones.
             assertThat(alarms(asked)).isEmpty();
 
             compact(asked, 15);

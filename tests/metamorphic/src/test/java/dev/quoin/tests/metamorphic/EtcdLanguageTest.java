@@ -17,7 +17,10 @@ import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Tests that members agree regardless of which ones are treated as etcd members, even while that changes. */
+/**
+ * Tests that the members' hashes agree regardless of which members use etcd's peer protocol, even when members switch
+ * protocols during the run.
+ */
 class EtcdLanguageTest {
     private static final int ROUNDS = 6;
 

@@ -30,7 +30,10 @@ final class LocalLog implements ConsensusNode {
     private final List<Entry> batch = new ArrayList<>();
     private long applied;
 
-    /** Creates a log on a list of entries that outlives it, like a disk. */
+    /**
+     * Creates a log that stores its entries in the given list. The list outlives the log, so it plays the role of a
+     * disk.
+     */
     LocalLog(Host host, List<byte[]> entries, long memberId, Bootstrap bootstrap, StateMachine machine) {
         this.entries = entries;
         this.machine = machine;

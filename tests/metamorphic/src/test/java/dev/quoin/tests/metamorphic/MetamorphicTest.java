@@ -41,9 +41,9 @@ import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Sends one seeded stream of requests to a node on every backend and to the reference model. Checks that responses,
- * events and hashes are equal, also across restarts. {@code -Dquoin.seeds=N} sets the number of seeds and
- * {@code -Dquoin.firstSeed=S} the first one. A failure reports its seed.
+ * Generates a stream of requests from a seed. Sends the same stream to the reference model and to one node per backend.
+ * Checks that responses, events and hashes are equal, even after restarts. {@code -Dquoin.seeds=N} sets the number of
+ * seeds, and {@code -Dquoin.firstSeed=S} sets the first seed. A failure reports its seed.
  */
 class MetamorphicTest {
     private static final int STEPS = 400;
@@ -149,7 +149,8 @@ class MetamorphicTest {
                 EtcdMethods.MAINTENANCE_HASH_KV,
                 HashKVRequest.newBuilder().setRevision(revision).build());
         HashKVResponse response = HashKVResponse.parseFrom(call.messages().getFirst());
-        // For a compacted revision, the node returns the hash that the compaction computed, while it is still cached.
+        // If the requested revision is that of the last compaction, the node may return the hash that it cached during
+        // that compaction. The cached hash has the previous compaction's revision as its compact revision.
         long before = revision == model.compacted() ? model.compactedBefore() : model.compacted();
         long compacted = response.getCompactRevision();
         assertThat(compacted).isIn(before, model.compacted());
@@ -198,7 +199,10 @@ class MetamorphicTest {
         assertThat(events(call)).isEqualTo(expected);
     }
 
-    /** An event at the compacted revision has no previous version, because that was compacted. */
+    /**
+     * Returns the event as a watcher sees it. An event at the compacted revision has no previous value, because the
+     * compaction removed that value.
+     */
     private static Event visible(Event event, long compacted) {
         return event.getKv().getModRevision() == compacted
                 ? event.toBuilder().clearPrevKv().build()

@@ -28,8 +28,8 @@ import java.util.TreeMap;
 import java.util.zip.CRC32C;
 
 /**
- * A reference model of the API that stores every revision as a complete map and keeps every event. It is slow and
- * small, so that it is easy to compare with etcd's documentation. API errors are thrown as exceptions.
+ * A reference model of the API. The model stores every revision as a complete map, and keeps every event. It favors
+ * short code over speed, so that it is easy to check against etcd's documentation. API errors are thrown as exceptions.
  */
 final class Model {
     /** An error of the API. */
@@ -50,7 +50,7 @@ final class Model {
     private long compacted = -1;
     private long compactedBefore = -1;
 
-    /** Creates a model with the IDs and the term for all response headers. */
+    /** Creates a model. The template supplies the IDs and the term for all response headers. */
     Model(ResponseHeader template) {
         this.template = template;
         states.add(new TreeMap<>(ORDER));
@@ -183,15 +183,15 @@ final class Model {
         return ORDER.compare(key, end) >= 0 ? new TreeMap<>(ORDER) : state.subMap(key, true, end, false);
     }
 
-    /** The compaction before the last one. */
+    /** Returns the revision of the second-to-last compaction. */
     long compactedBefore() {
         return compactedBefore;
     }
 
     /**
-     * Returns the hash that etcd would compute once every compaction has finished.
+     * Returns the hash that etcd would compute if no compaction were still in progress.
      *
-     * @param compacted the last compacted revision at the time when the hash was computed
+     * @param compacted the compact revision that was in effect when the node computed its hash
      */
     long hash(long revision, long compacted) {
         CRC32C crc = new CRC32C();

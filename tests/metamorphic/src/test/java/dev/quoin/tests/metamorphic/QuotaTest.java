@@ -24,7 +24,9 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Tests that writes over the quota are rejected until data is deleted, however a backend manages its files. */
+/**
+ * Tests that writes over the quota are rejected until data is deleted, regardless of how the backend manages its files.
+ */
 class QuotaTest {
     private static final int QUOTA = 8 << 20;
     private static final int VALUE = 64 << 10;

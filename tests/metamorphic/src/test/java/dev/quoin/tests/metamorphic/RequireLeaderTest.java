@@ -15,8 +15,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Tests that calls that require a leader fail when their member loses it, while other calls are still served from local
- * state.
+ * Tests a member that loses its leader. Calls that require a leader must fail, while other calls are still served from
+ * local state.
  */
 class RequireLeaderTest {
     private static final String NO_LEADER = "etcdserver: no leader";
@@ -42,7 +42,8 @@ class RequireLeaderTest {
             assertThat(member.call(EtcdMethods.KV_RANGE, RANGE, true).isOk()).isTrue();
 
             member.isolate();
-            // A leader needs an election timeout to notice, and a follower up to two.
+            // An isolated leader notices its isolation after one election timeout. An isolated follower can take up to
+            // two election timeouts.
             trio.run(Duration.ofMillis(2200));
             RecordedCall refused = member.call(EtcdMethods.KV_RANGE, RANGE, true);
             assertThat(refused.text()).isEqualTo(NO_LEADER);

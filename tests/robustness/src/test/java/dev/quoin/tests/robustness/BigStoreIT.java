@@ -16,18 +16,22 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Tests that a small heap suffices for a large store, and that a restart does not scan the data. Prints the time from
- * exec to the first linearizable read for an empty store, and for a full store after SIGTERM and after SIGKILL.
+ * process start to the first linearizable read. The test measures this time for an empty store, for a full store after
+ * SIGTERM, and for a full store after SIGKILL.
  *
- * <p>{@code -Dquoin.bigstore.keys=1000000 -Dquoin.bigstore.runs=5 -Dquoin.bigstore.bar=2} uses 1 million keys. 10
- * million keys with 256-byte values fit in a 512m heap and 1430 MiB of resident memory.
+ * <p>For a run with 1 million keys, use {@code -Dquoin.bigstore.keys=1000000 -Dquoin.bigstore.runs=5
+ * -Dquoin.bigstore.bar=2}. For reference, 10 million keys with 256-byte values fit in a 512 MiB heap and 1430 MiB of
+ * resident memory.
  *
  * <ul>
- *   <li>{@code -Dquoin.bigstore.keys}, {@code -Dquoin.bigstore.value}, {@code -Dquoin.bigstore.runs} and
- *       {@code -Dquoin.bigstore.heap} set the key count, value size, number of restarts and heap size.
+ *   <li>{@code -Dquoin.bigstore.keys} sets the key count, and {@code -Dquoin.bigstore.value} sets the value size.
+ *   <li>{@code -Dquoin.bigstore.runs} sets the number of restarts, and {@code -Dquoin.bigstore.heap} sets the heap
+ *       size.
  *   <li>{@code -Dquoin.bigstore.resident} fails the test if peak resident memory exceeds this many MiB.
  *   <li>{@code -Dquoin.bigstore.bar=2} fails the test if the median restart after SIGTERM takes more than twice as long
- *       as with an empty store. Without it, the test does not depend on machine speed. The restart after SIGKILL has no
- *       limit, because it replays unsynced entries and so depends on recent writes, not on store size.
+ *       with a full store as with an empty store. Without this option, the test does not depend on machine speed. The
+ *       restart after SIGKILL has no time limit. That restart replays unsynced entries, so its duration depends on
+ *       recent writes, not on the store size.
  * </ul>
  */
 class BigStoreIT {
@@ -101,8 +105,8 @@ class BigStoreIT {
     private record Restart(double seconds, long peakMib) {}
 
     /**
-     * Starts a node and times its first read. Then stops it cleanly, or kills it right after puts that the next start
-     * must replay from the log.
+     * Starts a node, times its first read, and stops it. If {@code kill} is true, puts more keys and then kills the
+     * node, so that the next start must replay those puts from the log.
      */
     private static Restart start(NodeSpec spec, boolean kill) throws InterruptedException {
         long began = System.nanoTime();

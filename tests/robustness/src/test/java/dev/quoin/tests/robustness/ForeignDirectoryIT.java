@@ -73,7 +73,9 @@ class ForeignDirectoryIT {
             Map<Path, Long> after = files(directory);
             Path database = data.resolve("member/snap");
             if (Peer.findOfServedVersion().filter(peer::equals).isEmpty() || before.containsKey(database)) {
-                // Before 3.7, etcd leaves an empty database in a new subdirectory. Newer versions then open it.
+                // Ignore etcd's database directory. Before 3.7, etcd creates this directory and an empty database even
+                // when it refuses to start. Newer versions do not create the database, but they open it if it already
+                // exists.
                 after.keySet().removeIf(path -> path.startsWith(database));
                 before.keySet().removeIf(path -> path.startsWith(database));
             }

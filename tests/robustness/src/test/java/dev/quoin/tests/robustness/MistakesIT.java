@@ -24,9 +24,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/**
- * Tests that each common operator mistake produces a one-line error that names the problem, and a nonzero exit code.
- */
+/** Tests that each common operator mistake produces a nonzero exit code and a one-line error that names the problem. */
 class MistakesIT {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(60);

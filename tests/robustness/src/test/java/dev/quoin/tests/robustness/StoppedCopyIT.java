@@ -63,7 +63,8 @@ class StoppedCopyIT {
     }
 
     /**
-     * Copies the data directory under load, and returns the history at that point. The load then runs to completion.
+     * Copies the data directory under load, and returns the history as it was at the time of the copy. After the copy,
+     * the load runs to completion.
      */
     private History copy(Node node, ApiClient client, int round) throws InterruptedException {
         int stopAfter = 1 + random.nextInt(PUTS - 100);

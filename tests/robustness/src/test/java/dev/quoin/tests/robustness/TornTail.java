@@ -18,8 +18,8 @@ import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
 /**
- * Simulates a torn write at the end of a node's newest log segment. Unsynced sectors are lost in a crash and read as
- * zeros, because segments are preallocated.
+ * Simulates a torn write at the end of a node's newest log segment. A crash loses sectors that were not synced. Because
+ * segments are preallocated, the lost sectors then contain zeros.
  */
 final class TornTail {
 
@@ -59,7 +59,8 @@ final class TornTail {
     }
 
     /**
-     * Zeroes the segment from a random sector that was written after {@code earlier}.
+     * Zeroes the segment from a random sector to the end of its data. That sector is chosen among the sectors that were
+     * written after {@code earlier} was recorded.
      *
      * @return the number of bytes lost
      */
@@ -80,7 +81,10 @@ final class TornTail {
         return end - from;
     }
 
-    /** Returns the record boundaries in Quoin's format. A tear at a boundary looks like a cleanly closed log. */
+    /**
+     * Returns the offsets at which records end, if the segment is in Quoin's format. A tear at such an offset would
+     * look like a cleanly closed log.
+     */
     private Set<Long> recordEnds() throws IOException {
         Set<Long> ends = new HashSet<>();
         if (segment.toString().endsWith(".log")) {

@@ -14,8 +14,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Kills a node and zeroes some log sectors of its last puts, which the test treats as unacknowledged. After a restart,
- * the node must repair the tail, log the repair, and have all earlier puts.
+ * Kills a node and zeroes some of the log sectors that hold its last puts. The test treats those puts as
+ * unacknowledged. After a restart, the node must repair the log's tail, log a message about the repair, and have all
+ * earlier puts.
  *
  * <p>The options are {@code -Dquoin.torn.rounds=…} and {@code -Dquoin.torn.seed=…}.
  */

@@ -46,7 +46,7 @@ record WrongRequest(
         }
     }
 
-    /** @param newest true to include requests that older etcd versions do not survive */
+    /** @param newest true to include requests that crash older etcd versions */
     static List<WrongRequest> all(boolean newest) {
         List<WrongRequest> all = new ArrayList<>(List.of(
                 new WrongRequest(

@@ -56,7 +56,10 @@ enum Engine {
         }
     };
 
-    /** The period in which log outages occur. By its end, the simulator has removed all other faults too. */
+    /**
+     * The length of the initial period in which log outages occur. By the end of this period, the simulator has also
+     * stopped all other faults.
+     */
     private static final Duration OUTAGES = Duration.ofSeconds(12);
 
     /** The log that the members of a cluster share. */

@@ -44,8 +44,8 @@ public final class QuoinMembers implements MemberFactory {
     private static final String TOKEN = "simulation";
 
     /**
-     * The tables that differ between members, because each member compacts its store and records the progress at its
-     * own pace.
+     * The tables whose contents may differ between members. Each member compacts its store at its own pace, and records
+     * how far it has got.
      */
     private static final Set<String> MEMBER_LOCAL_TABLES = Set.of("history", "log", "meta");
 
@@ -111,8 +111,8 @@ public final class QuoinMembers implements MemberFactory {
     }
 
     /**
-     * Chooses the watch options. With a small heap budget, watchers fall behind immediately and treat even small
-     * revisions as large.
+     * Chooses the watch options at random. One possible choice is a small heap budget. With that budget, watchers fall
+     * behind immediately, and even small revisions take the code path for large revisions.
      */
     private static WatchOptions watchOptions(MemberSite site) {
         RandomGenerator random = site.host().random("watch heap");

@@ -119,7 +119,7 @@ public final class Sim implements Callable<Integer> {
             SeedResult result = ClusterRun.run(seed, members, trace ? traceLines : 0);
             if (result.violation() != null) {
                 violations.incrementAndGet();
-                // Runs are deterministic, so repeat this one with tracing on.
+                // Runs are deterministic, so if this run was not traced, repeat it to get the trace.
                 report(trace ? result : ClusterRun.run(seed, members, traceLines));
             } else if (trace) {
                 report(result);

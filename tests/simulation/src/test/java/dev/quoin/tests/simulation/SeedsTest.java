@@ -39,9 +39,9 @@ class SeedsTest {
     }
 
     /**
-     * With seed 1462, a candidate was elected, lost its term in a power loss, and was elected again for the same term.
-     * With 1051 and 1231, a restarted member could not respond to its leader, which had joined while the member was
-     * down.
+     * Runs seeds that once found bugs. With seed 1462, a candidate was elected, forgot its term in a power loss, and
+     * was elected again for the same term. With seeds 1051 and 1231, a restarted member could not respond to its
+     * leader, because the leader had joined the cluster while the member was down.
      */
     @ParameterizedTest
     @ValueSource(longs = {1051, 1231, 1462})
@@ -50,8 +50,8 @@ class SeedsTest {
     }
 
     /**
-     * With seed 33, a member received a snapshot that its previous process had requested, before it had requested one
-     * itself.
+     * Seed 33 once found a bug. A member requested a snapshot and then restarted. The snapshot arrived after the
+     * restart, before the new process had requested any snapshot.
      */
     @Test
     void sharedLogRegressionSeedPasses() {
@@ -79,7 +79,7 @@ class SeedsTest {
                         "quoin sim: Invalid value for option '--consensus': 'paxos' is not raft or shared-log");
     }
 
-    /** The checks are useful only if the runs reach the situations that they cover. */
+    /** The simulator's checks are useful only if the runs reach the situations that the checks are meant for. */
     @Test
     void seedsCoverIntendedSituations() {
         Figures all = Figures.NONE;

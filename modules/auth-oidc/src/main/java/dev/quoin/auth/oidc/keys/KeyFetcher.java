@@ -19,17 +19,23 @@ public interface KeyFetcher {
     /** Returns the path or URL, for error messages. */
     String location();
 
-    /** Returns true if the keys come from another service, whose failures must not prevent a start. */
+    /**
+     * Returns true if the keys come from another service. A failure of that service must not prevent the member from
+     * starting.
+     */
     boolean isRemote();
 
-    /** Aborts the current fetch and all later ones, if they could block for long. Any thread may call this. */
+    /**
+     * Aborts the current fetch and all later fetches. A fetcher that never blocks for long may ignore this call. Any
+     * thread may call this.
+     */
     default void abort() {}
 
     /**
      * Returns a fetcher for a path or URL.
      *
-     * @throws KeysException if the location is malformed, or is a non-loopback HTTP URL, whose responses could be
-     *     forged
+     * @throws KeysException if the location is malformed, or if it is a plain HTTP URL of a host other than loopback.
+     *     An attacker could forge the responses from such a URL.
      */
     static KeyFetcher of(String location) throws KeysException {
         String lower = location.toLowerCase(Locale.ROOT);

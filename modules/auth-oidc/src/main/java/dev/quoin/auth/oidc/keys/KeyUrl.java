@@ -16,7 +16,10 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 
-/** A key set at a URL. Redirects are not followed, because an issuer announces a new location in its own metadata. */
+/**
+ * A key set at a URL. Redirects are not followed: an issuer that moves its keys publishes the new URL in its metadata
+ * instead.
+ */
 final class KeyUrl implements KeyFetcher {
     static final Duration TIMEOUT = Duration.ofSeconds(10);
 

@@ -17,7 +17,10 @@ import org.slf4j.LoggerFactory;
 public final class PublicKeys implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(PublicKeys.class);
 
-    /** Minimum interval for refreshes on demand, so that forged tokens cannot make the member flood the issuer. */
+    /**
+     * The minimum interval between two refreshes that are triggered by tokens with unknown keys. Without this limit,
+     * forged tokens could make the member flood the issuer with requests.
+     */
     private static final long MIN_REFRESH_NANOS = Duration.ofSeconds(10).toNanos();
 
     /** The interval between attempts until the first fetch succeeds. */
@@ -40,8 +43,8 @@ public final class PublicKeys implements AutoCloseable {
     public record Version(JWKSet keys, long number) {}
 
     /**
-     * Fetches the keys and starts the refresh thread. The issuer may be down, for example because it runs on the
-     * Kubernetes cluster whose data this member stores.
+     * Fetches the keys and starts the refresh thread. This succeeds even if the issuer is down. For example, the issuer
+     * may run on the Kubernetes cluster that stores its data in this member.
      *
      * @throws KeysException if the keys are in a file that cannot be read
      */

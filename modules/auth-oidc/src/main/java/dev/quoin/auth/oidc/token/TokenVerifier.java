@@ -25,7 +25,7 @@ import java.util.Set;
 /** Verifies tokens against the issuer's keys. Thread-safe. Never throws. */
 public final class TokenVerifier {
 
-    /** Maximum token length, which exceeds the header limit of most servers. */
+    /** The maximum token length. It is larger than the header size limit of most servers. */
     private static final int MAX_LENGTH = 16 << 10;
 
     /** Tolerated clock skew between the issuer and this member. */
@@ -110,8 +110,9 @@ public final class TokenVerifier {
     }
 
     /**
-     * Returns true if the issuer declares the user name unverified, with {@code email_verified} or
-     * {@code phone_number_verified} (OpenID Connect Core, section 5.1). Some issuers send these claims as strings.
+     * Returns true if the token states that the user name has not been verified. An issuer states this in the claim
+     * {@code email_verified} or {@code phone_number_verified} (OpenID Connect Core, section 5.1). Some issuers send
+     * these claims as strings instead of booleans.
      */
     private boolean isUnverified(JWTClaimsSet claims) {
         Object verified = claims.getClaim(rules.usernameClaim() + "_verified");

@@ -19,8 +19,9 @@ import javax.naming.directory.Attribute;
 import javax.naming.directory.InitialDirContext;
 
 /**
- * Reverse lookup of all names of an address, from the hosts file and from DNS. Java's own lookup returns only one name.
- * Only string attributes are read through JNDI, so no objects are deserialized.
+ * Looks up all host names of an IP address, in the hosts file and in reverse DNS. This class is needed because Java's
+ * own reverse lookup returns only one name. It queries DNS through JNDI, but reads only string attributes, so no
+ * objects are deserialized.
  *
  * @param hosts the hosts file
  * @param nameServers a provider URL for the JDK's DNS client, or empty for the system's name servers

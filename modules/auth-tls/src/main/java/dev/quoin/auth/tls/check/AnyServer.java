@@ -7,8 +7,8 @@ import javax.net.ssl.SSLEngine;
 import javax.net.ssl.X509ExtendedTrustManager;
 
 /**
- * Trusts every server and no client. Members use it to connect to each other with self-signed certificates. As in etcd,
- * this protects against eavesdropping, but not against a man-in-the-middle attack.
+ * Trusts every server and no client. Members that have self-signed certificates use this trust manager to connect to
+ * each other. As in etcd, such connections are safe from eavesdropping, but not from a man-in-the-middle attack.
  */
 public final class AnyServer extends X509ExtendedTrustManager {
     private static final X509Certificate[] NOBODY = {};

@@ -16,8 +16,9 @@ import javax.net.ssl.X509ExtendedTrustManager;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Accepts a chain that leads to a trusted CA only if every certificate in it permits the required extended key usage.
- * The JDK checks this only for the leaf certificate.
+ * A trust manager that checks the extended key usage of a whole certificate chain. The JDK checks that usage only on
+ * the leaf certificate. A chain is accepted only if it leads to a trusted CA and every certificate permits the required
+ * usage.
  */
 public final class Authorities extends X509ExtendedTrustManager {
     private final X509ExtendedTrustManager lenient;
@@ -27,7 +28,8 @@ public final class Authorities extends X509ExtendedTrustManager {
     /**
      * Creates a strict trust manager.
      *
-     * @param lenient the JDK's trust manager for the same CAs, which supplies the reason for other rejections
+     * @param lenient the JDK's trust manager for the same CAs. It supplies the error if a chain is rejected for a
+     *     reason other than its key usage.
      */
     public Authorities(X509ExtendedTrustManager lenient) {
         this.lenient = lenient;
@@ -70,7 +72,8 @@ public final class Authorities extends X509ExtendedTrustManager {
                 trustCheck.runOn(strict);
                 return;
             } catch (CertificateException e) {
-                // The lenient check below reports the reason, unless the reason is the key usage.
+                // Continue below to find out why the chain was rejected. If the lenient check also throws, the reason
+                // is something other than the key usage.
             }
         }
         trustCheck.runOn(lenient);

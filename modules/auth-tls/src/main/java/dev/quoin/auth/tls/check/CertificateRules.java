@@ -10,7 +10,7 @@ import java.util.Set;
  * Restrictions on a certificate in addition to chain validation. Immutable.
  *
  * @param commonNames the allowed common names, or empty to allow any
- * @param hostNames the hosts of which the certificate must cover at least one, or empty to allow any
+ * @param hostNames the allowed hosts, or empty to allow any; the certificate must be valid for at least one of them
  * @param revoked the serial numbers that must not occur anywhere in the chain
  */
 public record CertificateRules(List<String> commonNames, List<String> hostNames, Set<BigInteger> revoked) {

@@ -7,7 +7,7 @@ import javax.naming.ldap.Rdn;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Extracts the common name from a certificate's subject, which etcd uses as the user name. */
+/** Extracts the common name from a certificate's subject. etcd uses the common name as the user name. */
 public final class CommonName {
     private static final Logger LOG = LoggerFactory.getLogger(CommonName.class);
 
@@ -17,7 +17,8 @@ public final class CommonName {
     public static String of(X509Certificate certificate) {
         String subject = certificate.getSubjectX500Principal().getName();
         try {
-            // The subject string reverses the certificate's order, and getRdns() restores it.
+            // The subject string lists the name components in reverse order, compared with the certificate. getRdns()
+            // restores the certificate's order. Iterate backward, so that the last common name wins.
             for (Rdn part : new LdapName(subject).getRdns().reversed()) {
                 if (part.getType().equalsIgnoreCase("CN") && part.getValue() instanceof String text) {
                     return text;

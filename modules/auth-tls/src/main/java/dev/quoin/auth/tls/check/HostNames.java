@@ -62,7 +62,7 @@ record HostNames(List<InetAddress> addresses, List<String> names) {
         }
     }
 
-    /** Matches a name against a pattern. A wildcard matches exactly the first label. */
+    /** Matches a name against a pattern. A leading wildcard in the pattern matches only the first label of the name. */
     private static boolean matches(String pattern, String name) {
         if (!pattern.startsWith("*.")) {
             return withoutDot(pattern).equals(name);

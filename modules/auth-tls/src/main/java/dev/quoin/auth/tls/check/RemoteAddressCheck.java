@@ -13,12 +13,13 @@ import java.util.concurrent.CompletionStage;
 
 /**
  * Checks the remote address of a connection against the hosts in its certificate, as etcd does. The certificate must
- * contain the address, a DNS name that resolves to it, or a name from its reverse lookup. Lookups run on a dedicated
- * thread. Thread-safe.
+ * contain the address itself, a DNS name that resolves to the address, or a name that a reverse lookup of the address
+ * returns. Lookups run on a dedicated thread. Thread-safe.
  */
 public final class RemoteAddressCheck implements AutoCloseable {
     /**
-     * Limit on queued lookups, which is ample for a cluster's members. Further connections are rejected and must retry.
+     * The maximum number of queued lookups, which is ample for a cluster's members. While the queue is full,
+     * connections that need a lookup are rejected and must retry.
      */
     private static final int MAX_WAITING = 256;
 

@@ -36,7 +36,8 @@ public final class GoNames {
             "TLS_ECDHE_RSA_WITH_AES_128_CBC_SHA256");
 
     /**
-     * The TLS 1.3 suites. Go accepts their names, but always enables them with TLS 1.3, regardless of configuration.
+     * The TLS 1.3 suites. Go accepts these names in the configuration, but they have no effect, because Go always
+     * enables all TLS 1.3 suites.
      */
     private static final Set<String> ALWAYS =
             Set.of("TLS_AES_128_GCM_SHA256", "TLS_AES_256_GCM_SHA384", "TLS_CHACHA20_POLY1305_SHA256");

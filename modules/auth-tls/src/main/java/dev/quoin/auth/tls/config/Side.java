@@ -14,8 +14,8 @@ import java.util.List;
  * @param revoked the certificate revocation list; an empty path means none
  * @param certAuth true if incoming connections must present a certificate
  * @param commonNames the allowed common names, or empty to allow any
- * @param hostNames the hosts of which a certificate must cover at least one, or empty to allow any
- * @param checkOrigin true if incoming connections must come from an address that their certificate covers
+ * @param hostNames the allowed hosts, or empty to allow any; a certificate must be valid for at least one of them
+ * @param checkOrigin true if incoming connections must come from an address that their certificate is valid for
  * @param auto true to generate a self-signed certificate if none is configured
  */
 public record Side(
@@ -105,8 +105,8 @@ public record Side(
     }
 
     /**
-     * Returns a configuration for a self-signed certificate, which neither requests client certificates nor verifies
-     * servers.
+     * Returns a configuration that uses a self-signed certificate. With this configuration, the member neither requests
+     * client certificates nor verifies servers.
      */
     public Side withSelfSigned(NamedFile certificate, NamedFile key) {
         Pair made = new Pair(certificate, key);

@@ -10,8 +10,8 @@ import java.util.Map;
 import java.util.Objects;
 
 /**
- * A snapshot of the contents of one side's TLS files. Snapshots are compared by content, because modification times are
- * unreliable when symbolic links are swapped.
+ * A snapshot of the contents of the client-side or peer-side TLS files. Changes are detected by comparing contents,
+ * because modification times are unreliable if a file is replaced by swapping a symbolic link.
  */
 final class FileSet {
     private final Map<String, byte[]> contents = new HashMap<>();

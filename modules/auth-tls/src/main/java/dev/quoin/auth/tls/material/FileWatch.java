@@ -5,7 +5,9 @@ import dev.quoin.api.host.Host;
 import java.time.Duration;
 import java.util.List;
 
-/** Polls the TLS files of all sides. Uses a dedicated thread, because reading files may block. */
+/**
+ * Polls the client-side and peer-side TLS files for changes. Uses a dedicated thread, because reading files may block.
+ */
 public final class FileWatch implements AutoCloseable {
     /** A change counts as complete if two polls this far apart find the same contents. */
     private static final long SETTLE_NANOS = Duration.ofMillis(100).toNanos();

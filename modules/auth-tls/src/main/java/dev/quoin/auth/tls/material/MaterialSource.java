@@ -16,8 +16,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Holds and reloads the TLS material of one side. Any thread may call {@link #current}. Calls to {@link #poll} must not
- * overlap.
+ * Holds and reloads the TLS material of either the client side or the peer side. Any thread may call {@link #current}.
+ * Calls to {@link #poll} must not overlap.
  *
  * <p>The files are not replaced atomically. New material is therefore loaded only if two consecutive polls find the
  * same contents and those contents are complete and consistent. Until then, the old material stays in use.
@@ -95,8 +95,8 @@ public final class MaterialSource {
     }
 
     /**
-     * Returns true if the set of valid CAs is unchanged since the material was built. Also returns true if no CA is
-     * valid any more: the last one stays in use, and its clients will see the expiry.
+     * Returns true if the set of valid CAs is unchanged since the material was built. Also returns true if all CAs have
+     * expired. The current material then stays in use, so that clients get an error that says the CA has expired.
      */
     private boolean validCasUnchanged() {
         List<X509Certificate> valid = LoadedMaterial.validAt(current.authorities(), now());

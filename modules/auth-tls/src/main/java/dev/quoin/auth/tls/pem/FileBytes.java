@@ -11,7 +11,7 @@ import java.nio.file.Path;
 
 /** Reads small files into memory, and reports failures with Go's error messages. */
 public final class FileBytes {
-    /** The largest CA bundles have a few hundred kilobytes. */
+    /** The file size limit. It is far above the size of the largest CA bundles, which is a few hundred kilobytes. */
     private static final int MAX_BYTES = 16 << 20;
 
     private FileBytes() {}

@@ -20,7 +20,7 @@ public final class KeyKinds {
     private KeyKinds() {}
 
     /**
-     * Rejects a certificate whose key type Go clients do not support.
+     * Rejects a certificate if Go clients do not support its key type.
      *
      * @throws BadFileException if the type is unsupported; the message names the file and the type
      */

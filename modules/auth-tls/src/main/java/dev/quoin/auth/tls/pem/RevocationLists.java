@@ -13,7 +13,10 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
-/** Parses certificate revocation lists (CRLs): DER, as in etcd, or PEM with any number of lists. */
+/**
+ * Parses certificate revocation lists (CRLs). A file holds either one list in DER format, as in etcd, or any number of
+ * lists in PEM format.
+ */
 public final class RevocationLists {
     private static final String LABEL = "X509 CRL";
 

@@ -50,7 +50,10 @@ final class AuthoritiesTest {
                 .hasMessageContaining("x509: certificate specifies an incompatible key usage");
     }
 
-    /** As in Go, the restriction applies even to a certificate that is explicitly listed in the CA file. */
+    /**
+     * As in Go, a CA certificate's key usage restriction applies even if the certificate is explicitly listed in the CA
+     * file.
+     */
     @Test
     void enforcesKeyUsageOfTrustAnchor() {
         Authority between = top.certificate("between").forServers().issueAuthority();

@@ -54,7 +54,7 @@ final class OriginsTest {
                 .contains("tls: \"127.0.0.1\" does not match any of DNSNames [\"nobody.invalid\" \"*.else.invalid\"]");
     }
 
-    /** A pod that two services select has two names, which DNS returns in varying order. */
+    /** A pod that belongs to two Kubernetes services has two names, which DNS returns in varying order. */
     @Test
     void acceptsAnyReverseDnsName() throws Exception {
         try (NameServer names = new NameServer("one.other.test", "m1.Cluster.test", "three.test")) {

@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.slf4j.LoggerFactory;
 
-/** Tests reloading of files that are changed the way operators and Kubernetes change them. */
+/** Tests that TLS files are reloaded after the kinds of changes that operators and Kubernetes make. */
 final class MaterialSourceTest {
     @TempDir
     private Path directory;

@@ -15,13 +15,11 @@ import java.util.Locale;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Loads the native library once, either from a directory with a pre-extracted copy or by extracting it from the jar.
- */
+/** Loads the native library once. Uses a pre-extracted copy from a directory, or extracts the library from the jar. */
 public final class NativeLibrary {
     /**
-     * System property that names the pre-extracted library's directory. It overrides {@code java.library.path}, and the
-     * configuration overrides it.
+     * The system property that names the directory of a pre-extracted library. In order of precedence, the directory
+     * comes from the backend's configuration, from this property, or from {@code java.library.path}.
      */
     static final String DIRECTORY_PROPERTY = "quoin.lmdb.native-library-dir";
 

@@ -7,11 +7,14 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 
 /**
- * A pool of LMDB read transactions, which serve only to keep LMDB from reusing the pages of a state. They are pooled
- * because renewing one is cheap. Thread-safe.
+ * A pool of LMDB read transactions, called slots. A slot's only purpose is to keep LMDB from reusing pages that an open
+ * view still reads. Slots are pooled because renewing an existing read transaction is cheap. Thread-safe.
  */
 public final class ReadSlots implements AutoCloseable {
-    /** Slots reserved for the writer, which needs one and may still hold its previous one. */
+    /**
+     * The number of slots reserved for the writer. The writer needs one slot, and may not yet have released its
+     * previous one.
+     */
     public static final int KEPT = 4;
 
     private final Environment environment;
@@ -22,7 +25,9 @@ public final class ReadSlots implements AutoCloseable {
     /** A read transaction that is active for as long as its view is open. */
     public record Slot(MemorySegment txn) {}
 
-    /** Creates a pool of {@code max} reader slots. The environment must allow {@link #KEPT} more. */
+    /**
+     * Creates a pool of {@code max} reader slots. The environment must allow {@code max} plus {@link #KEPT} readers.
+     */
     public ReadSlots(Environment environment, int max) {
         this.environment = environment;
         this.max = max;

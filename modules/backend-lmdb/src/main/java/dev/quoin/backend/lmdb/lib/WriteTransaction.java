@@ -40,7 +40,7 @@ public final class WriteTransaction implements AutoCloseable {
     public void put(int database, byte[] putKey, byte[] value) {
         setKey(putKey);
         valueDescriptor.set(ValueLayout.JAVA_LONG, 0, value.length);
-        // MDB_RESERVE returns the address of the value's space, which saves a copy.
+        // With MDB_RESERVE, LMDB returns the address at which to write the value, which saves a copy.
         environment.check(lmdb.put(txn, database, keyDescriptor, valueDescriptor, Lmdb.RESERVE));
         MemorySegment reserved = valueDescriptor.get(ValueLayout.ADDRESS, 8).reinterpret(value.length);
         MemorySegment.copy(value, 0, reserved, ValueLayout.JAVA_BYTE, 0, value.length);

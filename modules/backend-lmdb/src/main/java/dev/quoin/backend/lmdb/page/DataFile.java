@@ -14,12 +14,13 @@ import org.jspecify.annotations.Nullable;
  * shorter than its meta page claims.
  *
  * @param newest the state that LMDB will open
- * @param before the previous state if the checksums still describe that one, otherwise null
+ * @param before the previous state if the checksums still describe that state, or null if the checksums already
+ *     describe {@code newest}
  */
 public record DataFile(Meta newest, @Nullable Meta before) {
     public static final String NAME = "data.mdb";
 
-    /** Checks that the newest state is the one that the checksums describe, or its successor. */
+    /** Checks that the newest state is either the state that the checksums describe or one transaction ahead of it. */
     public static DataFile check(Path directory, PageChecksums sums) {
         Path file = directory.resolve(NAME);
         try (FileChannel channel = FileChannel.open(file, StandardOpenOption.READ)) {
@@ -65,7 +66,9 @@ public record DataFile(Meta newest, @Nullable Meta before) {
     }
 
     /**
-     * Matches the meta pages to the stamp. The newest is one transaction ahead if the process crashed before stamping.
+     * Checks the meta pages against the stamp in the checksum file. The stamp identifies the transaction for which the
+     * checksums are valid. If the process crashed between LMDB's commit and the update of the stamp, the newest meta
+     * page is one transaction ahead of the stamp.
      */
     private static DataFile choose(Path file, PageChecksums sums, Meta newest, Meta older) {
         if (newest.pageSize() != Pages.SIZE) {

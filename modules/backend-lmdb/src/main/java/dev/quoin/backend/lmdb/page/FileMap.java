@@ -11,9 +11,11 @@ import java.lang.invoke.MethodHandle;
 import java.nio.file.Path;
 
 /**
- * Maps a file once, up to its maximum size, by calling mmap(2) directly. Java's mappings stop at the end of the file,
- * so a growing file would need repeated mappings, and a page would count as resident once per mapping. Callers must not
- * access memory beyond the end of the file.
+ * Maps a file by calling mmap(2) directly. A single mapping covers the maximum size to which the file can grow. Callers
+ * must not access memory beyond the current end of the file.
+ *
+ * <p>Java's own mappings cannot extend beyond the end of a file. A growing file would therefore have to be mapped
+ * repeatedly, and each page would count toward the resident size once for every mapping.
  */
 public final class FileMap {
     private static final int PROT_NONE = 0;

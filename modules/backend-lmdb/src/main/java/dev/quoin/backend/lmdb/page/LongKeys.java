@@ -8,9 +8,9 @@ import java.util.NavigableMap;
 import java.util.TreeMap;
 
 /**
- * Stores keys that exceed LMDB's limit of 511 bytes. All keys that are longer than 500 bytes and share their first 500
- * bytes go into one record, called a bucket. The bucket's key is that prefix plus a zero byte, so it sorts immediately
- * after the key that equals the prefix.
+ * Stores keys that exceed LMDB's limit of 511 bytes. A key counts as long if it has more than 500 bytes. All long keys
+ * with the same 500-byte prefix go into one record, called a bucket. The bucket's key is the prefix followed by a zero
+ * byte. If the prefix itself is also a key, the bucket therefore sorts immediately after that key.
  */
 public final class LongKeys {
     public static final int DIRECT = 500;

@@ -6,7 +6,8 @@ import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One of the two meta pages of an LMDB 0.9 file. A transaction writes the page whose number is its ID modulo 2.
+ * One of the two meta pages of an LMDB 0.9 file. Transactions with an even ID write page 0, and those with an odd ID
+ * write page 1.
  *
  * @param crc the checksum of the bytes that LMDB writes on commit
  */

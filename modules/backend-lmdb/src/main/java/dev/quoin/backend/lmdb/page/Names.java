@@ -5,7 +5,10 @@ import java.nio.charset.StandardCharsets;
 
 /** The names under which the main tree lists the other trees. */
 public final class Names {
-    /** The tree that holds the applied index. It cannot collide with a table's tree, whose name contains a dot. */
+    /**
+     * The name of the tree that holds the applied index. The tree names of tables contain a dot, so they cannot collide
+     * with this name.
+     */
     public static final byte[] META = bytes("meta");
 
     public static final byte[] APPLIED = bytes("applied");

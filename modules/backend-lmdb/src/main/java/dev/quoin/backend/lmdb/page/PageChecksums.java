@@ -15,9 +15,10 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 
 /**
- * The PAGE-SUMS file, which holds a CRC-32C for each page of the data file, and a stamp. The stamp records the
- * transaction for which the checksums are valid, and the checksum of its meta page. The stamp alternates between two
- * slots, and is written only after the checksums are durable.
+ * The PAGE-SUMS file, which holds a CRC-32C for each page of the data file. The file also holds a stamp, which
+ * identifies the transaction for which the checksums are valid. A stamp consists of the transaction's ID and the
+ * checksum of the transaction's meta page. A new stamp is written only after the checksums are durable. Successive
+ * stamps alternate between two slots.
  */
 public final class PageChecksums implements AutoCloseable {
     public static final String NAME = "PAGE-SUMS";
@@ -112,8 +113,9 @@ public final class PageChecksums implements AutoCloseable {
     }
 
     /**
-     * Allocates disk blocks for the part of the file after the checksums of the given number of pages. Called once
-     * after open, because early versions mapped that part without allocating it.
+     * Allocates disk blocks for the unused tail of the file. The tail starts after the checksums of the first
+     * {@code pages} pages. Early Quoin versions mapped the tail without allocating blocks for it, so this method is
+     * called once after the file is opened.
      */
     public void allocateTail(long pages) {
         try {
@@ -124,8 +126,8 @@ public final class PageChecksums implements AutoCloseable {
     }
 
     /**
-     * Writes zeros to allocate disk blocks. Otherwise, the first write through the mapping allocates them, and causes a
-     * memory fault if the disk is full.
+     * Writes zeros to allocate disk blocks. Without this, the blocks would be allocated by the first write through the
+     * mapping, and that write would cause a memory fault if the disk were full.
      */
     private void fill(long from, long to) throws IOException {
         ByteBuffer zeros = ByteBuffer.allocateDirect(ZEROS);

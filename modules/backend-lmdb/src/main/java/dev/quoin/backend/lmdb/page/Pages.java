@@ -42,8 +42,9 @@ public final class Pages {
     private final MemorySegment map;
     private long length;
     /**
-     * The page count. Neither this field nor {@code checked} is volatile: the writer publishes them through the store's
-     * volatile state, which readers read first.
+     * The page count. Neither this field nor {@code checked} needs to be volatile, because the store's volatile
+     * {@code state} field publishes both. The writer sets both fields before it writes {@code state}, and readers read
+     * {@code state} first.
      */
     private long count;
 
@@ -69,15 +70,16 @@ public final class Pages {
     }
 
     /**
-     * Extends the file sparsely, with headroom for growth. LMDB may leave trailing pages unwritten, and mapped memory
-     * beyond the end of a file cannot be read.
+     * Extends the file sparsely, with headroom for growth. This is necessary because LMDB may leave its last pages
+     * unwritten. Those pages would then lie beyond the end of the file, where mapped memory cannot be read.
      */
     private void lengthen(long needed) {
         long step = Math.max(MIN_GROWTH, Long.highestOneBit(needed) / 8);
         try (RandomAccessFile data = new RandomAccessFile(file.toFile(), "rw")) {
             long longer = Math.max(data.length(), (needed + step - 1) / step * step);
             data.setLength(longer);
-            // Update only after the file has grown, because reading beyond its end is not allowed.
+            // Update the length only after the file has grown, because mapped memory beyond the end of the file must
+            // not be read.
             length = longer;
         } catch (IOException e) {
             throw StorageErrors.of(file, e);
@@ -139,7 +141,10 @@ public final class Pages {
         return map.asSlice(node + NODE_HEADER, keyLength(node));
     }
 
-    /** Returns the child page number of a branch node, which is stored as three 16-bit parts, lowest first. */
+    /**
+     * Returns the child page number of a branch node. The number is stored as three 16-bit parts, least significant
+     * first.
+     */
     long child(long node) {
         return (map.get(SHORT, node) & 0xffffL)
                 | (map.get(SHORT, node + 2) & 0xffffL) << 16
@@ -177,7 +182,7 @@ public final class Pages {
         return map.asSlice(valueAt(node), valueLength(node));
     }
 
-    /** Returns a node's value through a window, which must come from {@link #window()}. */
+    /** Returns a node's value by moving the given window over it. The window must come from {@link #window()}. */
     public ByteBuffer value(long node, MovingWindow window) {
         return window.at(valueAt(node), Math.toIntExact(valueLength(node)));
     }

@@ -62,7 +62,8 @@ public final class Tree {
     }
 
     /**
-     * Verifies the checksums of all pages that a write to the key may read: the pages on its path and their siblings.
+     * Verifies the checksums of all pages that LMDB may read when it writes the key. These are the pages on the path
+     * from the root to the key, and the siblings of those pages.
      */
     public static void checkPath(Pages pages, long root, byte[] key) {
         if (root == Meta.Db.NO_ROOT) {

@@ -1,9 +1,9 @@
 package dev.quoin.backend.lmdb.page;
 
 /**
- * Computes the checksums of the pages that a transaction wrote. LMDB never modifies a page of the previous tree, so the
- * written pages are those that are in the new tree but not in the old one. Both trees are descended together, aligned
- * by height above the leaves, and shared subtrees are skipped.
+ * Computes the checksums of the pages that a transaction wrote. LMDB never modifies a page of the old tree, so a page
+ * was written if it is in the new tree but not in the old tree. To find those pages, this class descends both trees
+ * together, comparing pages at the same height above the leaves. It skips the subtrees that the two trees share.
  */
 public final class TreeDiff {
     private final Pages pages;
@@ -73,7 +73,10 @@ public final class TreeDiff {
         return level;
     }
 
-    /** Collects the children of a branch page, or the first overflow pages of a leaf's large values. */
+    /**
+     * Collects the pages that a page refers to: the children of a branch page, or the first overflow page of each large
+     * value in a leaf page.
+     */
     private void refs(long at, PageSet below) {
         boolean branch = pages.isBranch(at);
         for (int i = 0; i < pages.nodes(at); i++) {

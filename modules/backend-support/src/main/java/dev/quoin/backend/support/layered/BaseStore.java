@@ -4,20 +4,24 @@ import java.nio.file.Path;
 
 /**
  * The storage engine below the memtable. It reports errors as {@link dev.quoin.api.storage.StorageException}. Calls to
- * {@link #apply}, {@link #checkpoint} and {@link #close} never overlap. Any thread may open and use views concurrently
- * with them, but each view is used by one thread at a time.
+ * {@link #apply}, {@link #checkpoint} and {@link #close} never overlap each other. Any thread may open and use views
+ * while one of those calls is running. Each view is used by one thread at a time.
  */
 public interface BaseStore extends AutoCloseable {
     /** Returns the index of the last applied transaction, or 0 if there is none. */
     long appliedIndex();
 
     /**
-     * Opens a view of the state after the last apply that completed before this call. The view shows that state until
-     * it is closed. Only an apply that is in progress while the view is being opened may be partly visible.
+     * Opens a view of the state after the last completed call to {@link #apply}. The view shows that state until the
+     * view is closed. There is one exception: if an {@code apply} call is running when the view is opened, the view may
+     * show some of that call's writes.
      */
     BaseView openView();
 
-    /** Like {@link #openView}, but for the single writer, which readers must not block, regardless of their number. */
+    /**
+     * Opens a view for the single writer. This method behaves like {@link #openView}, except that it must never be
+     * blocked by readers, no matter how many views they have open.
+     */
     default BaseView openWriterView() {
         return openView();
     }
@@ -31,7 +35,7 @@ public interface BaseStore extends AutoCloseable {
     /** Returns the size of the files, in bytes. */
     long diskBytes();
 
-    /** Returns the bytes of the files that hold records. The value may be an estimate. */
+    /** Returns the number of bytes that records occupy in the files. The value may be an estimate. */
     long inUseBytes();
 
     /** Returns the value for {@link dev.quoin.api.storage.StorageBackend#room}. */

@@ -29,7 +29,7 @@ public final class LayeredBackend implements StorageBackend {
     private final StoreLife lifecycle;
     private final Gate gate;
     private final Object syncing = new Object();
-    /** Serializes commits and changes of the layers. */
+    /** The lock that serializes commits and updates of {@link #layers}. */
     private final Object writing = new Object();
 
     private volatile Layers layers;
@@ -37,7 +37,7 @@ public final class LayeredBackend implements StorageBackend {
     private volatile @Nullable StorageException failure;
     /** The index of the last commit in the frozen layer. Guarded by {@link #syncing}. */
     private long frozenIndex;
-    /** The time at which the last flush failed on a full disk, or 0 if it succeeded. */
+    /** The time at which the last flush failed because the disk was full, or 0 if the last flush succeeded. */
     private volatile long fullSince;
 
     /**
@@ -45,7 +45,8 @@ public final class LayeredBackend implements StorageBackend {
      *
      * @param name the store's name in messages
      * @param tables the number of tables
-     * @param memtableLimit the memtable size, in heap bytes, above which a commit syncs and waits for the sync
+     * @param memtableLimit the memtable size limit, in heap bytes. If a commit makes the memtable exceed this limit,
+     *     the commit syncs the store before it returns.
      */
     public LayeredBackend(String name, BaseStore base, int tables, long memtableLimit) {
         this.name = name;
@@ -73,7 +74,9 @@ public final class LayeredBackend implements StorageBackend {
     }
 
     /**
-     * Retries if a freeze occurs between reading the layers and opening the engine's view, which could mix two states.
+     * Opens a view of the layers and the engine. This method first reads the layers, and then opens the engine's view.
+     * If another thread freezes the memtable between these two steps, the view could mix two states, so the method
+     * retries.
      */
     private <T> T openView(Supplier<BaseView> below, Opener<T> opener) {
         synchronized (gate) {
@@ -106,7 +109,7 @@ public final class LayeredBackend implements StorageBackend {
                 (seen, at, view) -> new LayeredWriteTxn(this, gate, seen, at, view, new PendingWrites(tables))));
     }
 
-    /** Called with the gate's monitor held. */
+    /** Frees the writer slot when the write transaction ends. Called with the gate's monitor held. */
     void ended() {
         lifecycle.writerEnded();
     }
@@ -130,8 +133,8 @@ public final class LayeredBackend implements StorageBackend {
     }
 
     /**
-     * Flushes the memtable. If the disk is full, the memtable grows for a while instead, because data that is deleted
-     * and compacted meanwhile needs no disk space.
+     * Flushes the memtable. If the disk is full, the data stays in the memtable, which may keep growing for a while.
+     * Any of that data that is deleted and compacted before the next flush never needs disk space.
      */
     private void relieve(long bytes) {
         boolean tooLarge = bytes > MAX_MEMTABLES * memtableLimit;

@@ -9,9 +9,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * A snapshot of the layers above the engine.
  *
- * @param active receives commits
- * @param frozen is being applied to the engine or waits for disk space; null if there is none
- * @param generation the number of freezes so far
+ * @param active the memtable that receives commits
+ * @param frozen the memtable that is being applied to the engine or is waiting for disk space, or null if there is none
+ * @param generation the number of times that a memtable has been frozen
  */
 record Layers(Memtable active, @Nullable Memtable frozen, long generation) {
     byte @Nullable [] find(Table table, byte[] key, long commit) {
@@ -32,7 +32,8 @@ record Layers(Memtable active, @Nullable Memtable frozen, long generation) {
 
     private static Cursor over(
             Cursor base, Memtable memtable, Table table, byte @Nullable [] from, byte @Nullable [] to, long commit) {
-        // An empty table may get writes later, but those belong to commits that this view must not see.
+        // Skip the overlay if the memtable has no writes for this table. Writes that arrive later belong to newer
+        // commits, which this view must not see.
         return memtable.isEmpty(table.ordinal())
                 ? base
                 : new OverlayCursor(base, () -> {}, memtable.within(table, from, to, commit));
@@ -42,7 +43,10 @@ record Layers(Memtable active, @Nullable Memtable frozen, long generation) {
         return new Layers(new Memtable(active.tables()), active, generation + 1);
     }
 
-    /** Freezes again after a flush failed on a full disk. Merging the newer writes may shrink the frozen layer. */
+    /**
+     * Freezes the active memtable when another frozen memtable is still waiting, because its flush failed on a full
+     * disk. The two memtables are merged into one. Merging may save space, because newer writes replace older ones.
+     */
     Layers freezeAgain(Memtable waiting) {
         return new Layers(new Memtable(active.tables()), waiting.with(active), generation + 1);
     }

@@ -11,8 +11,9 @@ import java.util.concurrent.ConcurrentSkipListMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The commits since the last sync. Every version of a key is kept with its commit number, so a view needs only that
- * number. Supports one writer and any number of readers, which the writer does not block.
+ * Holds the commits since the last sync. Every version of a key is kept with its commit number, so a view needs only a
+ * commit number to select the versions that it sees. Supports one writer and any number of readers. The writer does not
+ * block the readers.
  */
 public final class Memtable {
     private static final int OVERHEAD = 120;
@@ -48,8 +49,9 @@ public final class Memtable {
     }
 
     /**
-     * Merges the latest writes of this memtable and a later one, for views opened from now on. Values that were put and
-     * then deleted no longer take space.
+     * Merges this memtable and {@code later} into a new memtable, which holds only the latest write of each key. A
+     * value that was put and then deleted takes no space in the result. The result lacks older versions, so only views
+     * that are opened after this call may use it.
      */
     Memtable with(Memtable later) {
         Memtable both = new Memtable(tables.length);
@@ -75,7 +77,7 @@ public final class Memtable {
             if (written != null) {
                 Map<byte[], Version> table = tables[ordinal];
                 written.forEach((key, value) -> {
-                    // Most keys are new here, and need one search only.
+                    // Most keys are not in the memtable yet, so putIfAbsent usually adds them with a single search.
                     Version before = table.putIfAbsent(key, new Version(commit, value, null));
                     if (before != null) {
                         table.put(key, new Version(commit, value, before));
@@ -118,14 +120,14 @@ public final class Memtable {
         tables[ordinal].forEach((key, version) -> visitor.write(key, version.value));
     }
 
-    /** Returns a table's writes up to a commit, within a key range that must not be empty. */
+    /** Returns a table's writes in a key range, as of the given commit. The range must not be empty. */
     Writes within(Table table, byte @Nullable [] from, byte @Nullable [] to, long commit) {
         ConcurrentNavigableMap<byte[], Version> map = tables[table.ordinal()];
         ConcurrentNavigableMap<byte[], Version> tail = from == null ? map : map.tailMap(from, true);
         return new At(to == null ? tail : tail.headMap(to, false), commit);
     }
 
-    /** Skips keys that were first written after the commit. */
+    /** The writes as of one commit. Keys that were first written after that commit are skipped. */
     private record At(ConcurrentNavigableMap<byte[], Version> map, long commit) implements Writes {
         @Override
         public Map.@Nullable Entry<byte[], byte[]> first() {

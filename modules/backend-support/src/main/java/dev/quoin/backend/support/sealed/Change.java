@@ -8,8 +8,9 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * A transition from one state to the next. New pages are written to the underlying backend as they are produced, in
- * transactions of bounded size. They are unreachable until the last transaction stores the new roots.
+ * A transition from one {@link State} to the next. New pages are written to the underlying backend as they are
+ * produced, in transactions of bounded size. The new pages are unreachable until the last transaction stores the new
+ * tree roots.
  */
 final class Change implements AutoCloseable {
     private static final int PART_BYTES = 4 << 20;

@@ -10,8 +10,8 @@ import java.util.Arrays;
 import java.util.Deque;
 
 /**
- * Pages that newer states no longer use. A page is deleted once no reader uses a state that contains it. The lists are
- * persisted, so a crash leaks no pages. Accessed only by the writer.
+ * Lists of the pages that newer states no longer use. A page is deleted once no reader uses a state that contains the
+ * page. The lists are persisted, so a crash leaks no pages. Accessed only by the writer.
  */
 final class Freed {
     private final Deque<Batch> batches = new ArrayDeque<>();

@@ -6,8 +6,9 @@ import java.util.Arrays;
 /**
  * An encoded page entry within a byte array: key length (2 bytes), value length (4), key, value.
  *
- * <p>In a branch page, the key is the first key of a child page and the value is the child's page number. If a value is
- * stored in overflow pages, the highest bit of the value length is set and the value field holds its location.
+ * <p>In a branch page, the key is the first key of a child page, and the value is the child's page number. If a value
+ * is stored in overflow pages, the highest bit of the value length is set. The value field then holds the location of
+ * the overflow pages.
  */
 record Item(byte[] source, int at, int size) {
     static final int PREFIX = 6;

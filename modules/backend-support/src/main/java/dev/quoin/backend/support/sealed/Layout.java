@@ -17,7 +17,10 @@ final class Layout {
     static final byte[] KEYS = "keys".getBytes(StandardCharsets.US_ASCII);
     static final byte[] ROOTS = "roots".getBytes(StandardCharsets.US_ASCII);
 
-    /** The position that is authenticated with the encrypted roots. No page has this number. */
+    /**
+     * The position that is passed to the cipher to encrypt and authenticate the tree roots. A page uses its page number
+     * as its position, but the roots are not a page. No page has this number.
+     */
     static final long ROOTS_POSITION = 0;
 
     private static final byte FREED = 'f';

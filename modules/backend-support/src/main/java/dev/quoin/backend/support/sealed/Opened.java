@@ -19,8 +19,8 @@ import java.util.List;
  */
 record Opened(StoreKeys keys, State state, Freed freed) {
     /**
-     * Reads an existing store or initializes a new one. If the master key was rotated after the store was written, new
-     * pages get a new data key.
+     * Reads an existing store or initializes a new one. If the master key was rotated after the store was written, this
+     * method adds a new data key. All pages that are written from then on are encrypted with the new data key.
      */
     static Opened of(Path directory, StorageBackend inner, List<String> tables, Sealing sealing, String owner) {
         try (ReadView view = inner.openView()) {
@@ -34,7 +34,8 @@ record Opened(StoreKeys keys, State state, Freed freed) {
                 Opened fresh =
                         new Opened(StoreKeys.of(sealing.create(owner)), State.FIRST.arrange(tables), new Freed());
                 fresh.removeUnfinished(inner, view);
-                // Write immediately, so that even an empty store records that it is encrypted and with which key.
+                // Write the metadata immediately, so that even an empty store records that it is encrypted and which
+                // key it uses.
                 fresh.write(inner);
                 return fresh;
             }

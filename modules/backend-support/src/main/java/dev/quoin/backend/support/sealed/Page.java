@@ -6,14 +6,16 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * An immutable decrypted page. Layout: the item count, the offset of each item, the end offset of the last item (4
- * bytes each), and then the items in key order.
+ * An immutable decrypted page. A page starts with the item count, the offset of each item, and the end offset of the
+ * last item. Each of these numbers takes 4 bytes. The items follow, in key order.
  */
 final class Page {
-    /** Larger pages are split. A page of this size fits in a file system page, including the encryption overhead. */
+    /**
+     * Pages above this size are split. A page of this size, plus its encryption overhead, fits in a file system page.
+     */
     static final int MAX_BYTES = 4000;
 
-    /** Smaller pages are merged with a sibling when they are written. */
+    /** Pages below this size are merged with a sibling when they are written. */
     static final int MIN_BYTES = MAX_BYTES / 4;
 
     static final Page EMPTY = new Page(0, encode(List.of()));

@@ -16,10 +16,16 @@ import org.jspecify.annotations.Nullable;
 final class Renewal {
     private static final Logger LOG = System.getLogger(Renewal.class.getName());
 
-    /** Maximum number of records rewritten per batch. Each may cause a separate page to be rewritten. */
+    /**
+     * Maximum number of records rewritten per batch. In the worst case, each record causes a different page to be
+     * rewritten.
+     */
     private static final int STEP = 256;
 
-    /** Ratio of pause time to work time. */
+    /**
+     * The ratio of pause time to work time. After each batch, the thread pauses for {@code PAUSE} times the duration of
+     * the batch.
+     */
     private static final int PAUSE = 3;
 
     private final SealedStore store;

@@ -19,8 +19,8 @@ import java.util.Set;
 
 /**
  * Wraps another backend and encrypts all of its data. The provider has the name, configuration and capabilities of the
- * wrapped backend. The store's directory contains only a subdirectory for the wrapped backend, and that subdirectory
- * identifies the store as encrypted.
+ * wrapped backend. The wrapped backend keeps its files in a subdirectory, which is the only entry in the store's
+ * directory. The presence of that subdirectory marks the store as encrypted.
  */
 public class SealedBackendProvider implements StorageBackendProvider {
     /** Name of the subdirectory that holds the wrapped backend's files. */

@@ -23,7 +23,10 @@ final class SealedStore implements BaseStore {
     /** Serializes changes, which come from memtable flushes, space reclamation and the re-encryption thread. */
     private final Object writing = new Object();
 
-    /** The keys to persist for the next open. Readers of older pages use the keys that remain in memory. */
+    /**
+     * The encryption keys that are persisted for the next time the store is opened. A key that is removed from this
+     * field stays in memory, because readers may still use older pages that were encrypted with the key.
+     */
     private StoreKeys stored;
 
     /** The memtable that was written to the underlying backend but not yet synced, because the disk was full. */

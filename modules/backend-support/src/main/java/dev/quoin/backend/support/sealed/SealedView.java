@@ -37,7 +37,7 @@ final class SealedView implements BaseView {
         return new TreeCursor(pages, state.roots().get(table.ordinal()), from, to);
     }
 
-    /** Returns a cursor over all records of a table, which may be a table that is no longer in use. */
+    /** Returns a cursor over all records of a table. It also works for a table that is no longer in use. */
     TreeCursor cursor(int table) {
         return new TreeCursor(pages, state.roots().get(table), null, null);
     }

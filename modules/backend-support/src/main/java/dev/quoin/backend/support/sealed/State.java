@@ -19,7 +19,10 @@ import java.util.List;
 record State(long sequence, long nextPage, List<String> tables, List<Root> roots) {
     static final State FIRST = new State(0, 1, List.of(), List.of());
 
-    /** Returns a copy in which each table in use is at the index of its ordinal, followed by all other tables. */
+    /**
+     * Returns a copy with the tables reordered. The tables in {@code used} come first, so that each one's index equals
+     * its ordinal. All other tables follow.
+     */
     State arrange(List<String> used) {
         List<String> names = new ArrayList<>(used);
         tables.stream().filter(name -> !used.contains(name)).forEach(names::add);

@@ -29,8 +29,8 @@ final class States {
     }
 
     /**
-     * Returns the sequence number of the oldest state that is or may be read. Pages that only earlier states use can be
-     * deleted.
+     * Returns the sequence number of the oldest state that a current or future reader can use. A page can be deleted if
+     * all states that contain the page are older than the returned state.
      */
     synchronized long oldest() {
         return readers.isEmpty() ? present.sequence() : readers.firstKey();

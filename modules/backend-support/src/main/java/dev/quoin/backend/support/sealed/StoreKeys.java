@@ -13,10 +13,10 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The data keys of a store. Normally there is one. During re-encryption there are several, and the page number
- * determines the key of a page.
+ * The data encryption keys of a store. Normally there is one key. During re-encryption there are several, and each key
+ * encrypts a range of page numbers.
  *
- * @param eras the keys, ordered by first page, with the newest last
+ * @param eras the keys, in the order of their page ranges. The newest key is last.
  */
 record StoreKeys(List<Era> eras) {
     private static final int FORMAT = 1;

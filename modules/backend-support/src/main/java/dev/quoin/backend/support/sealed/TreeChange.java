@@ -9,7 +9,7 @@ import java.util.List;
  * is rewritten. The old and new trees share all other pages.
  */
 final class TreeChange {
-    /** Longer values go to overflow pages, so that they are not rewritten when their leaf changes. */
+    /** Values longer than this go to overflow pages, so that they are not rewritten when their leaf changes. */
     private static final int LONGEST_INSIDE = 1000;
 
     private final Change change;
@@ -50,10 +50,11 @@ final class TreeChange {
     }
 
     /**
-     * Applies writes to a subtree and returns the new items of its top page, which the caller must write.
+     * Applies writes to a subtree, and returns the new items of the subtree's top page. The caller must write those
+     * items.
      *
-     * @param below the height of the page above the leaves, 0 for a leaf
-     * @param last true if the page is the last one on its level
+     * @param below the number of levels below the top page; 0 if the top page is a leaf
+     * @param last true if the top page is the last page on its level
      */
     private List<Item> change(long number, int below, List<Write> writes, boolean last) {
         Page page = pages.page(number);
@@ -79,7 +80,8 @@ final class TreeChange {
             from = to;
         }
         if (isSmall(held) && !out.isEmpty()) {
-            // The previous sibling is unmodified; otherwise the two would already have been merged.
+            // The remaining items are too small for a page of their own, so merge them with the previous sibling. That
+            // sibling must be unmodified, because hold() would already have merged the items with a modified sibling.
             List<Item> before = take(out.removeLast().child());
             before.addAll(held);
             held = before;
@@ -89,8 +91,12 @@ final class TreeChange {
     }
 
     /**
-     * Merges the held items with their next sibling if either is small, or else writes them. Returns the items to hold
-     * next.
+     * Merges two adjacent siblings if either is too small for a page of its own. If both are large enough, writes the
+     * first sibling. Returns the items that are still unwritten. The caller passes those items as {@code held} in the
+     * next call.
+     *
+     * @param held the unwritten items of the first sibling
+     * @param items the items of the next sibling
      */
     private List<Item> hold(List<Item> held, List<Item> items, int below, List<Item> out) {
         if (held.isEmpty() || items.isEmpty()) {
@@ -173,10 +179,11 @@ final class TreeChange {
     }
 
     /**
-     * Writes the items as one or more pages, and adds a parent item for each page to {@code out}.
+     * Writes the items as one or more pages. For each page, adds an item that points to the page to {@code out}. A
+     * branch page receives at least 2 items before the next page is started, however long the keys are. With only 1
+     * item per branch page, the tree's height could grow without limit.
      *
-     * @param below the height of the pages above the leaves; branch pages are split only after at least 2 items,
-     *     however long the keys are, so that the tree's height is finite
+     * @param below the number of levels below the written pages; 0 for leaves
      * @param last true if appends are likely, in which case pages are filled completely instead of evenly
      */
     private void write(List<Item> items, int below, boolean last, List<Item> out) {

@@ -75,7 +75,10 @@ final class TreeCursor implements Cursor {
         return on(backward());
     }
 
-    /** Moves to the key's leaf and to the first item at or after the key, which may be past the end of the leaf. */
+    /**
+     * Moves to the leaf that covers the key, and then to the leaf's first item at or after the key. If there is no such
+     * item, the position is past the end of the leaf.
+     */
     private void seekInLeaf(byte[] key) {
         long number = root.page();
         for (int level = 0; level < path.length; level++) {

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Corrupts the data beneath the encryption layer, where no other check would detect it. */
+/** Tests that the encryption layer detects corrupt data in the underlying backend, which has no checks of its own. */
 class SealedDamageTest {
     private final SealedFixture sealed = new SealedFixture();
 
@@ -102,7 +102,7 @@ class SealedDamageTest {
         return ByteBuffer.wrap(Records.bytes(row.getKey())).getLong();
     }
 
-    /** Returns the rows of an underlying table that are still in use. */
+    /** Returns the live rows of a table in the underlying backend. */
     private NavigableMap<String, String> rows(Table table) {
         // One more sync deletes the pages that the last change freed.
         try (StorageBackend backend = sealed.open(directory, "a")) {

@@ -35,7 +35,10 @@ final class SealedFixture {
         return open(provider(keys), directory, List.of(StorageFixture.ONE, StorageFixture.TWO));
     }
 
-    /** Opens the underlying backend, as seen by an attacker who has the disk but not the keys. */
+    /**
+     * Opens the underlying backend directly. The backend shows what an attacker would see who has the disk but not the
+     * keys.
+     */
     StorageBackend openInner(Path directory) {
         return open(inner, directory.resolve(SealedBackendProvider.FOLDER), Layout.TABLES);
     }

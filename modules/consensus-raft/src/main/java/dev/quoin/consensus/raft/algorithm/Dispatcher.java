@@ -27,12 +27,12 @@ import org.jspecify.annotations.Nullable;
  * Routes messages and ticks to the component that handles them. A message's term is checked first (Raft thesis, section
  * 3.3); then the message is dispatched by its type and this member's role.
  *
- * <p>Invariant: a message of an earlier term changes neither the log nor the vote, and a message of a later term makes
- * this member a follower before it is handled. The exceptions to the second rule are pre-vote requests, pre-vote grants
- * and vote requests during the leader's lease.
+ * <p>Invariant: a message from an earlier term changes neither the log nor the vote. A message from a later term makes
+ * this member a follower before the message is handled. Three kinds of messages never make this member a follower:
+ * pre-vote requests, pre-vote grants, and vote requests that are ignored because the leader's lease has not expired.
  *
- * <p>Dispatch uses {@code instanceof} chains because the JVM generates a class on the first use of a pattern switch,
- * which would delay the first election.
+ * <p>Dispatch uses {@code instanceof} chains instead of pattern switches. The JVM generates a class on the first use of
+ * a pattern switch, and generating that class would delay the first election.
  */
 final class Dispatcher {
     private final RaftState raft;
@@ -98,8 +98,8 @@ final class Dispatcher {
     }
 
     /**
-     * Returns true for a pre-vote request or grant. Their term has not started yet, so they must not raise the
-     * receiver's term.
+     * Returns true for a pre-vote request or grant. Such a message carries a term that has not started yet, so it must
+     * not raise the receiver's term.
      */
     private static boolean isOfFutureTerm(Message message) {
         return (message instanceof VoteRequest request && request.preVote())
@@ -114,7 +114,8 @@ final class Dispatcher {
         switch (message) {
             case Append append when notifiesStaleLeaders() -> notifyStaleLeader(append);
             case Heartbeat heartbeat when notifiesStaleLeaders() -> notifyStaleLeader(heartbeat);
-            // Dropping these could deadlock two members: one with the higher term and one with the longer log.
+            // Reject a stale pre-vote request instead of dropping it, so that its sender learns the current term.
+            // Otherwise, two members could deadlock if one has the higher term and the other has the longer log.
             case VoteRequest request when request.preVote() -> elections.rejectVote(request);
             case StorageAppended report -> onOutdated(report);
             default ->
@@ -130,8 +131,9 @@ final class Dispatcher {
     }
 
     /**
-     * Notifies the leader of an earlier term about the current term. Otherwise this member could be stuck, because
-     * members that hear from that leader ignore its vote requests.
+     * Sends the current term to a stale leader, that is, the leader of an earlier term. Without this message, this
+     * member could be stuck. It cannot follow the stale leader. It cannot win an election either, because the other
+     * members ignore vote requests while they still hear from the stale leader.
      */
     private void notifyStaleLeader(Message message) {
         raft.outbox.send(AppendResponse.accepted(raft.id, message.from(), raft.term, 0));
@@ -276,7 +278,8 @@ final class Dispatcher {
             raft.trace.info("%x dropped a read index request: no leader is known in term %d", raft.id, raft.term);
             return;
         }
-        // A request forwarded for another member must not carry this member's term as a confirmation of the leader.
+        // If the request carries a term, the leader treats the request as its sender's confirmation of leadership. This
+        // member can confirm only for itself, so it omits the term when it forwards another member's request.
         long followed = raft.config.reduceMessages() && sender(request) == raft.id ? raft.term : 0;
         raft.outbox.send(new ReadIndex(sender(request), raft.lead, request.requestId(), followed));
     }
@@ -300,9 +303,13 @@ final class Dispatcher {
     }
 
     /**
-     * Handles a report from an earlier term without marking its entries stable. They may since have been overwritten
-     * and then restored, and a write still in progress could put the intermediate entries on disk. A later report from
-     * the current term marks them stable. A snapshot is valid in any term.
+     * Handles a log write report from an earlier term. The reported entries are not marked as stable, because the
+     * report may be out of date. Since the report was created, one leader may have replaced those entries with
+     * conflicting entries, and a later leader may have restored the originals. The write of the conflicting entries may
+     * still be in progress, and would overwrite the originals on disk. A later report from the current term marks the
+     * entries as stable.
+     *
+     * <p>If the report includes a snapshot, the snapshot is accepted, because a snapshot is valid in any term.
      */
     private void onOutdated(StorageAppended report) {
         if (report.index() != 0) {

@@ -53,8 +53,8 @@ final class Elections {
     }
 
     /**
-     * Starts a pre-vote. It changes neither term nor vote, so it cannot disrupt a working leader (Raft thesis, section
-     * 9.6).
+     * Starts a pre-vote. A pre-vote changes neither the term nor the vote, so it cannot disrupt a working leader (Raft
+     * thesis, section 9.6).
      */
     private void becomePreCandidate() {
         refuseIf(raft.role == Role.LEADER, "a leader cannot become a pre-candidate");
@@ -75,7 +75,8 @@ final class Elections {
             own.becomeReplicate();
             own.setRecentActive(true);
         }
-        // Any entry may be a membership change. Instead of scanning the log, wait until all of it is applied.
+        // Any entry may be a membership change. Instead of scanning the log for one, accept no new change until the
+        // whole log is applied.
         raft.pendingConfIndex = raft.log.lastIndex();
         beginTerm();
         raft.trace.info("%x became leader at term %d", raft.id, raft.term);
@@ -144,8 +145,8 @@ final class Elections {
     }
 
     /**
-     * Returns true if a membership change is committed but not applied, in which case this member would count votes
-     * against an outdated configuration.
+     * Returns true if a membership change is committed but not applied. If this member campaigned in that state, it
+     * would count the votes using an outdated configuration.
      */
     private boolean hasUnappliedConfChange() {
         return raft.log.hasUnappliedConfChange();
@@ -183,8 +184,8 @@ final class Elections {
     }
 
     /**
-     * Counts a vote. Ignores a pre-vote response during an election and vice versa, because it belongs to an earlier
-     * round.
+     * Counts a vote. Ignores a pre-vote response during an election, and a vote response during a pre-vote, because
+     * such a response belongs to an earlier round.
      */
     void onVoteResponse(VoteResponse response) {
         if (response.preVote() != (raft.role == Role.PRE_CANDIDATE)) {
@@ -202,8 +203,10 @@ final class Elections {
     }
 
     /**
-     * Adopts the commit index from a vote rejection. This prevents a deadlock in which the candidate needs votes from
-     * the old configuration, while those voters have longer logs and know of a new configuration that excludes them.
+     * Adopts the commit index from a vote rejection, so that the candidate learns of committed membership changes.
+     * Without this, the cluster could deadlock. A candidate that still uses the old configuration may need the votes of
+     * removed members. The removed members reject the candidate, because their logs are longer. They do not campaign
+     * either, because they know that they were removed.
      */
     void learnCommit(VoteResponse response) {
         boolean advanced = response.reject()
@@ -241,8 +244,8 @@ final class Elections {
             return;
         }
         traceVote("granted", request);
-        // A grant carries the request's term. For a pre-vote this member's term may be lower, and the candidate would
-        // discard it as stale.
+        // A grant carries the term of the request, not this member's own term. During a pre-vote, this member's own
+        // term may be lower. The candidate would discard a grant with the lower term as stale.
         raft.outbox.send(VoteResponse.granted(raft.id, request.from(), request.term(), request.preVote()));
         if (!request.preVote()) {
             raft.timers.restartElection();
@@ -284,8 +287,8 @@ final class Elections {
     }
 
     /**
-     * Makes a follower forget its leader. Refused with lease-based reads, which rely on followers not voting during the
-     * lease.
+     * Makes a follower forget its leader. Does nothing if lease-based reads are enabled. A follower that forgot its
+     * leader could vote during the leader's lease, which would make lease-based reads unsafe.
      */
     void forgetLeader() {
         if (raft.role != Role.FOLLOWER) {
@@ -317,8 +320,8 @@ final class Elections {
     // Quorum check
 
     /**
-     * Steps down if no quorum has been active. Such a leader cannot commit and may already have been replaced (Raft
-     * thesis, section 6.2).
+     * Steps down if this leader has not heard from a quorum recently. A leader without a quorum cannot commit, and may
+     * already have been replaced (Raft thesis, section 6.2).
      */
     void checkQuorum() {
         if (!raft.config.checkQuorum()) {
@@ -375,7 +378,7 @@ final class Elections {
         }
     }
 
-    /** Tells the transfer target to campaign once its log has caught up. */
+    /** Tells the transfer target to campaign, if the target's log has caught up with the leader's. */
     void continueTransfer(long from, Progress progress) {
         if (from == raft.leadTransferee && progress.match() == raft.log.lastIndex()) {
             raft.trace.info("%x asks %x to campaign now: its log has caught up", raft.id, from);

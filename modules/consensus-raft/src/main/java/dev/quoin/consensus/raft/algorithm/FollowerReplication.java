@@ -55,8 +55,9 @@ final class FollowerReplication {
     }
 
     /**
-     * Returns true if the entries have consecutive indexes and non-decreasing terms no higher than the message's term.
-     * A correct leader sends nothing else, and other entries must not reach the log.
+     * Returns true if the entries are well formed: their indexes are consecutive, their terms never decrease, and no
+     * term exceeds the message's term. A correct leader always meets these conditions. Entries that violate a condition
+     * must not reach the log.
      */
     private static boolean wellFormed(Append append) {
         List<Entry> entries = append.entries();
@@ -90,8 +91,8 @@ final class FollowerReplication {
     }
 
     /**
-     * Rejects an append with a hint of the last index at which the logs can match, so that the leader need not probe
-     * entry by entry.
+     * Rejects an append. The rejection includes a hint: the last index at which the two logs can match. The hint saves
+     * the leader from probing entry by entry.
      */
     private void reject(Append append) {
         raft.trace.debug(

@@ -25,10 +25,11 @@ import java.util.List;
  * <ul>
  *   <li>A leader only appends to its log. It never overwrites an entry.
  *   <li>A member's match index, including the leader's own, covers only entries that are durable on that member.
- *   <li>The commit index advances only to an entry of the current term that a quorum matches.
+ *   <li>The commit index advances only to an entry of the current term that a quorum has stored.
  * </ul>
  *
- * <p>Reads share the heartbeats and wait for commits, so this class owns the {@link Reads}.
+ * <p>This class owns the {@link Reads}, because read requests are confirmed by heartbeats and may have to wait for a
+ * commit.
  */
 final class LeaderReplication {
     private final RaftState raft;
@@ -83,8 +84,8 @@ final class LeaderReplication {
     }
 
     /**
-     * Returns true if proposals must be dropped: the leader was removed, or a leadership transfer needs its target to
-     * catch up.
+     * Returns true if proposals must be dropped. A leader drops proposals if it was removed from the cluster. It also
+     * drops them during a leadership transfer, so that the transfer target can catch up.
      */
     boolean dropsProposals() {
         if (raft.leadTransferee != RaftState.NONE) {
@@ -101,9 +102,11 @@ final class LeaderReplication {
     }
 
     /**
-     * Appends entries that already have a term and an index. Returns false if they would exceed the uncommitted size
-     * limit. The leader sends itself an append response, so it counts toward the quorum only after the entries are
-     * durable (Raft thesis, section 10.2.1).
+     * Appends entries that already have a term and an index. Returns false if the entries would exceed the uncommitted
+     * size limit.
+     *
+     * <p>The leader's own copy of the entries may count toward the quorum only after that copy is durable (Raft thesis,
+     * section 10.2.1). The leader therefore sends itself an append response, which is delivered after the log write.
      */
     boolean appendLocally(List<Entry> entries) {
         if (!reserveUncommitted(Entry.payloadSize(entries))) {
@@ -116,16 +119,17 @@ final class LeaderReplication {
     }
 
     /**
-     * Subtracts applied entries from the uncommitted size. Stops at 0, because entries of earlier terms were never
-     * counted.
+     * Subtracts the size of applied entries from the uncommitted size. The result is clamped at 0, because entries of
+     * earlier terms were never added to it.
      */
     void releaseUncommitted(long bytes) {
         uncommittedBytes = Math.max(uncommittedBytes - bytes, 0);
     }
 
     /**
-     * Adds a proposal to the uncommitted size if it fits. An empty proposal always fits. So does any proposal while
-     * nothing is uncommitted; otherwise a large one could never be accepted.
+     * Adds a proposal's size to the uncommitted size, if the sum is within the limit. An empty proposal is always
+     * accepted. While nothing is uncommitted, a proposal of any size is accepted. Without this exception, a proposal
+     * that is larger than the limit could never succeed.
      */
     private boolean reserveUncommitted(long bytes) {
         if (uncommittedBytes > 0 && bytes > 0 && bytes > raft.config.maxUncommittedSize() - uncommittedBytes) {
@@ -137,7 +141,7 @@ final class LeaderReplication {
 
     // Responses and the commit index
 
-    /** Handles an append response. Returns true if it was an acceptance that was not stale. */
+    /** Handles an append response. Returns true if the follower accepted the append and the response is not stale. */
     boolean onAppendResponse(AppendResponse response, Progress follower) {
         follower.setRecentActive(true);
         if (response.reject()) {
@@ -157,8 +161,8 @@ final class LeaderReplication {
                 raft.id, response.hintIndex(), response.hintTerm(), response.from(), response.index());
         long hint = response.hintIndex();
         if (response.hintTerm() > 0) {
-            // The follower's entries up to the hint have at most the hint's term, so leader entries of a higher term
-            // cannot match.
+            // The follower's entries up to the hint index have terms no higher than the hint term. Leader entries with
+            // a higher term therefore cannot match them.
             hint = conflicts.lastPossibleMatch(hint, response.hintTerm());
         }
         if (follower.maybeDecreaseTo(response.index(), hint)) {
@@ -172,8 +176,8 @@ final class LeaderReplication {
 
     private boolean onAccepted(AppendResponse response, Progress follower) {
         boolean advanced = follower.maybeUpdate(response.index());
-        // A response that does not advance the match index still ends probing: it shows that the follower is reachable
-        // and its log matches.
+        // A response ends probing even if it only confirms the current match index. Such a response shows that the
+        // follower is reachable and that the follower's log matches the leader's.
         if (!advanced && !(follower.state() == ProgressState.PROBE && follower.match() == response.index())) {
             return false;
         }
@@ -195,8 +199,8 @@ final class LeaderReplication {
             case PROBE -> follower.becomeReplicate();
             case REPLICATE -> follower.inflights().freeUpTo(response.index());
             case SNAPSHOT -> {
-                // The follower may have installed a different snapshot. Replication can resume if the leader's log
-                // contains the next entry that it needs.
+                // The follower may have installed a different snapshot than the one that was sent. Replication can
+                // resume if the leader's log contains the next entry that the follower needs.
                 if (follower.match() + 1 >= raft.log.firstIndex()) {
                     raft.trace.debug(
                             "%x resumes appends to %x, which no longer needs a snapshot: %s",
@@ -226,8 +230,8 @@ final class LeaderReplication {
     }
 
     /**
-     * Handles the result of a snapshot transfer. Replication stays paused until the follower responds: to the snapshot
-     * after a success, or to the next heartbeat after a failure.
+     * Handles the result of a snapshot transfer. After a success, replication stays paused until the follower responds
+     * to the snapshot. After a failure, it stays paused until the follower responds to the next heartbeat.
      */
     void onSnapshotReport(long from, Progress follower, boolean delivered) {
         if (follower.state() != ProgressState.SNAPSHOT) {
@@ -244,10 +248,11 @@ final class LeaderReplication {
     }
 
     /**
-     * Commits the entries that a quorum has stored, releases the reads that waited for a commit in this term, and
-     * returns true if the commit index advanced. Only entries of the leader's own term are committed by counting
-     * replicas: an entry of an earlier term can be stored on a majority and still be overwritten (Raft thesis, section
-     * 3.6.2).
+     * Commits the entries that a quorum has stored, and returns true if the commit index advanced. Also releases the
+     * reads that waited for the first commit of this term.
+     *
+     * <p>The leader counts replicas only for entries of its own term. An entry of an earlier term can be stored on a
+     * majority and still be overwritten (Raft thesis, section 3.6.2).
      */
     boolean advanceCommit() {
         if (!raft.log.maybeCommit(raft.tracker.committed(), raft.term)) {
@@ -259,7 +264,9 @@ final class LeaderReplication {
 
     // Sending
 
-    /** Sends an append to every unpaused follower, even if it carries only the commit index. */
+    /**
+     * Sends an append to every unpaused follower, even if the append has no entries and carries only the commit index.
+     */
     void broadcastAppend() {
         if (raft.config.reduceMessages()) {
             updatePending = true;
@@ -287,7 +294,10 @@ final class LeaderReplication {
         return updatePending;
     }
 
-    /** Returns true while the commit index is withheld from a follower on which no request waits for it. */
+    /**
+     * Returns true if the leader has deferred sending the commit index to some follower. The leader defers sending if
+     * no request on that follower is waiting for the commit.
+     */
     boolean commitDeferred() {
         return commitDeferred;
     }
@@ -305,8 +315,8 @@ final class LeaderReplication {
     }
 
     /**
-     * Sends the deferred updates, batched per follower. A commit-only update waits for the next entries unless a
-     * request on that follower needs it.
+     * Sends the deferred updates, batched per follower. If an update would carry only the commit index, and no request
+     * on the follower is waiting for the commit, the update stays deferred until there are entries to send.
      */
     void endRound() {
         if (!updatePending) {
@@ -337,7 +347,10 @@ final class LeaderReplication {
         sendMissing(to, follower);
     }
 
-    /** Sends the commit index to one follower that lacks it, or defers that to {@link #endRound}. */
+    /**
+     * Sends the commit index to a follower that has not received it yet. If {@code reduceMessages} is on,
+     * {@link #endRound} sends the index instead.
+     */
     private void bumpCommit(long to, Progress follower) {
         if (raft.config.reduceMessages()) {
             updatePending = true;
@@ -347,7 +360,8 @@ final class LeaderReplication {
     }
 
     private void sendCommit(long to, Progress follower) {
-        // If the window is full or the follower is being probed, the leader needs a response to resume replication.
+        // A follower does not acknowledge a quiet append. If the in-flight window is full or the follower is being
+        // probed, the leader needs a response to resume replication, so the append must not be quiet.
         boolean quiet = raft.config.reduceMessages()
                 && follower.state() == ProgressState.REPLICATE
                 && !follower.inflights().full();
@@ -381,7 +395,8 @@ final class LeaderReplication {
     /**
      * Sends a heartbeat to every follower.
      *
-     * @param readContext the number of the latest read that waits for this round, or 0
+     * @param readContext the sequence number of the latest read that waits for this heartbeat round, or 0 if there is
+     *     none
      */
     void broadcastHeartbeat(long readContext) {
         ProgressMap progress = raft.tracker.progress();
@@ -393,8 +408,8 @@ final class LeaderReplication {
     }
 
     /**
-     * Sends a heartbeat. The commit index is capped at the match index; otherwise the follower could commit entries
-     * that differ from the leader's.
+     * Sends a heartbeat. Its commit index is capped at the follower's match index. Without the cap, the follower could
+     * commit entries that differ from the leader's.
      */
     private void sendHeartbeat(long to, Progress follower, long readContext) {
         long commit = Math.min(follower.match(), raft.log.committed());
@@ -440,8 +455,8 @@ final class LeaderReplication {
             }
             entries = found;
         }
-        // Empty appends pass even if the window is full. Otherwise, losing all in-flight appends would block it
-        // forever.
+        // An empty append may be sent even if the in-flight window is full. If all in-flight appends were lost, only
+        // the response to this empty append can free the window.
         if (entries.isEmpty() && !evenIfEmpty) {
             return false;
         }

@@ -20,8 +20,8 @@ import org.jspecify.annotations.Nullable;
  * <ul>
  *   <li>A configuration takes effect when its entry is applied, as in etcd. In the thesis it takes effect when the
  *       entry is appended.
- *   <li>A leader appends a change only after it has applied every earlier one. Together with the rule that a member
- *       does not campaign while a committed change is unapplied, this keeps the quorums in use overlapping.
+ *   <li>A leader appends a change only after it has applied every earlier one. Also, a member does not campaign while a
+ *       committed change is unapplied. Together, these two rules ensure that any two quorums that are in use overlap.
  * </ul>
  */
 final class Memberships {
@@ -57,8 +57,9 @@ final class Memberships {
     }
 
     /**
-     * Returns the entry to append: the given entry, an empty entry in place of a membership change that is not allowed
-     * now, or null if the change cannot be decoded.
+     * Returns the entry to append for a proposed entry, which is normally the proposed entry itself. Returns an empty
+     * entry if the proposal is a membership change that is not allowed now. Returns null if the proposal is a
+     * membership change that cannot be decoded.
      */
     private @Nullable Entry admit(Entry entry, long index) {
         if (!entry.type().changesMembership()) {
@@ -97,9 +98,9 @@ final class Memberships {
     }
 
     /**
-     * Proposes to leave the joint configuration if it has the auto-leave flag and no other change can be pending. A
-     * leadership transfer drops this proposal like any other, so the current or next leader retries after each applied
-     * entry and each election timeout.
+     * Proposes to leave the joint configuration, if that configuration has the auto-leave flag and the log cannot hold
+     * another unapplied change. A leader drops all proposals during a leadership transfer, including this one. The
+     * current or next leader therefore retries after each applied entry and each election timeout.
      */
     void leaveJointIfDue() {
         long applied = raft.log.applying().applied();

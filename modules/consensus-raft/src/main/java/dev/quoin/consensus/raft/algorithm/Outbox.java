@@ -9,13 +9,14 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Queues outgoing messages. Most can be sent immediately. Append responses and vote responses promise that state
- * survives a crash, so they wait until all currently unstable state is durable, even if the member addresses them to
- * itself. Rejections also wait, because they may depend on unstable state.
+ * Queues outgoing messages. Most messages can be sent immediately. An append response or a vote response promises that
+ * the sender's state will survive a crash. Such a response therefore waits until all currently unstable state is
+ * durable, even if the response is addressed to the member itself. Rejections also wait, because they may depend on
+ * unstable state.
  *
- * <p>A vote request is a promise too: the candidate will never campaign in that term again. A candidate can win without
- * its own vote. If it then restarted without having stored the term, it could win the same term again, and two logs
- * could hold different entries with the same index and term.
+ * <p>A vote request waits too, because it promises that the candidate will never campaign in that term again. A
+ * candidate can win without its own vote. If the request did not wait, the candidate could win, restart before the term
+ * is stored, and win the same term again. Two logs could then hold different entries with the same index and term.
  */
 final class Outbox {
     private final long ownId;

@@ -14,17 +14,17 @@ import java.util.function.IntUnaryOperator;
  * @param applied the state machine's applied index; entries up to it are not delivered again
  * @param electionTick the election timeout in ticks; each member randomizes it between this value and twice this value
  * @param heartbeatTick ticks between heartbeats; less than {@code electionTick}
- * @param asyncStorageWrites whether separate threads write the log and the state machine and respond with messages; if
- *     so, {@link RaftNode#advance} must not be called
- * @param maxSizePerMessage limit on the entries of one append, in encoded bytes; a single entry may be larger; 0 means
- *     one entry
- * @param maxCommittedSizePerReady limit on entries delivered for applying but not yet reported as applied, in encoded
- *     bytes
+ * @param asyncStorageWrites whether separate threads write to the log and the state machine, and report completion
+ *     through messages; if so, {@link RaftNode#advance} must not be called
+ * @param maxSizePerMessage limit on the total size of the entries in one append, in encoded bytes. A single entry may
+ *     exceed the limit, so 0 means one entry per append
+ * @param maxCommittedSizePerReady limit on the total size of the entries that have been delivered to the state machine
+ *     but not yet reported as applied, in encoded bytes
  * @param maxUncommittedSize limit on the leader's uncommitted entries, in payload bytes; further proposals are dropped
  * @param maxInflightMessages limit on unacknowledged appends per follower
  * @param maxInflightBytes limit on the payload of those appends; at least {@code maxSizePerMessage}
- * @param checkQuorum whether a leader steps down after an election timeout without contact with a majority, and voters
- *     ignore candidates while they hear from a leader
+ * @param checkQuorum whether a leader steps down if it has not heard from a majority for an election timeout. If so,
+ *     voters also ignore candidates while they hear from a leader
  * @param preVote whether a pre-vote precedes each election
  * @param readOnlyOption how the leader confirms its leadership before it serves a read
  * @param disableProposalForwarding whether a follower drops proposals instead of forwarding them
@@ -32,12 +32,13 @@ import java.util.function.IntUnaryOperator;
  *     validate them
  * @param stepDownOnRemoval whether a leader steps down once its own removal or demotion is applied
  * @param unsafeEarlyVoteRequests whether a candidate requests votes before its term is durable, as etcd's Raft does
- *     with asynchronous storage writes. It can then lead the same term again after a crash, so use this only to compare
- *     the two
- * @param reduceMessages whether to reduce traffic: followers do not acknowledge commit-only appends, a follower's read
- *     request confirms the leader, and the leader batches each round's updates per follower; disabled only to compare
- *     messages with etcd's Raft
- * @param randomInt returns a random number from 0 (inclusive) to its argument (exclusive); randomizes election timeouts
+ *     with asynchronous storage writes. A member could then lead the same term again after a crash, so use this only
+ *     for comparisons with etcd's Raft
+ * @param reduceMessages whether to send fewer messages. If so, followers do not acknowledge appends that carry only the
+ *     commit index, a follower's read request counts as its confirmation of the leader, and the leader batches each
+ *     round's updates per follower. Disable this only to compare messages with etcd's Raft
+ * @param randomInt the source of randomness for election timeouts; returns a random number from 0 (inclusive) to its
+ *     argument (exclusive)
  * @param tracer the destination of log lines
  */
 public record RaftConfig(

@@ -59,7 +59,7 @@ public final class RaftConfigBuilder {
         return this;
     }
 
-    /** Sets the limit on the entries of one append; none by default. */
+    /** Sets the limit on the total size of the entries in one append; unlimited by default. */
     public RaftConfigBuilder maxSizePerMessage(long bytes) {
         maxSizePerMessage = bytes;
         return this;
@@ -89,7 +89,10 @@ public final class RaftConfigBuilder {
         return this;
     }
 
-    /** Sets whether a leader steps down without a quorum and voters honor its lease; on by default. */
+    /**
+     * Sets whether a leader steps down when it loses contact with a quorum; on by default. If this setting is on,
+     * voters also ignore candidates until the leader's lease has expired.
+     */
     public RaftConfigBuilder checkQuorum(boolean on) {
         checkQuorum = on;
         return this;
@@ -140,7 +143,7 @@ public final class RaftConfigBuilder {
         return this;
     }
 
-    /** Sets the source of random numbers below a given bound; required. */
+    /** Sets the function that returns a random number below a given bound. This setting is required. */
     public RaftConfigBuilder randomInt(IntUnaryOperator source) {
         randomInt = source;
         return this;

@@ -18,8 +18,9 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The Raft state machine of one member. It is not thread-safe: one thread owns and drives it, as the package
- * documentation describes. No method blocks or does I/O. It must not be used after an {@code InvariantViolation}.
+ * The Raft state machine of one member. A {@code RaftNode} is not thread-safe: one thread owns and drives it, as the
+ * package documentation describes. No method blocks or does I/O. A {@code RaftNode} must not be used after it has
+ * thrown an {@code InvariantViolation}.
  */
 public final class RaftNode {
     private final RaftState raft;
@@ -48,9 +49,10 @@ public final class RaftNode {
 
     /**
      * Initializes the log of a new cluster with one committed membership change per initial member. All members must
-     * start with the same changes. The changes take effect immediately, and are also applied like any other entry.
+     * start with the same changes. The changes take effect immediately, and are later also applied like any other
+     * entry.
      *
-     * @param changes in the form of {@link ConfChangeCodec#singleProposal}; at least one
+     * @param changes at least one entry, each as created by {@link ConfChangeCodec#singleProposal}
      */
     public void bootstrap(List<Entry> changes) {
         if (changes.isEmpty()) {
@@ -85,12 +87,17 @@ public final class RaftNode {
         return dispatcher.step(message);
     }
 
-    /** Sets whether this member's log or state machine is stalled, which delays its campaigns. */
+    /**
+     * Sets whether this member's log or state machine is stalled. A stalled member waits longer before it campaigns.
+     */
     public void setStalled(boolean stalled) {
         raft.stalled = stalled;
     }
 
-    /** Resumes replication and applying after the storage has loaded entries that were not in memory. */
+    /**
+     * Resumes replicating and applying entries. Call this method after the storage has loaded entries that were not in
+     * memory.
+     */
     public void entriesLoaded() {
         raft.log.applying().entriesLoaded();
         if (raft.isLeader()) {
@@ -109,9 +116,9 @@ public final class RaftNode {
     }
 
     /**
-     * Proposes commands, which are appended in order, either all or none. A follower forwards them to its leader.
-     * Proposals can be lost silently, so the caller must recognize its commands when they are applied and enforce its
-     * own timeout.
+     * Proposes commands. Either all commands are appended, in order, or none is. A follower forwards the commands to
+     * its leader. Proposals can be lost silently, so the caller must enforce its own timeout. The caller must also
+     * recognize its own commands when they are applied.
      *
      * @param commands at least one; the arrays are not copied
      */
@@ -134,8 +141,8 @@ public final class RaftNode {
     }
 
     /**
-     * Applies a membership change that the state machine has reached. To veto a change, skip this call; no other action
-     * is needed.
+     * Applies a membership change. Call this method when the state machine reaches the change's entry. To veto a
+     * change, skip this call; no other action is needed.
      *
      * @return the new configuration
      * @throws dev.quoin.consensus.raft.algorithm.confchange.ConfChangeException if the result would be invalid; the
@@ -161,8 +168,9 @@ public final class RaftNode {
     }
 
     /**
-     * Forgets the current leader, so that this member grants votes despite recent contact with it. With pre-vote and
-     * check-quorum, this lets a cluster replace a lost leader without waiting for the lease. Has no effect on a leader.
+     * Forgets the current leader, so that this member grants votes even if it heard from that leader recently. With
+     * pre-vote and check-quorum, this lets a cluster replace a lost leader without waiting for the lease to expire. Has
+     * no effect on a leader.
      */
     public void forgetLeader() {
         elections.forgetLeader();
@@ -204,8 +212,8 @@ public final class RaftNode {
     }
 
     /**
-     * Returns true while this leader has not sent its commit index to some follower. It is sent with the next entries,
-     * with the next heartbeat, or after {@link #flushCommit}.
+     * Returns true if this leader has deferred sending its commit index to some follower. The index is sent with the
+     * next entries, with the next heartbeat, or after {@link #flushCommit}.
      */
     public boolean hasDeferredCommit() {
         return replication.commitDeferred();

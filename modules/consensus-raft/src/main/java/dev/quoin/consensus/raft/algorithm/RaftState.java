@@ -52,8 +52,9 @@ final class RaftState {
     }
 
     /**
-     * Restores the state at startup. A commit index advance is not fsynced, so the stored value may be lower than the
-     * compaction index or the applied index; both are known to be committed.
+     * Restores the state at startup. The commit index is not fsynced when it advances, so the stored commit index may
+     * be lower than the compaction index or the applied index. Compacted and applied entries are known to be committed,
+     * so the restored commit index is raised to cover them.
      */
     void restore(HardState state, long applied) {
         if (state.commit() > log.lastIndex()) {

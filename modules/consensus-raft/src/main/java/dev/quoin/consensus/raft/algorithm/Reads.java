@@ -15,9 +15,9 @@ import java.util.List;
 /**
  * Serves read index requests on the leader (Raft thesis, section 6.4).
  *
- * <p>Invariant: a read index is at least the index of every write acknowledged before the read began. This requires
- * that the leader has committed an entry of its own term, and that a quorum was still in that term after the read
- * began.
+ * <p>Invariant: a read index is at least as high as the index of every write that was acknowledged before the read
+ * began. To ensure this, the leader must have committed an entry of its own term, and must confirm that a quorum was
+ * still in that term after the read began.
  */
 final class Reads {
     private final RaftState raft;
@@ -80,8 +80,9 @@ final class Reads {
     }
 
     /**
-     * Returns true if the requester and this leader form a quorum. The requester was in this term when it sent the
-     * request and the leader still is, so no quorum can have elected another leader before the read began.
+     * Returns true if the request itself confirms this member's leadership. The requester must have followed this
+     * leader in the current term when it sent the request, and the two members must form a quorum. In that case, no
+     * quorum can have elected another leader before the read began.
      */
     private boolean isConfirmedBy(ReadIndex request) {
         return request.followedTerm() == raft.term

@@ -11,18 +11,19 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A batch of work for the caller, returned only once. With asynchronous storage writes, the caller handles only the
- * soft state, read states, messages, append and apply. With synchronous writes, append and apply are null, and the
- * caller must send the messages after it has written everything else.
+ * A batch of work for the caller. Each batch is returned only once. With asynchronous storage writes, the caller
+ * handles only {@code softState}, {@code readStates}, {@code messages}, {@code append} and {@code apply}. With
+ * synchronous writes, {@code append} and {@code apply} are null, and the caller must send the messages after it has
+ * written everything else.
  *
  * @param softState the new soft state, or null if unchanged
  * @param hardState the new hard state, or null if unchanged
  * @param readStates reads that can proceed once their index is applied
  * @param entries entries to append to the log
- * @param snapshot a snapshot to install before the entries of a later round, or null
+ * @param snapshot a snapshot that must be installed before the entries of any later {@code Ready}, or null
  * @param committedEntries entries to apply, in order
- * @param messages messages for other members. With asynchronous storage writes they are sent immediately; messages that
- *     must wait for a write are among the responses of the append
+ * @param messages messages for other members. With asynchronous storage writes, all of these messages can be sent
+ *     immediately. A message that must wait for a write is in the {@code responses} of {@code append} instead
  * @param mustSync whether the hard state and entries must be durable before the messages are sent; false if only the
  *     commit index advanced
  * @param append work for the log thread; only with asynchronous storage writes

@@ -16,14 +16,15 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Collects the work that accumulated since the last {@link Ready} into the next one. */
+/** Builds each {@link Ready} from the work that has accumulated since the previous one. */
 final class ReadyAssembly {
     private final RaftState raft;
     private final RaftLog log;
     private final Applying applying;
     private final boolean async;
     /**
-     * True with synchronous writes: the caller writes entries before it applies them, so both can happen in one round.
+     * Whether committed entries may be delivered for applying before they are stable. This is true with synchronous
+     * writes: the caller writes entries before it applies them, so one {@link Ready} can ask for both.
      */
     private final boolean applyUnstable;
 
@@ -99,9 +100,10 @@ final class ReadyAssembly {
     }
 
     /**
-     * Builds the response that the log thread delivers once all currently unstable state is durable. It names the last
-     * unstable entry even if an earlier round included that entry, because the earlier response may have been ignored
-     * for its outdated term.
+     * Builds the response that the log thread delivers once all currently unstable state is durable. The member ignores
+     * a response whose term is outdated, so the response to an earlier {@link Ready} may have had no effect. The new
+     * response therefore refers to the last unstable entry, even if an earlier {@code Ready} already included that
+     * entry.
      */
     private @Nullable StorageAppended appended(@Nullable Snapshot snapshot) {
         if (log.hasUnstableEntries()) {

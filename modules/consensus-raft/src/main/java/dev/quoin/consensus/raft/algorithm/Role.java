@@ -17,7 +17,7 @@ public enum Role {
         this.label = label;
     }
 
-    /** Returns etcd's name for it. */
+    /** Returns etcd's name for this role. */
     @Override
     public String toString() {
         return label;

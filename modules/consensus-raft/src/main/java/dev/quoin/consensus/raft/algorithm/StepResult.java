@@ -5,8 +5,8 @@ public enum StepResult {
     /** The input was accepted. This does not imply that the operation will succeed. */
     OK,
     /**
-     * A proposal was dropped: there is no leader, or the leader is transferring leadership, is being removed, or has
-     * reached its uncommitted size limit.
+     * A proposal was dropped. Either there is no leader, or the leader refused the proposal. A leader refuses proposals
+     * if it is transferring leadership, is being removed, or has reached its uncommitted size limit.
      */
     PROPOSAL_DROPPED,
     /** A response was ignored because its sender is not in the configuration. */

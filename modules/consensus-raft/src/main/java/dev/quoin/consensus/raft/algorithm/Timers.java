@@ -4,7 +4,10 @@ import java.util.function.IntUnaryOperator;
 
 /** Counts ticks for the election and heartbeat timers. The caller defines the duration of a tick. */
 final class Timers {
-    /** Extra election timeouts that a stalled member waits: enough for two attempts by the others. */
+    /**
+     * The number of extra election timeouts that a stalled member waits before it campaigns. This gives the other
+     * members time for two election attempts.
+     */
     private static final int STALLED_TIMEOUTS = 4;
 
     private final int electionTick;
@@ -48,8 +51,8 @@ final class Timers {
     }
 
     /**
-     * Returns true if a non-leader's election timeout has expired. A stalled member campaigns only as a last resort:
-     * all members may be stalled, or its log may be the only one that can win.
+     * Returns true if a non-leader's election timeout has expired. A stalled member waits longer, but it must campaign
+     * eventually. The other members may be stalled too, or their logs may be too old to win an election.
      */
     boolean electionDue(boolean stalled) {
         return electionElapsed >= randomizedElectionTimeout + (stalled ? STALLED_TIMEOUTS * electionTick : 0);

@@ -23,8 +23,9 @@ import java.util.List;
 import java.util.function.UnaryOperator;
 
 /**
- * Converts messages to and from etcd's {@code raftpb.Message}. Quoin's extensions are omitted, which is safe: a quiet
- * append gets a response, and a vote rejection carries no commit index.
+ * Converts messages to and from etcd's {@code raftpb.Message}. Quoin's extensions are omitted. The omission has only
+ * two effects, and both are safe: a quiet append gets a response like any other append, and a vote rejection carries no
+ * commit index.
  */
 public final class EtcdCodec {
     /** The context that marks a vote request as part of a leadership transfer. */

@@ -111,7 +111,10 @@ final class EtcdFields {
         return number == 0 ? Entry.NO_DATA : toEightBytes(number);
     }
 
-    /** Returns the read round number, which is only echoed, or 0 if there is none. */
+    /**
+     * Returns the read sequence number from the context field, or 0 if there is none. A follower only echoes this
+     * number back to the leader.
+     */
     long contextNumber() {
         return context.length == Long.BYTES ? ByteBuffer.wrap(context).getLong() : 0;
     }

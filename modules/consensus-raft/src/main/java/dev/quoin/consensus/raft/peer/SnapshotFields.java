@@ -26,7 +26,8 @@ final class SnapshotFields {
     /**
      * Encodes a snapshot's metadata.
      *
-     * @param announcement the snapshot's data field, which etcd expects before the file
+     * @param announcement the contents of the snapshot's data field, which etcd expects to receive before the snapshot
+     *     file
      */
     static byte[] encode(Snapshot snapshot, byte[] announcement) {
         WireWriter metadata = new WireWriter();

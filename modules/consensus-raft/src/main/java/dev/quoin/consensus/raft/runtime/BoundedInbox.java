@@ -9,8 +9,9 @@ import org.jctools.queues.MpscArrayQueue;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A bounded queue from many threads to one agent. It occupies one slot in the agent's inbox regardless of its length,
- * so it never crowds out reports from the engine's own threads.
+ * A bounded queue that passes items from many threads to one agent. The whole queue occupies only one slot in the
+ * agent's inbox, regardless of the number of items. The queue therefore never crowds out reports from the engine's own
+ * threads.
  */
 final class BoundedInbox<T> {
     private final MpscArrayQueue<T> queue;
@@ -76,7 +77,7 @@ final class BoundedInbox<T> {
         if (own == 0) {
             return queue.offerIfBelowThreshold(item, capacity);
         }
-        // The last item may exceed the limit, so that one of any size can pass.
+        // The limit is checked against the total weight without this item, so that an item of any size can be queued.
         if (weight.getAndAdd(own) < maxWeight && queue.offerIfBelowThreshold(item, capacity)) {
             return true;
         }

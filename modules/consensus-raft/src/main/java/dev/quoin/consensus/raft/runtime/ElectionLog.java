@@ -11,8 +11,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Reports why this member started an election, in one log line and a metric. The algorithm logs the votes, as etcd
- * does. Owned by the raft thread.
+ * Reports why this member started an election. Each report consists of one log line and a metric update. The votes are
+ * logged by the algorithm itself, as in etcd. Owned by the raft thread.
  */
 final class ElectionLog {
     private static final Logger LOG = LoggerFactory.getLogger(ElectionLog.class);
@@ -28,15 +28,15 @@ final class ElectionLog {
     }
 
     /**
-     * Runs a step that may start an election.
+     * Runs a step that may start an election, and reports the election if it does.
      *
-     * @param otherwise the reason to report if no leader was known
+     * @param otherwise the reason to report if no leader was known before the step
      */
     void watch(RaftNode node, String otherwise, Runnable step) {
         watch(node, otherwise, LEADER_TIMEOUT, step);
     }
 
-    /** Runs the step for a leadership transfer to this member. */
+    /** Runs the step that handles a leadership transfer to this member, and reports the election that it starts. */
     void watchTransfer(RaftNode node, Runnable step) {
         watch(node, TRANSFERRED, TRANSFERRED, step);
     }

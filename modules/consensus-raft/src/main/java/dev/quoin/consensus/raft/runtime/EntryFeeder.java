@@ -124,8 +124,8 @@ final class EntryFeeder {
     }
 
     /**
-     * Returns the only change. Quoin never proposes multi-member changes, and the state machine API cannot express
-     * them.
+     * Returns the single change that a membership change consists of. Quoin never proposes a change to several members
+     * at once, and the state machine API cannot express one.
      */
     private static SingleChange only(ConfChange change, long index) {
         if (change.changes().size() != 1) {

@@ -7,7 +7,8 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * The match index of each follower. It is created in almost every round but rarely read, so the map is built on access.
+ * A map of each follower's match index. An instance is created in almost every round but is rarely read, so the map
+ * entries are built only on access.
  */
 final class MatchIndexes extends AbstractMap<Long, Long> {
     private final long ownId;
@@ -23,7 +24,7 @@ final class MatchIndexes extends AbstractMap<Long, Long> {
         this.pairs = pairs;
     }
 
-    /** Returns true if this map was created from equal pairs. */
+    /** Returns true if the given member IDs and indexes equal those from which this map was created. */
     boolean isOf(long[] others) {
         return Arrays.equals(pairs, others);
     }

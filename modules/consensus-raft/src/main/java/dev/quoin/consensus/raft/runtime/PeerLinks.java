@@ -56,9 +56,9 @@ final class PeerLinks implements PeerHandler {
      *
      * @param messages receives messages from peers; called by any thread
      * @param unreachable receives the ID of an unreachable peer; called by any thread
-     * @param entriesForEtcd returns the entry converter for the etcd member with a given ID
-     * @param firstNumber the first number for forwarded proposals; random, so that it is not reused by another member
-     *     or after a restart
+     * @param entriesForEtcd given the ID of an etcd member, returns the function that converts entries for that member
+     * @param firstNumber the starting value for the numbers of forwarded proposals. It is random, so that numbers do
+     *     not collide with those of other members or with those used before a restart
      */
     PeerLinks(
             long ownId,
@@ -125,8 +125,9 @@ final class PeerLinks implements PeerHandler {
     }
 
     /**
-     * Decodes a message. etcd does not number proposals and its connection does not duplicate them, so they get a fresh
-     * number. An etcd message fills the whole array.
+     * Decodes a message. A proposal from etcd has no proposal number for detecting duplicates, so this method assigns a
+     * fresh number. That is safe because etcd's connections do not duplicate messages. For a message from etcd, the
+     * buffer must wrap a whole array.
      */
     @SuppressWarnings("ByteBufferBackingArray") // An etcd message always wraps a whole array.
     private PeerCodec.Numbered decode(PeerLanguage language, ByteBuffer bytes) {
@@ -142,7 +143,7 @@ final class PeerLinks implements PeerHandler {
 
     @Override
     public void removed() {
-        // The code that runs the member decides how to react.
+        // Nothing to do here: the code that runs the member decides how to react to its removal.
     }
 
     @Override
@@ -159,7 +160,8 @@ final class PeerLinks implements PeerHandler {
                         "receiving snapshot at index {} from {}",
                         message.snapshot().index(),
                         Long.toHexString(from));
-                // The message is always stored in Quoin's own format until the snapshot is installed.
+                // The message is stored until the snapshot is installed. Always store it in Quoin's own format, even if
+                // it came from etcd.
                 boolean isOwn = language == PeerLanguage.OWN;
                 return snapshots.receive(message, isOwn ? bytes : SnapshotSpool.join(PeerCodec.encode(message, 0)));
             }

@@ -24,7 +24,7 @@ final class PublishedStatus {
     private Membership membership = Membership.empty();
     private long aloneTerm;
 
-    /** The end of the log when this member became the only voter and leader. */
+    /** The last log index at the time when this member became the leader and the only voter. */
     private long aloneFrom;
 
     private boolean alone;
@@ -77,10 +77,11 @@ final class PublishedStatus {
     }
 
     /**
-     * Publishes the applied index. Called by the apply thread, whose report may reach the raft thread later.
+     * Publishes the applied index. The apply thread calls this method directly, because its report may take a while to
+     * reach the raft thread.
      *
-     * @param membersChanged whether the membership changed; if so, the index is not published before the new membership
-     *     is
+     * @param membersChanged whether the applied entries changed the membership; if so, the index is published only
+     *     after the new membership has been published
      */
     void applied(long index, boolean membersChanged) {
         if (membersChanged) {
@@ -111,24 +112,24 @@ final class PublishedStatus {
     }
 
     /**
-     * Returns true if reading the applied state is linearizable, because every write acknowledged anywhere was applied
-     * here first.
+     * Returns true if a read of the local applied state is linearizable without a read index round. Such a read is
+     * linearizable if no member can have acknowledged a write before this member applied it.
      */
     boolean isReadSafe() {
         return readSafe;
     }
 
     /**
-     * Returns true if proposals of this priority are refused because of the apply backlog. As in etcd, urgent ones
-     * tolerate twice the backlog.
+     * Returns true if proposals of this priority are refused because the apply backlog is too large. As in etcd, the
+     * backlog limit is twice as high for urgent proposals.
      */
     boolean refuses(Priority priority) {
         return overloaded && (priority == Priority.NORMAL || overloadedForUrgent);
     }
 
     /**
-     * Disables local reads on a non-leader. Must be called before sending any message that could let another member
-     * become leader.
+     * Clears {@code readSafe} if this member is no longer the leader, so that every linearizable read needs a read
+     * index round again. Must be called before sending any message that could let another member become leader.
      */
     void roleChanged(RaftNode node) {
         if (node.role() != Role.LEADER) {
@@ -149,12 +150,14 @@ final class PublishedStatus {
                 && config.voters().size() == 1
                 && config.voters().contains(node.id());
         if (alone && !wasAlone) {
-            // An earlier leader, or a voter that was just removed, may have acknowledged any entry up to here.
+            // An earlier leader, or a voter that was just removed, may have acknowledged any entry up to the current
+            // end of the log.
             aloneTerm = node.term();
             aloneFrom = node.lastIndex();
         }
-        // A new voter may apply its promotion first and acknowledge writes. The change is committed in a later round
-        // than it is appended, so this flag is cleared before any other member can apply it.
+        // A pending membership change makes local reads unsafe. A new voter could apply the change before this member
+        // does, and could then acknowledge writes. Clearing readSafe here is early enough: a change is never committed
+        // in the round that appends it, so no other member can have applied it yet.
         readSafe = alone && applied >= aloneFrom && !node.hasPendingConfChange();
         long gap = node.committed() - applied;
         overloadedForUrgent = gap > URGENT_SHARE * maxApplyGap;

@@ -36,8 +36,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Drives the algorithm in rounds: feeds it the input since the last round, then dispatches the resulting work. Owned by
- * the raft thread.
+ * Drives the Raft algorithm in rounds. Each round passes the algorithm the input that has arrived since the last round,
+ * and then dispatches the resulting work. Owned by the raft thread.
  */
 final class RaftDriver {
     private final RaftNode node;
@@ -103,9 +103,10 @@ final class RaftDriver {
     }
 
     /**
-     * Advances the election timer by {@code ticks}. The member that completes a quorum starts last, so its early
-     * campaign elects a leader quickly even if earlier campaigns failed. If a leader exists, its followers refuse to
-     * vote.
+     * Advances the election timer by {@code ticks}, so that this member campaigns soon after it starts. No campaign can
+     * succeed until a quorum is running. If this member's start completes the quorum, its early campaign gives the
+     * cluster a leader quickly. If a leader already exists, the campaign is harmless, because that leader's followers
+     * refuse to vote.
      */
     void advance(int ticks) {
         for (int i = 0; i < ticks && node.role() == Role.FOLLOWER; i++) {
@@ -118,7 +119,8 @@ final class RaftDriver {
         stalls.tick(node, deliveredIndex > applied);
         admission.tick(stalls.isApplyDelayed(), now);
         if (stalls.shouldTransfer(node)) {
-            // Entries in the log survive the transfer, and proposals that other members have forwarded do not.
+            // Append waiting proposals first. Entries in the log survive the transfer, but forwarded proposals that are
+            // still waiting here do not.
             admission.admit(node, now);
             stalls.transfer(node);
         }
@@ -134,7 +136,10 @@ final class RaftDriver {
         }
     }
 
-    /** Returns true if there are no heartbeats to send, and no work whose progress the ticks must measure. */
+    /**
+     * Returns true if ticks may be infrequent: this member sends no heartbeats, and has no pending log or apply work to
+     * monitor for stalls.
+     */
     boolean canTickSlowly() {
         return published.leadsWithoutFollowers() && !work.isWriting() && deliveredIndex <= applied;
     }
@@ -176,7 +181,7 @@ final class RaftDriver {
             return;
         }
         if (received.message() instanceof Append && work.isLogFull()) {
-            // The leader sends it again, as after a loss in the network.
+            // Drop the append. The leader resends it, as it would if the network had lost it.
             return;
         }
         if (received.message() instanceof ReadIndex) {
@@ -189,7 +194,9 @@ final class RaftDriver {
         }
     }
 
-    /** Uses entries that were read from disk. They are available only during this call. */
+    /**
+     * Lets the algorithm use entries that were just loaded from disk. The entries are available only during this call.
+     */
     void entriesLoaded() {
         node.entriesLoaded();
         round();
@@ -206,7 +213,8 @@ final class RaftDriver {
             node.step(message);
             round();
         }
-        // A repeated snapshot has the same file name as the one that is being installed.
+        // If the received snapshot is a duplicate of the one being installed, the two share a file name. The file must
+        // then not be discarded.
         if (arrived != null
                 && (machine.stagesSnapshots() || arrived.index() != restoredIndex || !work.isInstalling())) {
             work.discard(arrived);
@@ -242,7 +250,8 @@ final class RaftDriver {
 
     void applied(ApplyReport report) {
         for (ChangeDecision decision : report.changes()) {
-            // A snapshot can overtake the apply thread. Its configuration already includes all earlier changes.
+            // Skip changes that a restored snapshot already includes. The algorithm can restore a snapshot while the
+            // apply thread is still working on earlier entries.
             if (decision.accepted() && decision.index() > restoredIndex) {
                 history.put(decision.index(), node.applyConfChange(decision.change()));
             }
@@ -260,8 +269,8 @@ final class RaftDriver {
     }
 
     /**
-     * Campaigns immediately if this member is the only voter. The algorithm refuses while a committed membership change
-     * is unapplied.
+     * Campaigns immediately if this member is the only voter. The attempt has no effect while a committed membership
+     * change is unapplied, because the algorithm then refuses to campaign.
      */
     void campaignIfAlone() {
         if (node.lead() == 0 && node.role() == Role.FOLLOWER && isSoleVoter()) {
@@ -270,7 +279,8 @@ final class RaftDriver {
     }
 
     /**
-     * Compacts the log, unless an outgoing snapshot needs the entries or the configuration at that index is unknown.
+     * Compacts the log up to {@code wanted}, but keeps the entries that an outgoing snapshot needs. Does nothing if the
+     * configuration at the compaction index is unknown.
      */
     void compact(long wanted) {
         long upTo = Math.min(wanted, snapshots.maxCompactionIndex());
@@ -298,9 +308,9 @@ final class RaftDriver {
     }
 
     /**
-     * Returns true if progress depends on a report from the log or apply thread: for example this member's own vote or
-     * acknowledgement, committed entries that are not durable locally, or reads that wait for the applied index. An
-     * idle follower needs no report.
+     * Returns true if progress depends on a report from the log or apply thread. For example, this member may be
+     * waiting for its own vote or acknowledgement, committed entries may not be durable locally yet, or reads may be
+     * waiting for entries to be applied. An idle follower needs no report.
      */
     boolean waitsForReports() {
         boolean votes = node.role() != Role.FOLLOWER && work.isWriting();
@@ -316,7 +326,7 @@ final class RaftDriver {
         return node.role() == Role.LEADER ? Math.min(applied, node.minMatch()) : applied;
     }
 
-    /** Returns true if the commit index is being withheld from a follower. */
+    /** Returns true if this leader has deferred sending its commit index to some follower. */
     boolean hasDeferredCommit() {
         return node.hasDeferredCommit();
     }

@@ -60,7 +60,10 @@ final class RaftMember implements ConsensusNode {
         }
     }
 
-    /** Checks that the log covers the state machine's applied index, or that a snapshot file fills the gap. */
+    /**
+     * Checks that the log covers the state machine's applied index. The log may start after that index only if a
+     * snapshot file fills the gap.
+     */
     private static void checkLogCoversStore(ConsensusContext context, LogStore log, SnapshotSpool spool, long applied) {
         if (applied > log.lastIndex()) {
             throw new ClusterException(

@@ -15,13 +15,16 @@ import dev.quoin.consensus.raft.wal.LogOptions;
  * @param heartbeatMillis the heartbeat interval, which is also the tick duration
  * @param electionMillis the election timeout; randomized up to twice this value
  * @param advancesFirstElection whether the first election timeout after startup is shortened
- * @param snapshotCount the number of entries, beyond those retained for followers, that triggers a compaction
+ * @param snapshotCount the number of entries that triggers a compaction, not counting the entries retained for
+ *     followers
  * @param catchUpEntries the number of entries that compaction retains for slow followers
  * @param logBytes the log size above which fewer entries are retained for followers
- * @param maxApplyGap the number of committed but unapplied entries above which proposals are refused
+ * @param maxApplyGap the limit on the number of committed but unapplied entries; above this limit, proposals are
+ *     refused
  * @param maxProposals the capacity of the raft thread's proposal queue
- * @param maxUncommittedBytes the size of the leader's unapplied proposals above which further ones wait
- * @param writeWindowBytes the limit on in-flight writes while clients read; 0 for no limit
+ * @param maxUncommittedBytes the limit on the total size of the leader's unapplied proposals; further proposals wait
+ * @param writeWindowBytes the limit on in-flight writes, or 0 for no limit. The limit applies only while clients are
+ *     reading
  * @param log the size settings of the log
  */
 record RaftOptions(
@@ -79,7 +82,7 @@ record RaftOptions(
                 .key(
                         "max-apply-gap",
                         ConfigType.INTEGER,
-                        // About 1 s of full load: a follower that has just started can lag this far.
+                        // This is about 1 s of writes at full load. A follower that has just started can lag this far.
                         "25000",
                         "Apply backlog, in entries, above which requests are refused.",
                         ConfigRange.atLeast("1"))
@@ -98,7 +101,8 @@ record RaftOptions(
                 .key(
                         "write-window-bytes",
                         ConfigType.BYTES,
-                        // Enough to keep disks and members busy; a larger window only moves the queue.
+                        // This is enough to keep disks and members busy. With a larger window, writes would only queue
+                        // somewhere else.
                         "160KiB",
                         "Bytes of writes that a leader has in flight while clients read; 0 for no limit.",
                         ConfigRange.between("0", "1GiB"))
@@ -159,8 +163,8 @@ record RaftOptions(
     }
 
     /**
-     * Returns the ticks by which the first election timeout is shortened. Two ticks remain to hear from an existing
-     * leader.
+     * Returns the number of ticks by which the first election timeout is shortened. Two ticks of the timeout remain, so
+     * that the member has time to hear from an existing leader.
      */
     int advancedTicks() {
         return advancesFirstElection ? Math.max(0, electionTicks() - 2) : 0;

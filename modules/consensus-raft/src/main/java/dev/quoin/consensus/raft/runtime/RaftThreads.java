@@ -51,10 +51,16 @@ final class RaftThreads {
     private static final long MAX_MESSAGES_BYTES = 64 << 20;
     private static final int MAX_FORWARDED_MESSAGES = 1 << 16;
 
-    /** Twice the client writes that a member has in flight with default flags. */
+    /**
+     * The minimum capacity of the backlog for this member's own proposals. With default flags, the client writes in
+     * flight on one member can fill at most half of this capacity.
+     */
     private static final long MIN_OWN_BACKLOG_BYTES = 32 << 20;
 
-    /** The client writes that the other members of a cluster of seven have in flight, with a margin. */
+    /**
+     * The minimum capacity of the backlog for forwarded proposals. In a seven-member cluster, this capacity holds all
+     * in-flight client writes of the other six members, with a margin.
+     */
     private static final long MIN_FORWARDED_BACKLOG_BYTES = 128 << 20;
 
     private static final long MAX_MESSAGE_BYTES = 512 << 10;
@@ -64,7 +70,10 @@ final class RaftThreads {
     private static final long READ_RETRY_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
     private static final long SNAPSHOT_KEEP_NANOS = TimeUnit.SECONDS.toNanos(30);
 
-    /** The part of the request timeout that allows for disk latency. Two election timeouts are added to it. */
+    /**
+     * The part of the request timeout that allows for disk latency. The full request timeout is this value plus two
+     * election timeouts.
+     */
     private static final long REQUEST_NANOS = TimeUnit.SECONDS.toNanos(5);
 
     private final RaftOptions options;
@@ -102,7 +111,10 @@ final class RaftThreads {
     private volatile boolean started;
     private volatile boolean stopping;
 
-    /** True if a report must wake the raft thread. Otherwise reports are processed with the next input. */
+    /**
+     * True if a report from the log or apply thread must wake the raft thread. If false, reports wait until other input
+     * wakes the thread.
+     */
     private volatile boolean reportsAwaited = true;
 
     /** An infrequent request to the raft thread. */
@@ -202,7 +214,7 @@ final class RaftThreads {
         context.peers().start(links);
     }
 
-    /** Runs on the apply thread. */
+    /** Tells the raft thread to begin, now that the state machine is ready. Runs on the apply thread. */
     private void stateIsReady() {
         applier.installed(Memberships.toConfState(context.stateMachine().membership()));
         raft.offer(this::begin);
@@ -238,7 +250,10 @@ final class RaftThreads {
         return taken;
     }
 
-    /** Queues a peer message. Proposals have their own queue, because Raft resends every other lost message. */
+    /**
+     * Queues a message from a peer. Proposals have their own queue, because Raft does not resend a dropped proposal.
+     * Raft resends all other messages.
+     */
     private void received(PeerLinks.Received received) {
         if (!(received.message() instanceof Propose proposal)) {
             messages.offer(received);
@@ -263,14 +278,14 @@ final class RaftThreads {
         return requests.offer(new Request(task, onStopped));
     }
 
-    /** Runs a task on the raft thread and wakes it. The task is never dropped while the member runs. */
+    /** Queues a task for the raft thread and wakes that thread. The task is never dropped while the member runs. */
     void toDriver(Consumer<RaftDriver> task) {
         report(task, true);
     }
 
     /**
-     * Queues a task for the raft thread. Its inbox is sized for all reports that can be in flight, so overflow is
-     * fatal.
+     * Queues a task for the raft thread. That thread's inbox is large enough for all reports that can be in flight, so
+     * an overflow is a fatal error.
      */
     private void report(Consumer<RaftDriver> task, boolean urgent) {
         boolean taken = raft.offerLazily(() -> withDriver(task, () -> {}), () -> urgent || reportsAwaited);
@@ -374,7 +389,8 @@ final class RaftThreads {
 
     private void tick() {
         heartbeats.tick(!ticksSlowly && published.status().leader());
-        // Without heartbeats, ticks only expire timeouts, which last seconds.
+        // Slow ticks suffice if there are no heartbeats to send. Ticks then serve only to check timeouts, which are
+        // several seconds long.
         ticksSlowly = tuning.slowTicksAlone() && driver != null && driver.canTickSlowly();
         raft.schedule(ticksSlowly ? electionNanos() : tickNanos(), this::tick);
         withDriver(RaftDriver::tick, () -> {});
@@ -417,7 +433,10 @@ final class RaftThreads {
         }
     }
 
-    /** Schedules a delayed commit notification, or cancels it if entries have carried the commit index meanwhile. */
+    /**
+     * Schedules a timer that sends the deferred commit index to the followers. Cancels the timer if appends have
+     * carried the commit index to them in the meantime.
+     */
     private void scheduleCommitFlush(boolean needed) {
         Agent.Timer pending = commitFlushTimer;
         if (needed && pending == null) {

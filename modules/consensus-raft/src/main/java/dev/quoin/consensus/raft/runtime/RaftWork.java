@@ -79,7 +79,8 @@ final class RaftWork {
     }
 
     /**
-     * A staged state does not survive a crash, so the log must not be truncated before the state machine has switched.
+     * Switches the state machine to a staged snapshot, and holds back log writes until the switch is complete. A staged
+     * snapshot does not survive a crash, so the log must not be truncated before the switch.
      */
     private void commitStaged(Snapshot snapshot) {
         toLog.hold(true);
@@ -120,7 +121,7 @@ final class RaftWork {
         return applier.progress();
     }
 
-    /** Returns true from when the algorithm has accepted a snapshot until the state machine holds it. */
+    /** Returns true if the algorithm has accepted a snapshot that is not yet installed in the state machine. */
     boolean isInstalling() {
         return installations > 0;
     }
@@ -175,7 +176,8 @@ final class RaftWork {
     }
 
     /**
-     * Installs a snapshot to which the log was already truncated before the last shutdown. Called by the apply thread.
+     * Finishes an interrupted snapshot installation. This is needed if the member stopped after it truncated the log
+     * but before it installed the snapshot. Called by the apply thread.
      */
     void installLeftOver(long logStart) {
         if (machine.appliedIndex() < logStart) {

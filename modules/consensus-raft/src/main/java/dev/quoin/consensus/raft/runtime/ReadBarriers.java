@@ -11,8 +11,9 @@ import java.util.Deque;
 import java.util.List;
 
 /**
- * Batches linearizable reads: all reads waiting at the start of a round share one read index request. One round is in
- * flight at a time, and is retried until it times out. Owned by the raft thread.
+ * Batches linearizable reads into rounds. All reads that are waiting when a round starts share one read index request.
+ * Only one round is in flight at a time, and its request is retried until it succeeds or times out. Owned by the raft
+ * thread.
  */
 final class ReadBarriers {
     private final long retryNanos;
@@ -35,7 +36,9 @@ final class ReadBarriers {
         }
     }
 
-    /** Reads that share a round. The index is known once a quorum has confirmed the leader. */
+    /**
+     * The reads that share one read index request. Their read index is known once a quorum has confirmed the leader.
+     */
     private static final class Round {
         static final Round NONE = new Round(List.of(), 0);
 
@@ -92,8 +95,9 @@ final class ReadBarriers {
     }
 
     /**
-     * Takes the response to any attempt of the current round. Each attempt was sent after the round's reads began, so
-     * each response is valid for them. On a slow link, responses arrive only after the next attempt.
+     * Handles a read index response. A response to any attempt of the current round is accepted, because every attempt
+     * was sent after the round's reads began. This matters on a slow link, where each response arrives only after the
+     * next attempt has been sent.
      */
     void onResponse(ReadState response) {
         if (inFlight != Round.NONE && isOfCurrentRound(response.requestId())) {
@@ -105,7 +109,10 @@ final class ReadBarriers {
         }
     }
 
-    /** IDs start at a random value, so they may wrap around. */
+    /**
+     * Returns true if the request ID belongs to the current round. The comparison allows for wraparound, because IDs
+     * start at a random value.
+     */
     private boolean isOfCurrentRound(long id) {
         return Long.compareUnsigned(id - inFlight.firstId, nextId - inFlight.firstId) < 0;
     }

@@ -10,34 +10,37 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Detects that the log thread or the apply thread has work and makes no progress, and moves leadership away (Raft
- * thesis, section 3.10). Heartbeats depend on neither thread, so the followers cannot notice it. Owned by the raft
- * thread.
+ * Detects stalls, and moves leadership away from a stalled member (Raft thesis, section 3.10). A member is stalled if
+ * its log thread or apply thread has work but makes no progress. Followers cannot notice that their leader is stalled,
+ * because heartbeats depend on neither thread. Owned by the raft thread.
  *
- * <p>A stalled leader transfers leadership and never just steps down, so the cluster keeps a leader if no other member
- * does better. Leadership must not rotate among equally slow members:
+ * <p>A stalled leader transfers leadership and never just steps down, so the cluster keeps its leader if no other
+ * member can do better. Two rules keep leadership from rotating among equally slow members:
  *
  * <ul>
- *   <li>If the log is stalled, the leader needs proof that the others are faster: they commit without it, and its own
- *       wait is twice as long as their recent ones.
- *   <li>The protocol does not report how far followers have applied. So the leader waits longer, at least twice as long
- *       as in its own recent stalls, and a follower that is busy with a long batch ignores the transfer.
+ *   <li>If the log thread is stalled, the leader transfers leadership only if the followers are demonstrably faster.
+ *       The followers must be committing entries that are not durable on the leader. Also, the stall must have lasted
+ *       at least twice as long as the slowest recent commit.
+ *   <li>If the apply thread is stalled, the leader cannot compare itself with the followers, because the protocol does
+ *       not report their applied indexes. The leader therefore waits longer: at least twice as long as its own longest
+ *       recent stall. In addition, a follower that is busy applying a long batch ignores the transfer.
  * </ul>
  */
 final class StallMonitor {
     private static final Logger LOG = LoggerFactory.getLogger(StallMonitor.class);
 
     /**
-     * The apply stall threshold, in election timeouts. A large commit or sync of the store may show no progress for a
-     * few seconds.
+     * The apply thread counts as stalled after this many election timeouts without progress. The value is high because
+     * the store may show no progress for a few seconds during a large commit or sync.
      */
     private static final int APPLY_TIMEOUTS = 5;
 
     private static final int REMEMBERED_TIMEOUTS = 60;
 
     /**
-     * Followers count as faster, regardless of history, if they commit in this many ticks during one wait of the
-     * leader.
+     * The number of commits that proves that the followers are faster than the leader. Only commits during a stall of
+     * the leader's log count, and at most one per tick. Once this number is reached, the duration of recent commits no
+     * longer matters.
      */
     private static final int CONVINCING_COMMITS = 10;
 
@@ -95,12 +98,15 @@ final class StallMonitor {
         node.setStalled(stall != Stall.NONE);
     }
 
-    /** Returns true if writes through other members should not wait for this one to apply. */
+    /**
+     * Returns true if this member is stalled, or has made no progress in applying entries for an election timeout.
+     * Writes that arrive through other members should then no longer wait for this member.
+     */
     boolean isApplyDelayed() {
         return stall != Stall.NONE || apply.ticks() >= electionTicks;
     }
 
-    /** Returns true, and logs why, if this member must ignore a leader's request to take over. */
+    /** Returns true if this member must decline a leadership transfer. In that case, also logs the reason. */
     boolean declinesLeadership() {
         Stall cause = current();
         if (cause == Stall.NONE && batch.ticks() < electionTicks) {
@@ -121,7 +127,9 @@ final class StallMonitor {
             case NONE -> false;
             case SNAPSHOT -> true;
             case APPLY -> apply.ticks() >= 2 * apply.longestRecent();
-            // This member cannot vote without its disk. Only a quorum that commits without it can elect a successor.
+            // This member cannot vote while its disk is stalled, so a successor can be elected only if the other
+            // members form a quorum. They evidently do if entries are committed that are not yet durable on this
+            // member.
             case LOG ->
                 node.committed() > node.stableIndex()
                         && commit.ticks() < electionTicks
@@ -129,14 +137,15 @@ final class StallMonitor {
         };
     }
 
-    /** Transfers leadership to the next voter that is up to date, if there is one. Any of them may decline. */
+    /** Transfers leadership to the next up-to-date voter in rotation, if there is one. That voter may decline. */
     void transfer(RaftNode node) {
         long successor = successor(node);
         if (successor == 0) {
             return;
         }
         lastSuccessor = successor;
-        // A transfer is aborted after an election timeout. Waiting proposals get a tick before the next one.
+        // A transfer is aborted after an election timeout. Wait slightly longer before the next transfer, so that
+        // waiting proposals have a tick in which to be appended.
         ticksUntilTransfer = electionTicks + 2;
         transfers.increment();
         LOG.atWarn()

@@ -3,20 +3,22 @@ package dev.quoin.consensus.raft.runtime;
 import dev.quoin.api.host.Knobs;
 
 /**
- * The performance optimizations of this module. 0 or false disables one; benchmarks/tricks measures the effect.
+ * Settings for the optimizations of this module. A value of 0 or false disables an optimization. The benchmarks in
+ * {@code benchmarks/tricks} measure the effect of each one.
  *
- * @param writeWindowBytes limits in-flight writes while clients read. Lowers read latency at the cost of write
+ * @param writeWindowBytes limits in-flight writes while clients are reading. Lowers read latency at the cost of write
  *     throughput
- * @param spareMessages omits responses to commit-only appends, and lets a follower's read request confirm the leader in
- *     a three-member cluster. Saves messages but adds cases to the algorithm
- * @param commitDelayMicros sends a commit index that no request waits for with the next entries. Saves messages but
- *     delays watches on followers by up to this time
- * @param lazyReports wakes the raft thread for log and apply reports only if it waits for them. Saves wakeups, but the
- *     status may be one tick old
- * @param slowTicksAlone ticks only once per election timeout on a leader without followers. Lowers idle cost, but
- *     timeouts fire up to that much later
- * @param uncacheSettled evicts entries once they are applied and fully replicated. Reduces GC copying and heap size,
- *     but a new leader must read a slow follower's missing entries from disk
+ * @param spareMessages omits responses to appends that carry only the commit index. In a three-member cluster, it also
+ *     counts a follower's read request as a confirmation of the leader. Saves messages but adds cases to the algorithm
+ * @param commitDelayMicros how long the leader may delay a commit index so that it can be sent with the next entries.
+ *     The leader delays the index only if no request waits for it. Saves messages but delays watches on followers by up
+ *     to this time
+ * @param lazyReports lets a report from the log or apply thread wake the raft thread only if the raft thread is waiting
+ *     for a report. Saves wakeups, but the status may be one tick old
+ * @param slowTicksAlone reduces ticks to one per election timeout if the leader has no followers. Lowers idle cost, but
+ *     timeouts may fire up to one election timeout late
+ * @param uncacheSettled evicts entries from the cache once they are applied and fully replicated. Reduces GC copying
+ *     and heap size, but a new leader must read a slow follower's missing entries from disk
  */
 record Tuning(
         int writeWindowBytes,

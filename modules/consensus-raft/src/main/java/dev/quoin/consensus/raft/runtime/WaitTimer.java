@@ -1,8 +1,8 @@
 package dev.quoin.consensus.raft.runtime;
 
 /**
- * Measures how long pending work has made no progress. It counts ticks and not time, so a pause of the whole process is
- * not taken for a stall. Owned by the raft thread.
+ * Measures how long pending work has made no progress. It counts ticks instead of elapsed time, so that a pause of the
+ * whole process is not mistaken for a stall. Owned by the raft thread.
  */
 final class WaitTimer {
     private final int periodTicks;
@@ -16,7 +16,8 @@ final class WaitTimer {
     /**
      * Creates a timer.
      *
-     * @param periodTicks a wait is remembered for one to two periods
+     * @param periodTicks the length of a period; {@link #longestRecent} remembers a wait for between one and two
+     *     periods
      */
     WaitTimer(int periodTicks) {
         this.periodTicks = periodTicks;

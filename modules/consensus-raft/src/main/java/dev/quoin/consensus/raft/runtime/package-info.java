@@ -11,8 +11,8 @@
  * </ul>
  *
  * <p>The leader sends entries to peers before its own log is synced. External input waits in bounded queues
- * ({@code BoundedInbox}) and is refused when they are full. Reports between the threads are bounded by the work
- * dispatched, and are never refused.
+ * ({@code BoundedInbox}) and is refused when they are full. Reports between the threads are never refused. Their number
+ * is bounded, because each one responds to work that was dispatched.
  */
 @NullMarked
 package dev.quoin.consensus.raft.runtime;

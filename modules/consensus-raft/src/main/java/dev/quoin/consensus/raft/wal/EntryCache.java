@@ -36,7 +36,7 @@ final class EntryCache {
         return entry;
     }
 
-    /** Adds entries, replacing any at or after their indexes. */
+    /** Adds entries. Any cached entries at or after the index of the first new entry are replaced. */
     void add(List<Entry> entries) {
         long from = entries.getFirst().index();
         if (from < first || from > end) {

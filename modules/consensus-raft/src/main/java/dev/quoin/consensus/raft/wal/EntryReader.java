@@ -36,7 +36,10 @@ final class EntryReader implements AutoCloseable {
         this.index = index;
     }
 
-    /** Reads the entries in {@code [from, end)}, up to a size limit but at least one. */
+    /**
+     * Reads the entries in {@code [from, end)}, up to a size limit. The first entry is included even if it exceeds the
+     * limit.
+     */
     synchronized List<Entry> read(long from, long end, long maxBytes) throws IOException, CorruptSegmentException {
         List<Entry> entries = new ArrayList<>((int) Math.min(end - from, 64));
         long left = maxBytes;

@@ -63,7 +63,10 @@ final class LiveSegments {
         return tail.nextPosition() >= files.volume().segmentBytes() && records.isEmpty();
     }
 
-    /** Closes the tail and starts the next segment with the current start mark and hard state. */
+    /**
+     * Closes the active segment and starts the next one. The new segment begins with the current {@link StartMark} and
+     * hard state.
+     */
     void roll(long firstIndex, StartMark start, HardState state) throws IOException {
         tail.end();
         tail = next(firstIndex, segment -> {
@@ -90,7 +93,7 @@ final class LiveSegments {
         files.retire(List.copyOf(segments), 0);
     }
 
-    /** Returns the number of oldest segments that hold no entry after an index. */
+    /** Returns how many segments, counting from the oldest, contain only entries up to the given index. */
     int countUpTo(long index) {
         int count = -1;
         for (OpenSegment segment : segments) {

@@ -14,7 +14,10 @@ import org.jspecify.annotations.Nullable;
  * log thread writes it while other threads read it, so every method is synchronized and short.
  */
 final class LogIndex {
-    /** The maximum number of bytes, plus one record, that a read scans before it reaches its entry. */
+    /**
+     * The spacing of {@link Point}s in a segment, in bytes. A read scans at most this many bytes, plus one record,
+     * before it reaches its entry.
+     */
     static final int POINT_SPACING = 16 << 10;
 
     private final List<Point> points = new ArrayList<>();
@@ -25,11 +28,12 @@ final class LogIndex {
     private long last;
 
     /**
-     * The file position of an entry. The entries up to the next point are consecutive in the same segment.
+     * The file position of an entry. Only some entries have a point. The entries between one point and the next are
+     * stored consecutively in the same segment.
      *
      * @param index the entry's index
-     * @param segment the segment that holds it
-     * @param position the offset of its record
+     * @param segment the segment that holds the entry
+     * @param position the offset of the entry's record
      * @param crcBefore the checksum of the previous record
      */
     record Point(long index, OpenSegment segment, long position, int crcBefore) {}
@@ -67,7 +71,7 @@ final class LogIndex {
         return next != null && next < end;
     }
 
-    /** Records a written entry, which replaces any at or after its index. */
+    /** Records a written entry. It replaces any existing entries at or after its index. */
     synchronized void placed(long index, long term, EntryType type, @Nullable Point point) {
         override(index);
         if (type.changesMembership()) {
@@ -80,7 +84,7 @@ final class LogIndex {
         last = index;
     }
 
-    /** Records and caches written entries, which replace any at or after their indexes. */
+    /** Records and caches written entries. They replace any existing entries at or after the index of the first one. */
     synchronized void placed(List<Entry> entries, List<Point> newPoints) {
         override(entries.getFirst().index());
         points.addAll(newPoints);

@@ -18,9 +18,9 @@ import org.slf4j.LoggerFactory;
 
 /**
  * A member's write-ahead log. Only the writer thread may call {@link #append}, {@link #install}, {@link #compact} and
- * {@link #flush}. Any thread may call the other methods, and can read entries once they are flushed. Appends are not
- * durable until {@link #flush} syncs them. After an exception the on-disk state is unknown, and the log must be
- * reopened before further use.
+ * {@link #flush}. Any thread may call the other methods. Other threads can read an entry once it is flushed. Appends
+ * are not durable until {@link #flush} syncs them. After an exception, the on-disk state is unknown, and the log must
+ * be reopened before further use.
  */
 public final class LogStore implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(LogStore.class);
@@ -68,8 +68,9 @@ public final class LogStore implements AutoCloseable {
     }
 
     /**
-     * Rewrites the live log into one new segment, which takes effect atomically. A crash before that leaves the old
-     * segments. A crash after it may leave both, and the new entries then override the old ones.
+     * Rewrites the live log into one new segment, and then adds that segment to the log atomically. A crash before the
+     * segment is added leaves only the old segments. A later crash may leave both the old segments and the new one. In
+     * that case, the new segment's entries override the old entries.
      */
     private void rewrite() throws IOException {
         segments.replace(firstIndex(), segment -> {
@@ -94,7 +95,7 @@ public final class LogStore implements AutoCloseable {
         }
     }
 
-    /** Returns the start mark that every new segment repeats. */
+    /** Returns the copy of the current {@link StartMark} that is written at the beginning of every new segment. */
     private StartMark carriedStart() {
         StartMark start = index.start();
         return new StartMark(start.index(), start.term(), start.confState(), false);
@@ -125,13 +126,14 @@ public final class LogStore implements AutoCloseable {
         return index.lastIndex();
     }
 
-    /** Returns the configuration as of the entry before the first one. */
+    /** Returns the configuration as of index {@code firstIndex() - 1}. */
     public ConfState confState() {
         return index.start().confState();
     }
 
     /**
-     * Returns the term of an entry from {@code firstIndex() - 1} to {@code lastIndex()}, else -1. Never reads the disk.
+     * Returns the term at an index from {@code firstIndex() - 1} to {@code lastIndex()}, or -1 for any other index.
+     * Never reads from disk.
      */
     public long term(long at) {
         return index.term(at);
@@ -150,7 +152,8 @@ public final class LogStore implements AutoCloseable {
     /**
      * Reads entries, from memory if they are cached.
      *
-     * @return the entries up to the size limit, but at least one; null if the first one was compacted
+     * @return the entries up to the size limit, or null if the entry at {@code from} was compacted. The first entry is
+     *     included even if it exceeds the limit
      * @throws ClusterException {@code CORRUPT} or {@code IO}
      */
     public @Nullable List<Entry> entries(long from, long end, long maxBytes) {
@@ -173,7 +176,10 @@ public final class LogStore implements AutoCloseable {
         }
     }
 
-    /** Returns entries like {@link #entries}, but none if the first one is not in memory. Never waits for the disk. */
+    /**
+     * Returns entries like {@link #entries}, but only from memory. Returns an empty list if the entry at {@code from}
+     * is not cached. Never waits for the disk.
+     */
     public @Nullable List<Entry> cachedEntries(long from, long end, long maxBytes) {
         List<Entry> found = new ArrayList<>((int) Math.min(end - from, 64));
         index.addCached(from, end, maxBytes, found);
@@ -185,15 +191,20 @@ public final class LogStore implements AutoCloseable {
         return index.hasConfChange(from, end);
     }
 
-    /** Frees the memory of the entries up to an index, which must be flushed. They are read from disk afterwards. */
+    /**
+     * Evicts the entries up to an index from the cache. They must already be flushed, because they are read from disk
+     * from now on.
+     */
     public void uncache(long upTo) {
         index.uncache(upTo);
     }
 
     /**
-     * Appends entries and an optional new hard state. A commit index advance alone is deferred until the next write.
+     * Appends entries and an optional new hard state. If only the commit index has advanced, storing it is deferred
+     * until the next write.
      *
-     * @param entries may be empty; must not leave a gap, and replaces any entries at or after its first index
+     * @param entries the entries to append; may be empty. They must not leave a gap in the log. They replace any
+     *     existing entries at or after the index of the first one
      */
     public void append(List<Entry> entries, @Nullable HardState state) {
         try {
@@ -228,8 +239,8 @@ public final class LogStore implements AutoCloseable {
     }
 
     /**
-     * Discards the entries up to an index, which the state machine must no longer need for a restart. Segments without
-     * later entries become obsolete; the newest of them are kept for inspection.
+     * Discards the entries up to an index. The state machine must no longer need those entries for a restart. Segments
+     * that contain only discarded entries become obsolete, and the newest obsolete segments are kept for inspection.
      *
      * @param confState the configuration as of that index
      */
@@ -261,7 +272,7 @@ public final class LogStore implements AutoCloseable {
         }
     }
 
-    /** Writes an advanced commit index without a sync, so that external readers of the files see it. */
+    /** Writes the commit index if it has advanced, so that external readers of the files see it. Does not sync. */
     public void flushCommit() {
         try {
             writeHardState();

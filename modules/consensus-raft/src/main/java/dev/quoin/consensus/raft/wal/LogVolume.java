@@ -10,7 +10,7 @@ import java.nio.file.Path;
  * thread.
  */
 final class LogVolume {
-    /** Space is low if fewer than this many full segments fit. */
+    /** Space counts as low if the free space is less than the size of this many full segments. */
     private static final int MIN_FREE_SEGMENTS = 4;
 
     private static final int LOW_SPACE_DIVISOR = 32;

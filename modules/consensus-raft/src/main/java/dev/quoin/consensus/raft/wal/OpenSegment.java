@@ -32,7 +32,7 @@ final class OpenSegment {
         return segment.firstIndex();
     }
 
-    /** Returns the salt for this segment's record header checks. */
+    /** Returns the salt that is mixed into the check field of each record header in this segment. */
     int salt() {
         return header.crc();
     }

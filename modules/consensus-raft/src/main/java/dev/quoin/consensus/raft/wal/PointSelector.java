@@ -2,15 +2,17 @@ package dev.quoin.consensus.raft.wal;
 
 import org.jspecify.annotations.Nullable;
 
-/** Selects the entries whose file positions are indexed. Entries must be passed in record order. */
+/**
+ * Selects the entries whose file positions are indexed. Entries must be passed in the order in which they are stored.
+ */
 final class PointSelector {
     private @Nullable OpenSegment segment;
     private long lastIndex;
     private long lastPosition;
 
     /**
-     * Returns a point for an entry, or null if the entry is consecutive with the previous one and close to the last
-     * point.
+     * Returns a point that records an entry's file position, or null if none is needed. No point is needed if the entry
+     * directly follows the previous entry and is close to the last point.
      */
     LogIndex.@Nullable Point next(long index, OpenSegment in, long position, int crcBefore) {
         boolean continues = in == segment && index == lastIndex + 1;

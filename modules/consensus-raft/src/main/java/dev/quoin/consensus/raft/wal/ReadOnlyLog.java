@@ -19,9 +19,12 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A read-only view of a log, usable while its owner runs. It shows the entries that {@link Recovery} would find,
- * without repairs, and those in retained obsolete segments. A first pass locates the valid entries, which excludes
- * overwritten ones; they are then read in index order.
+ * A read-only view of a log. The view can be used while the member that owns the log is running. It shows the entries
+ * that {@link Recovery} would find, but repairs nothing. It also shows the entries of any obsolete segments that are
+ * still on disk.
+ *
+ * <p>The view first scans the files to locate the entries that have not been overwritten. It then reads those entries
+ * in index order.
  */
 public final class ReadOnlyLog implements LogReader {
     private static final int WINDOW_BYTES = 256 << 10;
@@ -94,7 +97,7 @@ public final class ReadOnlyLog implements LogReader {
         state = replay.hardState();
     }
 
-    /** Returns the checksum of the segment's last record. */
+    /** Replays and validates one segment. Returns the checksum of its last record. */
     private int walk(Segment segment, boolean newest, @Nullable Integer chain, Replay replay)
             throws IOException, CorruptSegmentException {
         SegmentInput in = new SegmentInput(files.view(segment.sequence()), WINDOW_BYTES);
@@ -111,8 +114,10 @@ public final class ReadOnlyLog implements LogReader {
     }
 
     /**
-     * Checks the tail, allowing for a concurrent writer. A write between two reads looks like corruption, because data
-     * follows a gap. If a valid record has now filled the gap, the log is shown as it was before that write.
+     * Validates the end of the newest segment, allowing for a concurrent writer. If the writer appends between two
+     * reads of the file, this reader sees a gap followed by data, which looks like corruption. This method therefore
+     * reads the gap again. If the gap now holds a valid record, no error is reported, and the view shows the log as it
+     * was before the concurrent write.
      */
     private void validateTail(OpenSegment tail, SegmentInput in, SegmentScanner scanner)
             throws IOException, CorruptSegmentException {

@@ -5,11 +5,11 @@ import java.nio.ByteOrder;
 import java.util.zip.CRC32C;
 
 /**
- * Buffers records for one write. The last record stays unfinished until it is known whether a sync follows it. Not
- * thread-safe.
+ * Buffers records for one write. Each record's header has a flag that says whether a sync follows the record. The last
+ * record in the buffer therefore stays unfinished until the writer decides whether to sync. Not thread-safe.
  */
 final class RecordBuffer {
-    /** A batch beyond this is written in several parts, still followed by one sync. */
+    /** A batch larger than this is split into several writes, but is still synced only once. */
     static final int WRITE_BYTES = 1 << 20;
 
     private final CRC32C crc = new CRC32C();
@@ -20,7 +20,10 @@ final class RecordBuffer {
     private int epoch;
     private int unfinishedAt = -1;
 
-    /** Continues the checksum chain after a record in a segment. The buffer must be empty. */
+    /**
+     * Positions this buffer after an existing record, so that the next record continues that record's checksum chain.
+     * The buffer must be empty.
+     */
     void continueFrom(int segmentSalt, int lastCrc, int nextEpoch) {
         salt = segmentSalt;
         chain = lastCrc;
@@ -84,7 +87,7 @@ final class RecordBuffer {
         return finish(syncFollows ? RecordHeader.FLAG_SYNC_FOLLOWS : 0);
     }
 
-    /** Starts the next epoch after a successful sync. */
+    /** Starts the next epoch after a successful sync. An epoch consists of the records between two syncs. */
     void nextEpoch() {
         epoch++;
     }

@@ -2,7 +2,10 @@ package dev.quoin.consensus.raft.wal;
 
 import java.util.zip.CRC32C;
 
-/** The layout of the fixed record header, and the check that validates it before its length is trusted. */
+/**
+ * The layout of the fixed-size record header. The header has a checksum of its own, called the check field. A reader
+ * can therefore validate the header before it trusts the record length in that header.
+ */
 final class RecordHeader {
     static final int BYTES = 16;
 
@@ -13,7 +16,9 @@ final class RecordHeader {
     static final int FLAGS_AT = 13;
     static final int CHECK_AT = 14;
 
-    /** The record type of an entry is this value plus the code of its entry type. */
+    /**
+     * The first record type for entries. An entry's record type is this value plus the code of its {@code EntryType}.
+     */
     static final byte ENTRY = 1;
 
     static final byte LAST_ENTRY_TYPE = 3;
@@ -23,7 +28,10 @@ final class RecordHeader {
     /** The record that holds the encryption header. It is the first record of an encrypted segment. */
     static final byte SEAL = 18;
 
-    /** Set if the writer syncs right after this record. The epoch increments once the sync succeeds. */
+    /**
+     * The flag that is set if the writer syncs right after this record. The intervals between syncs are called epochs.
+     * Once the sync succeeds, the writer increments the epoch number.
+     */
     static final byte FLAG_SYNC_FOLLOWS = 1;
 
     /** The size of the index and term that precede an entry's data. */
@@ -42,8 +50,8 @@ final class RecordHeader {
     /**
      * Computes the check field of a header.
      *
-     * @param crc the CRC of the fields from the length up to the check field
-     * @param salt the segment's salt, which makes records copied from another log fail the check
+     * @param crc the CRC of the header bytes from the length field up to the check field
+     * @param salt the segment's salt, which ensures that a record copied from another log fails the check
      */
     static short check(CRC32C crc, int salt) {
         int value = (int) crc.getValue() ^ salt;

@@ -69,8 +69,9 @@ final class Recovery {
     }
 
     /**
-     * Returns the position of the first segment after the last sequence gap. A crash can undo the deletion of segments,
-     * so those before a gap are leftovers, provided that the rest is complete.
+     * Returns the list index of the first segment after the last gap in the sequence numbers. A gap can appear if a
+     * crash undoes the deletion of old segments. The segments before the gap are only leftovers, provided that the
+     * segments after the gap hold the complete log.
      */
     static int startOfSequence(List<Segment> found) {
         int begin = found.size() - 1;
@@ -154,8 +155,8 @@ final class Recovery {
     }
 
     /**
-     * Rewrites a range. After a failed sync the page cache can hold data that never reached the disk but is marked
-     * clean, so another sync alone would not persist it.
+     * Writes a range of the file again, with the same contents. After a failed sync, the kernel may mark cached pages
+     * as clean although they never reached the disk. Another sync would skip those pages unless they are written again.
      */
     private static void rewrite(DiskFile file, SegmentInput in, long from, long end) throws IOException {
         for (long at = from; at < end; at += WINDOW_BYTES) {

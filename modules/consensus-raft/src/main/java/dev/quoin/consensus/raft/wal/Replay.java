@@ -38,7 +38,7 @@ final class Replay {
         return hardState;
     }
 
-    /** Returns the offset in the last segment of the first record that is not known to be synced. */
+    /** Returns the offset of the first record that is not known to be synced. The offset refers to the last segment. */
     long epochBegin() {
         return epochBegin;
     }
@@ -104,7 +104,10 @@ final class Replay {
                 points.next(entryIndex, segment, scanner.position(), scanner.crcBefore()));
     }
 
-    /** Applies a start mark if it is newer. Every segment repeats the mark that was current at its creation. */
+    /**
+     * Applies a start mark if it is newer than the current one. Marks can repeat, because every segment begins with a
+     * copy of the mark that was current when the segment was created.
+     */
     private void start(StartMark mark) {
         if (mark.index() > start.index()) {
             start = mark;

@@ -50,7 +50,10 @@ final class SegmentFiles {
         return identity;
     }
 
-    /** Returns the live segments, oldest first, and deletes an unfinished one. */
+    /**
+     * Returns the live segments, oldest first. Also deletes the temporary file of an unfinished segment, if there is
+     * one.
+     */
     List<Segment> find() throws IOException {
         disk.delete(directory.resolve(UNFINISHED));
         return list(disk, directory).stream().filter(Segment::isLive).toList();
@@ -75,8 +78,9 @@ final class SegmentFiles {
     }
 
     /**
-     * Creates a segment with everything needed to read the log from there on. The file is renamed only after its
-     * content is durable, and belongs to the log only after the rename is durable.
+     * Creates a segment. Its initial records contain everything that a reader needs if the earlier segments are gone.
+     * The file is written under a temporary name, and is renamed only after its content is durable. The segment becomes
+     * part of the log only after the rename is durable.
      */
     TailWriter create(long sequence, long firstIndex, RecordBuffer records, Content content) throws IOException {
         Sealing sealing = disk.sealing();
@@ -115,9 +119,9 @@ final class SegmentFiles {
     }
 
     /**
-     * Marks segments as obsolete, oldest first. A crash may bring any of them back.
+     * Marks segments as obsolete, oldest first. After a crash, any of them may reappear as a live segment.
      *
-     * @param kept the limit on the total number of files; the oldest obsolete ones are deleted first
+     * @param kept the limit on the total number of segment files; above it, the oldest obsolete segments are deleted
      */
     void retire(List<OpenSegment> segments, int kept) throws IOException {
         for (OpenSegment segment : segments) {

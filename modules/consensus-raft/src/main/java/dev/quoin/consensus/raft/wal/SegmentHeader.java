@@ -15,7 +15,8 @@ import org.jspecify.annotations.Nullable;
  * @param identity the member that owns the log
  * @param sequence the sequence number, starting at 1
  * @param firstIndex the next entry index at the time the segment was created
- * @param crc the checksum of the other fields; seeds the first record's checksum and all header checks of the segment
+ * @param crc the checksum of the other fields. It is also the seed of the first record's checksum, and the salt for the
+ *     check field of every record header in the segment
  */
 record SegmentHeader(int version, int previousCrc, MemberIdentity identity, long sequence, long firstIndex, int crc) {
     static final int BYTES = 64;

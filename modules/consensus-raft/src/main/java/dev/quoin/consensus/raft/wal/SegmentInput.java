@@ -35,7 +35,8 @@ final class SegmentInput {
                 window = allocate(Math.max(length, 2 * window.capacity()));
             }
             window.clear().limit((int) Math.min(window.capacity(), size - position));
-            // Another process may have closed and truncated the segment meanwhile. The requested range may still exist.
+            // The read may be short if another process has closed and truncated the segment. That is an error only if
+            // the requested range is incomplete.
             window.limit(file.read(window, position));
             if (window.limit() < length) {
                 window.limit(0);

@@ -5,13 +5,13 @@ import dev.quoin.consensus.raft.algorithm.quorum.IdSet;
 import java.nio.ByteBuffer;
 
 /**
- * The start of the log. The state machine holds the effects of all entries up to this index.
+ * The start of the log. The state machine holds the effects of all entries up to {@code index}.
  *
  * @param index the index before the first entry; 0 for none
  * @param term the term of the entry at that index
  * @param confState the configuration as of that entry
- * @param replaces whether the state came from another member's snapshot, which invalidates all previously written
- *     entries, even those with higher indexes
+ * @param replaces whether the state came from another member's snapshot. Such a snapshot invalidates all previously
+ *     written entries, even those with higher indexes.
  */
 record StartMark(long index, long term, ConfState confState, boolean replaces) {
     static final StartMark BEGINNING = new StartMark(0, 0, ConfState.EMPTY, false);

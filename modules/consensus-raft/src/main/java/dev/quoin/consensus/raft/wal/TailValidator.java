@@ -3,12 +3,17 @@ package dev.quoin.consensus.raft.wal;
 import java.io.IOException;
 
 /**
- * Distinguishes a torn tail from corruption after the last valid record of the newest segment. A crash can keep any
- * subset of the sectors of unsynced writes; the others are still zero. Anything else is corruption of synced data, and
- * must not be repaired by truncation.
+ * Decides whether the bytes after the last valid record of the newest segment are a torn tail or corruption. A crash
+ * tears only unsynced writes: each of their sectors either is on disk or still contains zeros. Any other content means
+ * that synced data is corrupt. Such corruption must not be repaired by truncation.
  *
- * <p>Two findings prove corruption: a following record of a later epoch, because an epoch ends with a successful sync;
- * or a record that has no missing sector but fails its checksum.
+ * <p>Either of these findings proves corruption:
+ *
+ * <ul>
+ *   <li>A record of a later epoch follows the invalid bytes. An epoch ends with a successful sync, so the invalid bytes
+ *       had been synced.
+ *   <li>A record fails its checksum although none of its sectors is missing.
+ * </ul>
  */
 final class TailValidator {
     /** The unit that disks write atomically. */
@@ -23,7 +28,7 @@ final class TailValidator {
     private final int epoch;
 
     /**
-     * Creates a checker.
+     * Creates a validator for the bytes from {@code offset} on.
      *
      * @param epoch the epoch that a record at the offset would have
      */
@@ -35,7 +40,8 @@ final class TailValidator {
     }
 
     /**
-     * Returns the end of the torn data after the last valid record, or the end of that record if there is none.
+     * Returns the end offset of the torn data that follows the last valid record. If there is no torn data, returns the
+     * end offset of the last valid record.
      *
      * @param scanner positioned at the last valid record
      */
@@ -95,7 +101,10 @@ final class TailValidator {
         }
     }
 
-    /** Returns true if some sector's part of the range from the offset to {@code end} is all zeros. */
+    /**
+     * Splits the range from {@code offset} to {@code end} at sector boundaries, and returns true if any piece is all
+     * zeros.
+     */
     private boolean missesSector(long end) throws IOException {
         for (long at = offset; at < end; ) {
             long next = Math.min(end, (at / SECTOR + 1) * SECTOR);

@@ -59,7 +59,7 @@ final class TailWriter {
         writeIfFull();
     }
 
-    /** Appends the encryption header for the following entries. */
+    /** Appends the encryption header that applies to the entries written after it. */
     void seal(Seal seal) throws IOException {
         byte[] header = seal.header();
         records.begin(RecordHeader.SEAL, header.length).put(header);
@@ -128,8 +128,8 @@ final class TailWriter {
     }
 
     /**
-     * Extends the file and syncs the new size before records are written there, so that a crash never leaves a record
-     * running past the end of its file.
+     * Extends the file and syncs the new size. This happens before records are written to the added space, so that no
+     * record can extend past the end of the file after a crash.
      */
     private void grow(long needed) throws IOException {
         if (needed > segment.bytes()) {

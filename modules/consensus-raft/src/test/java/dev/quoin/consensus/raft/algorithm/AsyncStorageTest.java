@@ -61,7 +61,7 @@ class AsyncStorageTest {
         Peer peer = peer();
         peer.node.step(append(2, 1, 1, 1, 1, entry(1, 2)));
         peer.takeReady();
-        // The duplicate has nothing to write, but its response makes the same durability promise.
+        // The duplicate append has nothing to write, but its response also promises that the entry is durable.
         peer.node.step(append(2, 1, 1, 1, 1, entry(1, 2)));
         peer.takeReady();
         assertThat(peer.takeSent()).isEmpty();
@@ -201,7 +201,7 @@ class AsyncStorageTest {
 
     @Test
     void reportOfAnEarlierTermMakesNothingStable() {
-        // Entry 2 is written in term 1, overwritten in term 2, and overwritten in term 3 by the very same entry again.
+        // Index 2 is written in term 1 and overwritten in term 2. In term 3, the original entry is written there again.
         Peer peer = peer();
         peer.node.step(append(2, 1, 1, 1, 1, entry(1, 2)));
         peer.takeReady();

@@ -46,7 +46,8 @@ class LogReplicationTest {
     }
 
     /**
-     * Returns a member with uncommitted entries of these terms from index 2 on. Its current term is the last of them.
+     * Returns a member that has one uncommitted entry for each given term, starting at index 2. The member's current
+     * term is the last given term.
      */
     private static Peer withLog(long... terms) {
         Peer peer = peer();

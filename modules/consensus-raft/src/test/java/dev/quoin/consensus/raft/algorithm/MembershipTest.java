@@ -218,7 +218,10 @@ class MembershipTest {
         assertThat(group.peer(1).node.config()).isEqualTo(ConfState.ofVoters(1, 2, 3, 4));
     }
 
-    /** Only the leader knew that the change was committed, and it crashed and lost its unwritten state. */
+    /**
+     * Tests a membership change whose commit was known only to the leader. The leader then crashes and loses its
+     * unwritten state.
+     */
     @Test
     void voteRejectionRevealsCommittedChangeThatMakesVoteUnnecessary() {
         Entry demotion =

@@ -34,7 +34,7 @@ class SnapshotTest {
         return leader;
     }
 
-    /** Returns such a leader with a snapshot in flight to follower 3. */
+    /** Returns the leader of {@link #leader()}, with a snapshot in flight to follower 3. */
     private static Peer leaderThatSent() {
         Peer leader = leader();
         leader.receive(new AppendResponse(3, 1, 2, 1, true, 0, 0));

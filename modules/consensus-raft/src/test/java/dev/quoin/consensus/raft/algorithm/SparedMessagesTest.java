@@ -52,7 +52,7 @@ class SparedMessagesTest {
     @Test
     void batchesUpdatesOfOneRound() {
         Peer leader = busyLeader();
-        // An acknowledgement moves the commit index, and there are proposals as well.
+        // In the same round, an acknowledgement advances the commit index and two proposals arrive.
         leader.node.step(AppendResponse.accepted(3, 1, 2, 3));
         leader.node.propose("b".getBytes(UTF_8));
         leader.node.propose("c".getBytes(UTF_8));

@@ -78,7 +78,8 @@ class EtcdCodecTest {
         assertThat(read.getEntriesList())
                 .allMatch(entry -> entry.getUnknownFields().asMap().isEmpty());
         assertThat(text(EtcdCodec.decode(encoded))).isEqualTo(text(message));
-        // etcd may write all fields, in protobuf's order.
+        // Also decode the message as the protobuf library encodes it. etcd may write all fields, and it orders them as
+        // that library does.
         assertThat(text(EtcdCodec.decode(read.toByteArray()))).isEqualTo(text(message));
     }
 

@@ -25,7 +25,7 @@ class ApplyGapTest {
         assertThat(takenDuringTheApplyOf(100, "5", Priority.URGENT)).isFalse();
     }
 
-    /** Returns true if a proposal is accepted while the first entry of a committed batch is being applied. */
+    /** Returns true if the member accepts a proposal while it applies the first entry of a committed batch. */
     private static boolean takenDuringTheApplyOf(int entries, String gap, Priority priority) {
         SimCluster cluster = new SimCluster(1, new RaftProvider(), Map.of("max-apply-gap", gap), 1);
         cluster.startAll();

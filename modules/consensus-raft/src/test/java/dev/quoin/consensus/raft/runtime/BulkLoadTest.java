@@ -16,7 +16,9 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** Proposals beyond what the leader may have in flight wait, wherever they were made. */
+/**
+ * Tests that proposals wait when they exceed the leader's in-flight limit, regardless of which member proposed them.
+ */
 class BulkLoadTest {
     private static final String LARGE = "x".repeat(32 << 10);
 
@@ -85,7 +87,10 @@ class BulkLoadTest {
         return cluster;
     }
 
-    /** The simulated links never fill up, so this puts the limit of a real transport in front of them. */
+    /**
+     * Wraps a provider so that its links can fill up, as those of a real transport do. Plain simulated links never fill
+     * up.
+     */
     private ConsensusProvider withLimitedLinks(ConsensusProvider raft) {
         return proxy(ConsensusProvider.class, (self, method, arguments) -> {
             if (method.getName().equals("open") && arguments[1] instanceof ConsensusContext c) {

@@ -14,7 +14,7 @@ import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;
 import java.util.Set;
 
-/** Tests that an engine without optional capabilities passes the conformance kit by refusing them. */
+/** Tests that an engine passes the conformance kit even if it refuses the optional operations. */
 class DecliningEngineTest extends ConsensusConformance {
     @Override
     protected ConsensusProvider provider() {

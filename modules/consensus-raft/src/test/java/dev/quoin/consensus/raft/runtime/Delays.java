@@ -8,13 +8,13 @@ import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.function.Supplier;
 
-/** Blocks single threads of a simulated member in virtual time. */
+/** Blocks individual threads of a simulated member in virtual time. */
 final class Delays {
     private static final long STEP_NANOS = Duration.ofMillis(20).toNanos();
 
     private Delays() {}
 
-    /** Blocks the thread that calls this. */
+    /** Blocks the calling thread for the given virtual time. */
     static void block(SimMember member, Duration time) {
         SimDisk disk = member.host().disk();
         long end = member.host().simulation().now() + time.toNanos();

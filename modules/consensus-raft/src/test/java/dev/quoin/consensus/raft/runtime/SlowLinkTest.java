@@ -10,7 +10,10 @@ import java.util.Map;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** A read request is repeated after 500 ms. The response to the first attempt still counts. */
+/**
+ * Tests that the response to the first attempt of a read request is still accepted after the request has been retried.
+ * The retry happens after 500 ms.
+ */
 class SlowLinkTest {
     @ParameterizedTest
     @CsvSource({"5,350,350", "3,700,100", "5,700,100"})

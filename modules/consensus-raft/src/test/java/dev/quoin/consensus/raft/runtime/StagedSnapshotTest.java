@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Snapshots for a state machine that stages them beside its current state. */
+/** Tests snapshots with a state machine that stages a received snapshot next to its current state. */
 class StagedSnapshotTest {
     private static final Map<String, String> SHORT_LOG = Map.of("snapshot-count", "5", "snapshot-catchup-entries", "0");
 
@@ -52,7 +52,8 @@ class StagedSnapshotTest {
             int[] left = {survived};
             late.host().disk().inject((operation, path) -> {
                 if (operation.mutates() && left[0]-- <= 0) {
-                    // Unlike a simulated crash, an error also ends the stream for its sender.
+                    // Throw an I/O error because, unlike a simulated crash, it also ends the snapshot stream on the
+                    // sender's side.
                     throw new IOException("the power fails");
                 }
             });
@@ -120,7 +121,10 @@ class StagedSnapshotTest {
                 .runUntil("installation", () -> SimCluster.commandsOf(late).contains("c19"), SimCluster.PATIENCE);
     }
 
-    /** Leaves the directory as a release that did not stage snapshots could leave it. */
+    /**
+     * Crashes a member just before it installs a snapshot file. Quoin releases without snapshot staging could leave the
+     * data directory in this state.
+     */
     private SimMember crashWithSnapshotFile() {
         SimMember late = leaveBehind();
         boolean[] died = new boolean[1];
@@ -142,7 +146,7 @@ class StagedSnapshotTest {
         cluster.startAll();
         SimMember late = cluster.member(cluster.awaitLeader().id() % 3 + 1);
         late.crash();
-        // The snapshot then has a later term than the member's log.
+        // Restart the leader, so that the snapshot has a later term than the crashed member's log.
         SimMember leader = cluster.awaitLeader();
         leader.stop();
         leader.start();

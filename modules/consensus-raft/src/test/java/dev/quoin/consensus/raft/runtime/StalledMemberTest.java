@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Members whose log thread or apply thread has work and makes no progress, in virtual time. */
+/** Tests, in virtual time, members whose log thread or apply thread has pending work but makes no progress. */
 class StalledMemberTest {
     private static final Duration HANG = Duration.ofSeconds(40);
     private static final Duration FAILOVER = Duration.ofSeconds(3);
@@ -141,7 +141,8 @@ class StalledMemberTest {
     @ValueSource(ints = {0, 1, 2, 3, 4, 5, 6, 7})
     void leadershipDoesNotCircleAmongEquallySlowDisks(int seed) {
         SimCluster cluster = started(seed, 3);
-        // An ordered simulated link would hold heartbeat responses back behind a response that awaits its sync.
+        // Allow reordering. On an ordered simulated link, heartbeat responses would queue behind a response that is
+        // waiting for a disk sync.
         cluster.network().setReordering(true);
         RandomGenerator random = cluster.simulation().random("syncs");
         for (SimMember member : cluster.members()) {

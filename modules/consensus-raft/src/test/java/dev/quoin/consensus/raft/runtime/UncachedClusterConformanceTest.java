@@ -4,7 +4,10 @@ import java.util.HashMap;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
 
-/** Without a cache, every entry that is applied or sent late comes through the reader thread. */
+/**
+ * Runs the inherited tests without an entry cache. If an entry is not applied or sent right away, the reader thread
+ * must then load it from disk.
+ */
 @Tag("full")
 class UncachedClusterConformanceTest extends RaftClusterConformanceTest {
     @Override

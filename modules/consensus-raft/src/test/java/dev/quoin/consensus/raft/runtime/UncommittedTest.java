@@ -10,7 +10,10 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** Tests that proposals that cannot be committed yet wait in the log up to a limit, and in the queue beyond it. */
+/**
+ * Tests proposals that cannot be committed yet. They are appended to the log up to a limit, and further proposals wait
+ * in the queue.
+ */
 class UncommittedTest {
     private static final int FITTING = 16;
     private static final String LARGE = "x".repeat((1 << 20) / FITTING - 8);
@@ -50,7 +53,7 @@ class UncommittedTest {
         SimMember member = cluster.awaitLeader();
         member.host().disk().setMaxSyncNanos(Duration.ofMinutes(5).toNanos());
         List<String> proposed = new ArrayList<>();
-        // More rounds than the log thread's inbox can hold.
+        // Propose more times than the log thread's inbox has slots.
         for (int i = 0; i < 3000; i++) {
             SimCluster.Proposal proposal = cluster.propose(member, "c" + i);
             cluster.simulation().runFor(Duration.ofMillis(1));

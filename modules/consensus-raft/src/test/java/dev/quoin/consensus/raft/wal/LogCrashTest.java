@@ -77,7 +77,8 @@ class LogCrashTest {
         }
 
         /**
-         * Returns a random encryption setting. A change rewrites the log, and the process may crash during that too.
+         * Returns a random encryption setting. Changing the setting causes a rewrite of the log, so crashes during a
+         * rewrite are tested too.
          */
         private SimSealing anySealing(int death) {
             boolean on = random.nextInt(3) > 0;

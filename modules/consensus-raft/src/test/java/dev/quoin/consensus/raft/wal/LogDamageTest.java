@@ -35,7 +35,8 @@ class LogDamageTest {
         int refused = 0;
         for (Path segment : Logs.segments(disk)) {
             long bits = 8L * disk.content(segment).length;
-            // Flip all bits of the first records, then about one bit per byte at varying positions.
+            // Flip each bit of the first records in turn. After those records, flip about one bit per byte, at varying
+            // bit positions.
             for (long bit = 0; bit < bits; bit += bit < 8 * 200 ? 1 : 9) {
                 disk.flipBit(segment, bit);
                 refused += isRefused(segment, "bit " + bit) ? 1 : 0;
@@ -72,7 +73,7 @@ class LogDamageTest {
             for (int size = 0; size < before.length; size += 7) {
                 if (segment.equals(Logs.segments(disk).getLast())
                         && recordEnds(segment).contains((long) size)) {
-                    // This is indistinguishable from a log that was never longer.
+                    // A log that is cut at a record boundary is indistinguishable from one that always ended there.
                     continue;
                 }
                 setSize(segment, size);
@@ -196,7 +197,7 @@ class LogDamageTest {
         return Logs.entry(1, index, Long.toHexString(random.nextLong()).repeat(random.nextInt(20)));
     }
 
-    /** Returns true if the log was refused. Otherwise checks that it is complete. */
+    /** Returns true if opening the log fails. If the log opens, checks that it is complete. */
     private boolean isRefused(Path damaged, String how) {
         try {
             assertThat(Logs.texts(Logs.all(Logs.open(disk)))).as(how).isEqualTo(Logs.texts(written));

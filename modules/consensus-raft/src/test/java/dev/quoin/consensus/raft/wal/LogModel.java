@@ -34,7 +34,9 @@ final class LogModel {
         return hardStates.getLast();
     }
 
-    /** Every entry of a batch may be the last one that a crash keeps. */
+    /**
+     * Records an appended batch. Each entry adds a possible state, because a crash may cut the batch after any entry.
+     */
     void append(List<Entry> batch, HardState state) {
         for (Entry entry : batch) {
             State now = latest();
@@ -60,7 +62,7 @@ final class LogModel {
         hardStates.subList(0, hardStates.size() - 1).clear();
     }
 
-    /** Returns true if a crash could have left this state, and then makes it the only possible one. */
+    /** Returns true if a crash could have left the given state. If so, that state becomes the only possible one. */
     boolean accepts(State found, HardState foundHard) {
         boolean known = hardStates.stream()
                 .anyMatch(given -> given.term() == foundHard.term() && given.vote() == foundHard.vote());

@@ -181,7 +181,8 @@ class ReadOnlyLogTest {
     }
 
     /**
-     * Returns the owner's entries, merging the two membership change types because the view does not distinguish them.
+     * Returns the entries as the log's owner reads them. Maps both types of membership change to one type, because the
+     * read-only view does not distinguish them.
      */
     private static List<String> owners(LogStore log) {
         return Logs.texts(Logs.all(log)).stream()

@@ -7,7 +7,7 @@ import dev.quoin.api.consensus.StateMachine;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Applies entries to the state machine in batches, and membership changes between the batches. */
+/** Applies entries to the state machine in batches. Each membership change is applied on its own, between batches. */
 final class Application {
     private final StateMachine machine;
     private List<Entry> entries = new ArrayList<>();

@@ -40,15 +40,15 @@ public final class CheckpointStore {
         return checkpoint;
     }
 
-    /** Returns the log's key, which is as durable as the checkpoint. */
+    /** Returns the log's encryption key. Like the checkpoint, the key is stored durably. */
     public LogKey key() {
         return key;
     }
 
     /**
-     * Adopts a key from the log or a snapshot, unless one is already known.
+     * Adopts an encryption key found in the log or in a snapshot, unless this member already has a key.
      *
-     * @return true if the disk was written
+     * @return true if this call wrote to the disk
      */
     public boolean takeKey(byte[] header) throws IOException {
         boolean taken = key.take(header);

@@ -7,8 +7,9 @@ import java.util.Arrays;
 import java.util.zip.CRC32C;
 
 /**
- * Checksums of the most recently read records. If a log loses its last records in a failover and is then appended to,
- * positions that were already read hold different records. Members that continued would diverge.
+ * Keeps the checksums of the most recently read records, to detect that the shared log has changed. The log may lose
+ * its last records in a failover and then accept new appends. Positions that were already read then hold different
+ * records. Members would diverge if they kept applying such a log.
  */
 public final class History {
     private static final int SIZE = 1 << 12;
@@ -20,7 +21,8 @@ public final class History {
     public void add(LogBatch batch) {
         long at = batch.first();
         if (at != last + 1) {
-            // A snapshot has replaced the records in the gap.
+            // The batch does not start right after the last known position, because a snapshot has replaced the records
+            // in between.
             Arrays.fill(sums, 0);
         }
         for (byte[] record : batch.records()) {
@@ -66,7 +68,7 @@ public final class History {
         }
     }
 
-    /** Compares a record that is read for the second time. */
+    /** Checks that a record that is read for the second time has the same checksum as before. */
     public void require(long position, byte[] record) {
         require(position, sum(record));
     }

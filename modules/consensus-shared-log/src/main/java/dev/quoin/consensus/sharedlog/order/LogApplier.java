@@ -71,8 +71,9 @@ public final class LogApplier {
     /**
      * Applies a batch, skipping records that are already applied.
      *
-     * @return false if the checkpoint was written. The remaining records depend on that write, so the caller must call
-     *     this method again in a new task
+     * @return false if this method stopped early. It stops after it writes the checkpoint, because the remaining
+     *     records depend on that write. The caller must then call this method again in a new task. It also stops if the
+     *     state is behind the index of the founding record
      * @throws ClusterException {@code CORRUPT} if a record cannot be applied; all earlier records have been applied
      * @throws IOException if the disk write fails
      */
@@ -103,13 +104,14 @@ public final class LogApplier {
         if (record.kind() == RecordKind.MARK || record.kind() == RecordKind.KEY) {
             requireOurs(numbering, record.number());
         }
-        // The key precedes the founding record, which it encrypts.
+        // Accept an encryption key even before the members are known. The founding record, which lists the members, is
+        // encrypted with that key, so the key comes first in the log.
         boolean counts = !numbering.isKnown()
                 || Memberships.include(application.membership(), record.writer().member());
         if (record.kind() == RecordKind.KEY && counts && checkpoint.takeKey(record.body())) {
             return false;
         }
-        // A removed member cannot be kept from appending, so its records are ignored.
+        // Nothing prevents a removed member from appending, so its records are ignored here.
         if (!numbering.isKnown() || !counts) {
             return true;
         }
@@ -125,7 +127,10 @@ public final class LogApplier {
         return true;
     }
 
-    /** Checks the cluster ID before the founding. Later foreign records are ignored, because non-members wrote them. */
+    /**
+     * Checks that a record has this cluster's ID. The check applies only until the founding record has been processed.
+     * After that, records from another cluster are ignored anyway, because their writers are not members.
+     */
     private void requireOurs(Numbering numbering, long found) {
         if (!numbering.isKnown() && found != cluster) {
             throw new ClusterException(
@@ -160,7 +165,9 @@ public final class LogApplier {
     }
 
     /**
-     * A claim is made durable before its entry is applied, because a restarted member must know the term of its state.
+     * Processes a leadership claim. A valid claim is saved in the checkpoint before its entry is applied, because a
+     * restarted member must know the term of its state. Returns false if the claim was just saved and the record must
+     * be processed again.
      */
     private boolean claim(long index, LogRecord record) throws IOException {
         Claim next = new Claim(record.term(), record.writer());

@@ -2,9 +2,9 @@ package dev.quoin.consensus.sharedlog.order;
 
 import dev.quoin.api.consensus.Membership;
 
-/** Receives the effects of records on this process. Called on the apply thread; must not block. */
+/** Receives the effects that log records have on this process. Called on the apply thread; must not block. */
 public interface OrderListener {
-    /** Called if a command of this process was dropped because the leader changed after it was proposed. */
+    /** Called if a command from this process was dropped because the leader changed after the command was proposed. */
     void outdated(long number);
 
     /**
@@ -15,7 +15,8 @@ public interface OrderListener {
     void changed(long number, Membership after, String refusal);
 
     /**
-     * Called if the cluster was founded on a state that this member lacks. Nothing is applied until a snapshot arrives.
+     * Called if the cluster was founded from an initial state that this member does not have. Nothing is applied until
+     * a snapshot arrives.
      */
     void behind();
 

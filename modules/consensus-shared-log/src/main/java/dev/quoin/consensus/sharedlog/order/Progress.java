@@ -8,12 +8,12 @@ import dev.quoin.consensus.sharedlog.place.Numbering;
  * The result of applying the log so far.
  *
  * @param position the last applied position
- * @param applied the index of the last entry
+ * @param applied the index of the last applied entry
  * @param numbering the mapping from positions to indexes
  * @param membership the current configuration
  * @param claim the current leader's claim
- * @param heartbeats the number of records read from leaders, which serve as heartbeats
- * @param sum the checksum of the record at the position, or 0 if unknown
+ * @param heartbeats the number of heartbeats read so far. Every record that a leader writes counts as a heartbeat
+ * @param sum the checksum of the record at {@code position}, or 0 if unknown
  */
 public record Progress(
         long position,

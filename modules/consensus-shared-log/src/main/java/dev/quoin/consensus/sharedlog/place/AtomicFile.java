@@ -45,7 +45,8 @@ final class AtomicFile {
                 replace(bytes.duplicate());
                 return;
             } catch (IOException e) {
-                // Each attempt writes a new file, so a failed fsync is never retried on the same file.
+                // Retrying is safe: each attempt writes a new file, so a failed fsync is never retried on the same
+                // file.
                 if (!disk.awaitRoom(directory, e)) {
                     throw e;
                 }

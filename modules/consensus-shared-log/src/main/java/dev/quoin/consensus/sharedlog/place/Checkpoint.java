@@ -5,15 +5,16 @@ import java.util.NavigableMap;
 import java.util.TreeMap;
 
 /**
- * A member's durable checkpoint in the shared log.
+ * A member's durable checkpoint, which records how far the member has processed the shared log.
  *
  * @param numbering the mapping from positions to indexes
- * @param claims the claims that a restart may need, by index: all after the durable state and the last one before it
- * @param index the last index of a durable state
- * @param position the position that this state covers. It is past the index's position if only records without effect
- *     follow
- * @param sum the checksum of the record at that position, or 0 if unknown
- * @param keyed true if the log has a key, in which case a member must not continue without it
+ * @param claims the leadership claims that may be needed after a restart, keyed by index. These are the claim in effect
+ *     at {@code index} and all later claims
+ * @param index the last index of the state machine's durable state
+ * @param position the last log position that the durable state covers. This can be later than the position of
+ *     {@code index}, if the records in between do not affect the state
+ * @param sum the checksum of the record at {@code position}, or 0 if unknown
+ * @param keyed true if the log has an encryption key, in which case a member must not continue without that key
  */
 public record Checkpoint(
         Numbering numbering, NavigableMap<Long, Claim> claims, long index, long position, int sum, boolean keyed) {
@@ -33,7 +34,7 @@ public record Checkpoint(
         return term == 0 ? checkpoint : checkpoint.claimed(index, new Claim(term, Claim.NONE.leader()));
     }
 
-    /** Returns a copy without the claims after the applied index, which will be read again. */
+    /** Returns a copy without the claims after the applied index. Those claims will be read from the log again. */
     public Checkpoint upTo(long applied) {
         return new Checkpoint(numbering, claims.headMap(applied, true), index, position, sum, keyed);
     }

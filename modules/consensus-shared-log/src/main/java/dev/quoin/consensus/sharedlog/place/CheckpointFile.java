@@ -24,8 +24,8 @@ public final class CheckpointFile {
      * Reads the checkpoint, or creates one for a new member.
      *
      * @param applied the state's applied index
-     * @throws ClusterException {@code CORRUPT} if the file is corrupt, belongs to another member, or is missing
-     *     although there is state; {@code IO} if disk access fails
+     * @throws ClusterException {@code CORRUPT} if the file is corrupt or belongs to another member, or if the member
+     *     has applied entries but the file is missing; {@code IO} if disk access fails
      */
     public Checkpoint open(long applied) {
         try {

@@ -13,12 +13,14 @@ import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The key that encrypts commands and membership data in the shared log. All members share it, because each reads the
- * others' records. It is wrapped with a master key: in the log with that of the member that created it, and in a
- * member's directory with that member's newest one. Thread-safe.
+ * The key that encrypts commands and membership data in the shared log. All members share this key, because each member
+ * reads the others' records. Thread-safe.
+ *
+ * <p>Every stored copy of the key is wrapped with a master key. The copy in the log uses the master key of the member
+ * that created the log key. The copy in a member's directory uses that member's newest master key.
  */
 public final class LogKey {
-    /** A generic name for messages. Only the log plugin knows the real location. */
+    /** The name of the log in error messages. It is generic, because only the log plugin knows the real location. */
     private static final Path LOG = Path.of("the shared log");
 
     private final Sealing sealing;
@@ -75,23 +77,23 @@ public final class LogKey {
         return sealing.isOn() && seal == null;
     }
 
-    /** Generates a key and returns it wrapped. It is not used until it has been read back from the log. */
+    /** Generates a key and returns it in wrapped form. The key is not used until it has been read back from the log. */
     public byte[] create() {
         return sealing.create(owner).header();
     }
 
-    /** Returns the wrapped key for another member, or an empty array if the log has none. */
+    /** Returns the wrapped key, for sending to another member, or an empty array if the log has no key. */
     public byte[] header() {
         Seal own = seal;
         return own == null ? new byte[0] : own.header();
     }
 
     /**
-     * Adopts a key unless one is already known. Only the first key in a log is valid.
+     * Adopts a key unless this member already has one. Only the first key in a log is valid.
      *
      * @param header the wrapped key, or an empty array
-     * @return true if the disk was written
-     * @throws ClusterException {@code CORRUPT}, naming the missing master key
+     * @return true if this call wrote to the disk
+     * @throws ClusterException {@code CORRUPT} if the required master key is missing; the message names that key
      */
     public boolean take(byte[] header) throws IOException {
         if (seal != null || header.length == 0) {
@@ -103,7 +105,7 @@ public final class LogKey {
         return true;
     }
 
-    /** Encrypts a record's body if encryption is enabled and its kind requires it. */
+    /** Encrypts a record's body if encryption is enabled and the record's kind requires encryption. */
     public LogRecord encrypt(LogRecord record) {
         boolean secret = switch (record.kind()) {
             case COMMAND, CHANGE, FOUNDING -> sealing.isOn();
@@ -142,7 +144,7 @@ public final class LogKey {
         return new LogRecord(record.kind(), record.writer(), record.term(), record.number(), body, true);
     }
 
-    /** Binds the encrypted body to its record header. */
+    /** Returns a checksum of the record's header. The checksum binds the encrypted body to that header. */
     private static long context(LogRecord record) {
         CRC32C crc = new CRC32C();
         crc.update(encrypted(record, new byte[0]).encode());

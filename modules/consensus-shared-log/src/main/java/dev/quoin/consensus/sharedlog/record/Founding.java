@@ -9,8 +9,8 @@ import java.util.List;
  * The founding record, which bootstraps a cluster's log.
  *
  * @param cluster the cluster ID
- * @param index the index of the initial state of all members, or 0 if there is none
- * @param term the term of the initial state and of the founding members
+ * @param index the index of the initial state that all members start from, or 0 if there is no such state
+ * @param term the term of the initial state and of the entries that add the founding members
  * @param members the members to add to the initial state, each at its own index
  */
 public record Founding(long cluster, long index, long term, List<MemberChange> members) {

@@ -6,16 +6,19 @@ import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 
 /**
- * A record of the shared log.
+ * A record of the shared log. The meaning of {@code term}, {@code number} and {@code body} depends on the kind.
  *
  * @param kind the record type
- * @param writer the process that appended it
- * @param term for a claim, the claimed term; for a command, the only term in which it is valid, or 0; for a mark, the
- *     last position that its writer has read; for {@link RecordKind#WANTED}, the request ID
- * @param number for a command with a term or a change, the writer's sequence number; for {@link RecordKind#DURABLE},
- *     the position; for {@link RecordKind#WANTED}, the number of earlier requests; for a mark or a key, the cluster ID
- * @param body the command, or the encoded change or founding; for a mark, the checksum of the record at its position;
- *     for a key, the wrapped key; otherwise empty
+ * @param writer the process that appended the record
+ * @param term for a claim, the claimed term. For a command, the only term in which the command is valid, or 0 if it is
+ *     valid in any term. For a {@link RecordKind#MARK}, the last position that the writer has read. For
+ *     {@link RecordKind#WANTED}, the ID of the snapshot request
+ * @param number for a membership change, or a command with a nonzero term, the writer's sequence number. For
+ *     {@link RecordKind#DURABLE}, the durable position. For {@link RecordKind#WANTED}, the number of earlier requests.
+ *     For a {@code MARK} or {@code KEY} record, the cluster ID
+ * @param body the command, the encoded membership change, or the encoded founding record. For a {@code MARK}, the
+ *     checksum of the last record that the writer has read. For a {@code KEY} record, the wrapped key. Empty for other
+ *     kinds
  * @param encrypted whether the body is encrypted with the log's key
  */
 public record LogRecord(RecordKind kind, Writer writer, long term, long number, byte[] body, boolean encrypted) {
@@ -24,7 +27,7 @@ public record LogRecord(RecordKind kind, Writer writer, long term, long number, 
     private static final int MAX_VARINT = 10;
     private static final int ENCRYPTED = 0x80;
 
-    /** The bytes that encryption adds to a record, with room for other ciphers. */
+    /** An upper bound on the bytes that encryption adds to a record. It includes a margin for other ciphers. */
     private static final int MAX_CIPHER_OVERHEAD = 64;
 
     /** The maximum size of a record without its command. */
@@ -40,7 +43,10 @@ public record LogRecord(RecordKind kind, Writer writer, long term, long number, 
         this(kind, writer, term, number, NOTHING);
     }
 
-    /** Creates a mark with the writer's last read position and its checksum. */
+    /**
+     * Creates a {@code MARK} record. It carries the writer's last read position and the checksum of the record at that
+     * position.
+     */
     public static LogRecord mark(Writer writer, long cluster, long position, int sum) {
         byte[] body = ByteBuffer.allocate(Integer.BYTES).putInt(sum).array();
         return new LogRecord(RecordKind.MARK, writer, position, cluster, body);
@@ -67,7 +73,7 @@ public record LogRecord(RecordKind kind, Writer writer, long term, long number, 
     /**
      * Reads a record.
      *
-     * @param position for messages
+     * @param position the record's position in the log, used in error messages
      * @throws ClusterException {@code CORRUPT} for bytes that this version does not understand
      */
     public static LogRecord decode(byte[] bytes, long position) {

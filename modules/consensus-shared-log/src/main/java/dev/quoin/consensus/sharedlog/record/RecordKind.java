@@ -9,8 +9,8 @@ public enum RecordKind {
     /** The founding members. Only the first such record is valid. */
     FOUNDING(2),
     /**
-     * A heartbeat and read barrier that carries the cluster ID. Reading it back proves that all earlier records were
-     * read.
+     * A record that serves as a heartbeat and as a read barrier, and carries the cluster ID. Once a member has read its
+     * own mark back from the log, it has also read all earlier records.
      */
     MARK(3),
     /** The writer claims leadership for the next term. The first claim for a term wins. */
@@ -19,7 +19,7 @@ public enum RecordKind {
     CHANGE(5),
     /** The writer's state is durable up to a position. */
     DURABLE(6),
-    /** The writer requests a snapshot, because the log was trimmed past its position. */
+    /** The writer requests a snapshot, because the log was trimmed past the writer's read position. */
     WANTED(7),
     /** The log's encryption key. Only the first one is valid. */
     KEY(8);

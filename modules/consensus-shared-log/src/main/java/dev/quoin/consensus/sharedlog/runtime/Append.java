@@ -9,12 +9,15 @@ import java.util.List;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** A batch of records that are appended together, and the reads that wait until the batch is read back. */
+/**
+ * A batch of records that are appended together. This object also holds the linearizable reads that wait for the batch.
+ * Those reads complete once this member has read the batch back from the log.
+ */
 final class Append {
     final List<Control> controls;
     final List<Proposal> commands = new ArrayList<>();
     List<Barriers.Read> reads;
-    /** The number of the first command. */
+    /** The sequence number of the first command. */
     final long first;
 
     final long begun;

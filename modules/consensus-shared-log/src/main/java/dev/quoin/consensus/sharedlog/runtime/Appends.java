@@ -46,7 +46,10 @@ final class Appends {
 
     /** Sends records to the log. */
     interface Sender {
-        /** Exactly one of {@link Appends#acknowledged} and {@link Appends#failed} follows, on the engine's thread. */
+        /**
+         * Sends an append. Afterwards, exactly one of {@link Appends#acknowledged} and {@link Appends#failed} is
+         * called, on the engine thread.
+         */
         void send(Append append, List<byte[]> records);
     }
 
@@ -85,7 +88,7 @@ final class Appends {
      * Starts appends for the queued work, up to the in-flight limit.
      *
      * @param founded whether the log is ready for commands
-     * @param term the current term; commands bound to another term are dropped
+     * @param term the current term. A command that is valid only in another term is dropped
      */
     void begin(long now, boolean founded, long term) {
         while (inFlight < MAX_IN_FLIGHT && !isGathering()) {
@@ -106,8 +109,9 @@ final class Appends {
     }
 
     /**
-     * Returns true if the next append should wait for a larger batch, because its few commands would only queue behind
-     * many unread ones. Reads and control records never wait.
+     * Returns true if the next append should wait for more commands. The append waits if only a few commands are
+     * queued, and many earlier commands have not been read back from the log yet. The queued commands would have to
+     * wait for the earlier ones anyway. Reads and control records are never delayed.
      */
     private boolean isGathering() {
         return again.size() + proposals.size() < Math.min(gatherCommands, unreadCommands / 2)
@@ -170,7 +174,7 @@ final class Appends {
         }
     }
 
-    /** Drops a command that was read back in a different term than it was proposed in. */
+    /** Drops a command because the term changed between proposing the command and reading it back. */
     void outdated(long number) {
         for (Append append : unread) {
             @Nullable Proposal command = append.command(number);
@@ -191,7 +195,7 @@ final class Appends {
         return inFlight == 0;
     }
 
-    /** Drops all queued commands. Those in flight may still be appended. */
+    /** Drops all queued commands. Commands that are already in flight may still be appended. */
     void drop(Reason reason) {
         for (Proposal next = again.poll(); next != null; next = again.poll()) {
             next.listener().dropped(reason);

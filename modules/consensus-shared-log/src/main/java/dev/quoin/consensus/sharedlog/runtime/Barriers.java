@@ -10,8 +10,8 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * Linearizable reads. Each waits until a record that was appended after the read began has been read back. Any thread
- * may add reads; only the engine thread removes them.
+ * The pending linearizable reads. Each read waits until this member has read back a record that was appended after the
+ * read began. Any thread may add reads; only the engine thread removes them.
  */
 final class Barriers {
     private static final int MAX = 1 << 16;

@@ -7,10 +7,13 @@ import java.util.function.Consumer;
 /**
  * A control record of the engine.
  *
- * @param failed called if the append fails, with {@code TIMEOUT} if the record may still be appended
+ * @param failed called if the append fails. The reason is {@code TIMEOUT} if the record may still reach the log
  */
 record Control(LogRecord record, Consumer<Reason> failed) {
-    /** Creates a record without a failure callback. Its owner appends it again if it has no effect. */
+    /**
+     * Creates a control record without a failure callback. The caller must append the record again if the expected
+     * effect does not occur.
+     */
     Control(LogRecord record) {
         this(record, reason -> {});
     }

@@ -6,16 +6,17 @@ import dev.quoin.consensus.sharedlog.order.Progress;
 import java.io.IOException;
 
 /**
- * Tracks the position up to which this member no longer needs the log. It saves the position locally and reports it to
- * the other members periodically. Records without effect count too, so that an idle cluster does not accumulate them.
- * Runs on the apply thread.
+ * Tracks the durable position. This member no longer needs the log records up to that position. This class saves the
+ * position locally, and periodically reports it to the other members. The position also advances past records that do
+ * not affect the state, so that such records do not accumulate in the log of an idle cluster. Runs on the apply thread.
  */
 final class Durability {
     private static final int STEPS = 10;
 
     /**
-     * Each report is itself a record. If only such records follow, the next report must wait for more of them than
-     * there are members, or the reports would trigger each other forever.
+     * While the state does not change, at least this many records must separate two reports of the durable position.
+     * Each report is itself a record. This number must therefore exceed the number of members, or the members' reports
+     * would trigger each other forever.
      */
     private static final int MIN_IDLE_STEP = 64;
 
@@ -42,7 +43,10 @@ final class Durability {
         durable = Math.max(durable, index);
     }
 
-    /** Updates the checkpoint. Returns the position to report, or 0 if it has not advanced enough. */
+    /**
+     * Updates the checkpoint. Returns the position to report, or 0 if the position has not advanced enough since the
+     * last report.
+     */
     long keep(Progress progress) throws IOException {
         if (!progress.numbering().isKnown() || durable <= progress.numbering().lastFounder()) {
             return 0;

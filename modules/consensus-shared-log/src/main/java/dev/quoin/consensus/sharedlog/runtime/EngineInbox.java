@@ -4,10 +4,10 @@ import dev.quoin.api.consensus.Membership;
 
 /** Messages from the apply thread to the engine thread. */
 interface EngineInbox {
-    /** Wakes the engine thread to check the progress. Thread-safe. */
+    /** Wakes the engine thread so that it checks the apply thread's progress. Thread-safe. */
     void wake();
 
-    /** Runs a task on the engine thread after it has checked the progress. Tasks are never dropped. */
+    /** Runs a task on the engine thread, after that thread has checked the latest progress. Tasks are never dropped. */
     void post(Runnable task);
 
     /** Appends this member's durable position. Engine thread only. */

@@ -11,9 +11,10 @@ import java.util.concurrent.TimeUnit;
  * The settings of this engine.
  *
  * @param tickNanos the interval between leader checks
- * @param electionNanos the time without a leader heartbeat before a takeover; randomized up to twice this
- * @param outageNanos the time without a response from the log before requests are rejected
- * @param catchUpEntries the entries retained for lagging members when the log is trimmed
+ * @param electionNanos how long a member waits without a leader heartbeat before it claims leadership. The actual wait
+ *     is random, up to twice this value
+ * @param outageNanos how long the log may be unresponsive before requests are rejected
+ * @param catchUpEntries the number of entries retained for lagging members when the log is trimmed
  * @param maxProposals the maximum number of queued proposals
  * @param maxWaitingBytes the maximum size of queued proposals
  */
@@ -24,7 +25,10 @@ record EngineOptions(
         long catchUpEntries,
         int maxProposals,
         long maxWaitingBytes) {
-    /** The outage timeout in election timeouts. Clients wait this long, because a log failover takes seconds. */
+    /**
+     * The outage timeout, as a multiple of the election timeout. Clients are kept waiting this long, because a failover
+     * of the log takes seconds.
+     */
     private static final int OUTAGE_ELECTIONS = 3;
 
     static ConfigSpec spec() {

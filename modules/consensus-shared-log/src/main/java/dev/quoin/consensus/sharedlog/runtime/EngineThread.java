@@ -87,7 +87,8 @@ final class EngineThread implements EngineInbox, Leadership.Steps {
     private void begin() {
         onceRead(() -> {
             caughtUp = true;
-            // Check at once: if this member is alone or was the leader, no other member will claim.
+            // Run the leader check immediately. If this member is the only member or was the last leader, it must claim
+            // leadership itself, because no other member will.
             leadership.tick(now(), appends.lastBegun());
         });
     }
@@ -106,7 +107,8 @@ final class EngineThread implements EngineInbox, Leadership.Steps {
         }
         appends.read(progress.position(), progress.applied());
         if (memberStatus.isLeaderless()) {
-            // The node holds these requests until there is a leader, or fails those that must not wait.
+            // The node takes over the dropped requests. It holds them until there is a leader, but fails any request
+            // that must not wait.
             appends.drop(Reason.NO_LEADER);
         }
         if (!writer.isPaused(now) && !feeder.hasEnded()) {
@@ -126,7 +128,8 @@ final class EngineThread implements EngineInbox, Leadership.Steps {
         boolean leaderless = leadership.leader() == 0;
         appends.expire(now, leaderless ? Reason.NO_LEADER : Reason.TIMEOUT, "the shared log did not respond in time");
         if (writer.isFailing() && appends.isIdle() && !feeder.hasEnded()) {
-            // Probe the log, because there may be no other append to detect its recovery.
+            // Appends have been failing and none is pending. Send a heartbeat to find out whether the log has
+            // recovered.
             sendHeartbeat();
         }
         agent.schedule(options.tickNanos(), this::tick);
@@ -160,7 +163,7 @@ final class EngineThread implements EngineInbox, Leadership.Steps {
         handover.begin(member, leadership, done, now());
     }
 
-    /** Handles a request from the leader of a term to take over leadership. */
+    /** Handles a leadership transfer request, in which the leader of {@code term} asks this member to take over. */
     void takeOver(long term) {
         request(() -> {
             if (caughtUp

@@ -10,11 +10,11 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Transfers leadership by asking another member to claim the next term. Nothing changes until it does. Runs on the
- * engine thread.
+ * Transfers leadership by asking another member to claim the next term. Leadership does not change until that member
+ * has made its claim. Runs on the engine thread.
  */
 final class LeaderTransfer {
-    /** The only message between engines. */
+    /** The type code of a transfer request, which is the only message that engines send to each other. */
     private static final byte CLAIM = 1;
 
     private static final int LENGTH = 1 + Long.BYTES;
@@ -45,7 +45,10 @@ final class LeaderTransfer {
         }
     }
 
-    /** Resends the request, which may be lost, until the target leads or the transfer times out. */
+    /**
+     * Resends the transfer request, because a request can be lost. Stops when the target is the leader or the transfer
+     * times out.
+     */
     @SuppressWarnings("NullAway") // A completion of nothing takes null.
     void poll(Leadership leadership, long now) {
         Completion<Void> done = pending;

@@ -8,9 +8,9 @@ import dev.quoin.consensus.sharedlog.record.Writer;
 import java.util.random.RandomGenerator;
 
 /**
- * Elects the leader, which expires leases and runs corruption checks. Writes do not need a leader. The leader appends
- * heartbeats, and if none is read within the election timeout, another member claims the next term. Runs on the engine
- * thread.
+ * Elects the leader. Writes do not need a leader, but lease expiry and corruption checks do. The leader appends
+ * heartbeats. If another member reads no heartbeat within the election timeout, that member claims the next term. Runs
+ * on the engine thread.
  */
 final class Leadership {
     /** The minimum number of heartbeats per election timeout. */
@@ -62,12 +62,15 @@ final class Leadership {
         timeout = options.electionNanos() + random.nextLong(options.electionNanos());
     }
 
-    /** Returns whether this process leads, as far as the log was read. */
+    /** Returns whether this process is the leader according to the records read so far. */
     boolean isOwn() {
         return claim.leader().equals(self) && isVoter(self.member());
     }
 
-    /** Returns the leader's ID, or 0 if the leader was removed or is an earlier process of this member. */
+    /**
+     * Returns the leader's ID. Returns 0 if the leader was removed. Also returns 0 if this member made the current
+     * claim but has restarted since.
+     */
     long leader() {
         long leader = claim.leader().member();
         return isVoter(leader) && (leader != self.member() || isOwn()) ? leader : 0;
@@ -89,7 +92,10 @@ final class Leadership {
         return membership.voters().contains(member);
     }
 
-    /** Sends a heartbeat or starts a takeover if one is due. Call this periodically, but only after catching up. */
+    /**
+     * Sends a heartbeat or starts to claim leadership, if either is due. Call this method periodically once this member
+     * has caught up with the log.
+     */
     void tick(long now, long lastAppend) {
         if (isOwn()) {
             if (!isAlone() && now - lastAppend >= options.electionNanos() / HEARTBEATS_PER_TIMEOUT) {
@@ -104,7 +110,7 @@ final class Leadership {
         }
     }
 
-    /** Reads to the end of the log before claiming, because it may hold unread heartbeats. */
+    /** Reads to the end of the log before claiming leadership, because the log may contain unread heartbeats. */
     private void verifyThenClaim(long now) {
         verifying = true;
         long heard = heartbeats;

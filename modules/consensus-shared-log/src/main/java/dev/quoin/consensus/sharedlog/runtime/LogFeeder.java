@@ -64,7 +64,10 @@ final class LogFeeder implements OrderListener, LogInput.Reader {
         agent.offer(input::read);
     }
 
-    /** Passes on this member's acknowledged records, so that they can be applied early. Thread-safe. */
+    /**
+     * Passes this member's acknowledged records to the apply thread, which may apply them before they are read back
+     * from the log. Thread-safe.
+     */
     void appended(LogBatch own) {
         agent.offer(() -> input.appended(own));
     }
@@ -164,7 +167,8 @@ final class LogFeeder implements OrderListener, LogInput.Reader {
     private void publish() {
         progress = order.progress();
         keep();
-        // Notify only after publishing, so that the progress already reflects each event.
+        // Notify the engine only after the progress is published, so that the engine never gets a notification that is
+        // ahead of the progress.
         pendingTasks.forEach(engine::post);
         pendingTasks = new ArrayList<>();
         engine.wake();
@@ -194,7 +198,11 @@ final class LogFeeder implements OrderListener, LogInput.Reader {
         return context.host().clock().nanoTime();
     }
 
-    /** Notifies the engine before the progress is published, because that progress makes it discard the append. */
+    /**
+     * Notifies the engine that a command was dropped. The notification must be posted before the new progress is
+     * published. Once the engine sees that progress, it discards the append that contains the command, and can no
+     * longer notify the proposer.
+     */
     @Override
     public void outdated(long number) {
         engine.post(() -> engine.outdated(number));

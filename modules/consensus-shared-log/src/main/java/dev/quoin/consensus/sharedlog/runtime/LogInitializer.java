@@ -8,11 +8,11 @@ import dev.quoin.consensus.sharedlog.record.Founding;
 import java.util.List;
 
 /**
- * Appends the records that initialize a log. All founding members offer the same founding record, and the first one
- * wins. Runs on the engine thread.
+ * Appends the records that initialize a log. Every founding member tries to append the same founding record, and only
+ * the first copy in the log takes effect. Runs on the engine thread.
  */
 final class LogInitializer {
-    /** As in etcd, whose first leader is elected in term 2. */
+    /** The founding term. It is 1 so that the first leader is elected in term 2, as in etcd. */
     private static final long FIRST_TERM = 1;
 
     private final ConsensusContext context;
@@ -30,7 +30,8 @@ final class LogInitializer {
     }
 
     /**
-     * Offers any record that must precede commands: a key if this member encrypts, then the founding record.
+     * Tries to append any initial records that the log still lacks. The first is the key record, if this member uses
+     * encryption. The second is the founding record. Both must precede all commands.
      *
      * @return true if the log has all required records
      */
@@ -51,7 +52,7 @@ final class LogInitializer {
         }
     }
 
-    /** Offers the founding record, if this member has the initial members or a seeded state. */
+    /** Tries to append the founding record, if this member knows the initial members or has a seeded state. */
     private void found() {
         Progress progress = records.progress().get();
         List<MemberChange> members = context.bootstrap().initialMembers();

@@ -12,8 +12,9 @@ import dev.quoin.consensus.sharedlog.order.History;
 /**
  * Reads the log with one request at a time, and retries during an outage. Runs on the apply thread.
  *
- * <p>If this member's own record is acknowledged directly after the last known position, it is applied immediately,
- * which saves the client a round trip. It is still read later and must then match.
+ * <p>This member's own records can be applied early, which saves the client a round trip. A record is applied as soon
+ * as the log acknowledges it, if its position directly follows the last known position. The record is still read from
+ * the log later, and must then match the applied copy.
  */
 final class LogInput {
     private static final int MAX_BYTES = 1 << 20;
@@ -27,11 +28,16 @@ final class LogInput {
     private final Outage outage = new Outage("read");
     /** The position of the last record passed to the reader. */
     private long position;
-    /** The position of the last record read from the log. This member's later records may already be applied. */
+    /**
+     * The position of the last record that was read from the log. Later records may already be applied, if this member
+     * appended them.
+     */
     private long seen;
 
     private boolean reading;
-    /** After an outage or a restart, the last record is read again to verify that it has not changed. */
+    /**
+     * True if the last record must be read again to verify that it has not changed. Set after an outage or a restart.
+     */
     private boolean checking;
 
     private boolean ended;
@@ -116,7 +122,10 @@ final class LogInput {
         }
     }
 
-    /** Accepts this member's acknowledged records early if they directly follow the current position. */
+    /**
+     * Accepts records that this member appended and the log has acknowledged. If the records directly follow the
+     * current position, they are applied without waiting until they are read back.
+     */
     void appended(LogBatch own) {
         if (!ended && !paused && !checking && own.first() == position + 1) {
             take(own);

@@ -55,7 +55,8 @@ final class LogWriter implements Appends.Sender {
                     pause = 0;
                     engine.acknowledged(append, position);
                     if (tuning.ownRecords() && records.size() == 1) {
-                        // Only for a single record: other members' records may be interleaved with several.
+                        // Apply early only if the append has a single record. If it has several, other members' records
+                        // may lie between them.
                         engine.feeder.appended(new LogBatch(position, records));
                     }
                 });

@@ -17,7 +17,10 @@ final class MemberStatus {
     private final StateMachine machine;
     private final LogFeeder feeder;
     private volatile Lead lead = new Lead(0, 0);
-    /** True while a membership change may be in flight, after which other members could write. */
+    /**
+     * True while a membership change may be in flight. Such a change could add a member, which could then write to the
+     * log.
+     */
     private volatile boolean changing;
 
     private record Lead(long term, long leader) {}
@@ -45,7 +48,10 @@ final class MemberStatus {
         return lead.leader == 0;
     }
 
-    /** Sets whether a pending membership change could let other members write before this one knows of them. */
+    /**
+     * Sets whether a membership change is pending. A member that the change adds could write to the log before this
+     * member has applied the change.
+     */
     void changing(boolean open) {
         changing = open;
     }
@@ -56,7 +62,10 @@ final class MemberStatus {
         return now.leader == self.member() ? now.term : 0;
     }
 
-    /** Returns true if no other member can have written, so that every acknowledged write has been applied here. */
+    /**
+     * Returns true if no other member can have written to the log. In that case, this member has applied every
+     * acknowledged write.
+     */
     boolean isReadSafe() {
         return ownTerm() > 0
                 && !changing

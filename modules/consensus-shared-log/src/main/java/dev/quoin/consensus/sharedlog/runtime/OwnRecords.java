@@ -10,7 +10,7 @@ import java.util.function.Supplier;
 
 /** Creates this process's control records. */
 record OwnRecords(Writer self, MemberIdentity identity, Supplier<Progress> progress) {
-    /** Creates a heartbeat with the last read position and its checksum. */
+    /** Creates a heartbeat that carries the last read position and the checksum of the record there. */
     LogRecord mark() {
         Progress now = progress.get();
         return LogRecord.mark(self, identity.clusterId(), now.position(), now.sum());

@@ -5,7 +5,7 @@ import dev.quoin.api.consensus.ConsensusNode.DropListener;
 /**
  * A command to be appended.
  *
- * @param term the term in which this member led when the command was proposed, and the only one in which it is valid; 0
- *     if this member was not the leader
+ * @param term the term in which this member proposed the command as the leader, or 0 if this member was not the leader.
+ *     A command with a nonzero term is valid only in that term
  */
 record Proposal(byte[] command, long term, DropListener listener) {}

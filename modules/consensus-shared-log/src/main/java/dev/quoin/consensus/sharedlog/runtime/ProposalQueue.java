@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 
 /** A bounded queue of commands to append. Any thread may add commands; only the engine thread removes them. */
 final class ProposalQueue {
-    /** Urgent commands may exceed each limit by the limit divided by this. */
+    /** Urgent commands may exceed each queue limit by {@code limit / URGENT_SHARE}. */
     private static final int URGENT_SHARE = 8;
 
     private final int max;

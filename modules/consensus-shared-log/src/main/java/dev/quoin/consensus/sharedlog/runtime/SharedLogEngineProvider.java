@@ -72,7 +72,10 @@ public final class SharedLogEngineProvider implements ConsensusProvider {
         return new SharedLogMember(EngineOptions.of(config), context, log, checkpoint);
     }
 
-    /** Seeds a new shared log with the state. Logged commands that the state does not include are rejected. */
+    /**
+     * Prepares this member to start a new shared log from the seed's state. Fails if the seed contains logged commands
+     * that the state does not include.
+     */
     @Override
     public void createLog(Disk disk, Path directory, MemberIdentity identity, LogSeed seed) {
         long last = seed.state().index();

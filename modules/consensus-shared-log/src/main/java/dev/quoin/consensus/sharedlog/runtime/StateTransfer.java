@@ -21,14 +21,18 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Fetches a snapshot if the log was trimmed past this member's position, and sends snapshots to other members. Requests
- * go through the log, because a joining member may not know any peers. Runs on the apply thread.
+ * Transfers snapshots between members. Fetches a snapshot if the log was trimmed past this member's position, and sends
+ * a snapshot if another member requests one. Snapshot requests are appended to the log, because a joining member may
+ * not know any peers. Runs on the apply thread.
  */
 final class StateTransfer {
     private static final Logger LOG = LoggerFactory.getLogger(StateTransfer.class);
     /** The interval between requests, in election timeouts. */
     private static final int RETRY_ELECTIONS = 2;
-    /** The interval for repeating a request. It is well below the time for which {@link Trimmer} retains the log. */
+    /**
+     * The interval at which a snapshot request is repeated while the snapshot is being installed. After each request,
+     * {@link Trimmer} retains the log for a limited time. This interval is much shorter than that time.
+     */
     private static final long REPEAT_NANOS = TimeUnit.MINUTES.toNanos(1);
 
     private final ConsensusContext context;
@@ -105,8 +109,9 @@ final class StateTransfer {
 
     private void requestSnapshot() {
         if (waiting && refusal.isEmpty()) {
-            // While a snapshot is arriving, reuse the request ID, so that the log after the snapshot is retained. A
-            // snapshot requested by an earlier process does not count.
+            // While a snapshot is arriving, reuse the request ID, so that the other members retain the records that
+            // follow that snapshot. The first request after a restart always gets a new ID, even if a snapshot that was
+            // requested before the restart is still arriving.
             if (earlierRequests == 0 || !spool.isBusy()) {
                 request = context.host().clock().nanoTime() & Long.MAX_VALUE;
                 earlierRequests++;
@@ -119,8 +124,9 @@ final class StateTransfer {
     }
 
     /**
-     * Repeats the request while the apply thread installs the snapshot and cannot ask. Otherwise the other members
-     * would trim the records that follow the snapshot. Runs on the engine's thread.
+     * Repeats the snapshot request on behalf of the apply thread, while that thread is busy installing the snapshot.
+     * Without these repeats, the other members would trim the records that follow the snapshot. Runs on the engine
+     * thread.
      */
     void repeatRequest(long now) {
         Appended last = appended;
@@ -134,7 +140,10 @@ final class StateTransfer {
         engine.appendWanted(which, before);
     }
 
-    /** Handles a snapshot request. One voter sends the snapshot, and each repeated request selects the next voter. */
+    /**
+     * Handles a snapshot request. Only one voter sends the snapshot. Each time the request is repeated, the next voter
+     * becomes the sender.
+     */
     void wanted(long member, Progress progress, long which, long times) {
         List<Long> others = new ArrayList<>(progress.membership().voters());
         others.remove(member);

@@ -13,9 +13,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Trims the log up to the position that a majority has made durable, so that losing one disk loses no data. Records
- * needed by a member that receives a snapshot are retained for a while. All members compute the position, but only the
- * leader trims. Runs on the apply thread.
+ * Trims the log up to the position that a majority has made durable, so that no data is lost if one disk fails. If a
+ * member is receiving a snapshot, the records that it will need next are retained for a limited time. All members
+ * compute the position, but only the leader trims. Runs on the apply thread.
  */
 final class Trimmer {
     private static final Logger LOG = LoggerFactory.getLogger(Trimmer.class);
@@ -28,9 +28,11 @@ final class Trimmer {
     private volatile long trimmed;
 
     /**
-     * Retains the log from a position on, for a member that receives a snapshot or catches up after one.
+     * A hold prevents the log from being trimmed at or after a position. It protects a member that is receiving a
+     * snapshot, or is catching up after a snapshot.
      *
-     * @param smallestLag the member's smallest lag so far behind the position up to which the log could be trimmed
+     * @param smallestLag the smallest lag that the member has had so far. The lag is the number of records by which the
+     *     member is behind the trim position that would apply without holds
      */
     private record Hold(long request, long position, long until, long smallestLag) {}
 
@@ -78,8 +80,9 @@ final class Trimmer {
     }
 
     /**
-     * Moves a hold along with a member that catches up; without it, the member would need another snapshot. The hold is
-     * extended only while the lag shrinks, so a member that is slower than the writes cannot make the log grow forever.
+     * Moves a hold forward as its member catches up. Without the hold, the member would need another snapshot. The
+     * hold's deadline is extended only while the lag shrinks, so a member that cannot keep up with the writes does not
+     * make the log grow forever.
      */
     private void advance(long member, Hold hold, long position, long lag, long now) {
         if (lag <= 0) {

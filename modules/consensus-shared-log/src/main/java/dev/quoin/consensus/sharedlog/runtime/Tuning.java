@@ -3,15 +3,16 @@ package dev.quoin.consensus.sharedlog.runtime;
 import dev.quoin.api.host.Knobs;
 
 /**
- * This module's optimizations. Zero or false disables one; benchmarks/shared-log measures the effect.
+ * This module's optimizations. A value of 0 or false disables an optimization. The benchmarks in benchmarks/shared-log
+ * measure the effect of each one.
  *
- * @param ownRecords a member applies its own record as soon as it is acknowledged directly after the known ones. This
- *     lowers a single client's latency; the record is verified when it is read
- * @param gatherCommands a busy member collects up to this many commands before it appends. The log commits less often,
- *     but a command waits until the member's earlier commands are applied
+ * @param ownRecords whether a member applies its own record as soon as the log acknowledges it. The record must
+ *     directly follow the last known record. This lowers the latency for a single client. The record is verified later,
+ *     when it is read back
+ * @param gatherCommands the maximum number of commands that a busy member collects before it appends them. The log then
+ *     commits less often, but a command may have to wait until the member's earlier commands are applied
  */
 record Tuning(boolean ownRecords, int gatherCommands) {
-    /** Reads the knobs. */
     static Tuning of(Knobs knobs) {
         return new Tuning(knobs.isOn("shared-log.own-records"), knobs.number("shared-log.gather-commands", 256));
     }

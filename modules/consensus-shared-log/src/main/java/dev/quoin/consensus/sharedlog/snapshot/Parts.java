@@ -10,8 +10,8 @@ import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A temporary snapshot file of length-prefixed parts. If encryption is enabled, the key exists only in this process,
- * because no later process reads the file. Not thread-safe.
+ * A temporary file that stores a snapshot as a sequence of length-prefixed parts. If encryption is enabled, the file's
+ * key is kept only in this process's memory, because the file is never read after a restart. Not thread-safe.
  */
 final class Parts {
     private final Disk disk;

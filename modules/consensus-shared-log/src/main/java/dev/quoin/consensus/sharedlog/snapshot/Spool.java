@@ -12,8 +12,9 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Receives one snapshot at a time into a temporary file. The state machine installs it on the apply thread, which must
- * not wait for the network. After a crash the file is discarded and the member requests another snapshot.
+ * Receives one snapshot at a time into a temporary file. The file is needed because the state machine installs the
+ * snapshot on the apply thread, which must not wait for the network. After a crash, the file is discarded and the
+ * member requests another snapshot.
  */
 public final class Spool {
     private final Disk disk;
@@ -75,7 +76,7 @@ public final class Spool {
         }
     }
 
-    /** Deletes the file and allows the next snapshot. */
+    /** Deletes the file, so that the next snapshot can be received. */
     public void forget() {
         try {
             disk.delete(file);

@@ -145,7 +145,7 @@ class EncryptionTest {
                 .hasMessageContaining("under the key b");
     }
 
-    /** A member that joins from a snapshot never reads the key record. */
+    /** A member that joins from a snapshot never reads the key record, so the snapshot must carry the key. */
     @Test
     void joiningMemberReceivesKeyWithSnapshot() {
         SimMember leader = startedWith("a");
@@ -172,7 +172,7 @@ class EncryptionTest {
     private record Ignored() implements Completion<Membership> {
         @Override
         public void done(Membership membership) {
-            // The test checks the new member instead.
+            // The test ignores this result and checks the new member's state instead.
         }
 
         @Override

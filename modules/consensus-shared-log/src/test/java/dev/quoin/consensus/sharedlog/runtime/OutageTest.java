@@ -49,7 +49,10 @@ class OutageTest {
         assertThat(SimCluster.commandsOf(leader)).containsExactly("a", "b", "c");
     }
 
-    /** A member that never read the lost records appends new ones. The others must not apply them. */
+    /**
+     * The log loses its last records, and a member that never read them appends new records at the same positions. The
+     * members that did read the lost records must not apply the new ones.
+     */
     @Test
     void memberThatReadLostRecordsStopsApplying() {
         SimMember leader = started();
@@ -134,7 +137,7 @@ class OutageTest {
         assertThat(SimCluster.commandsOf(next)).containsExactly("a", "b", "c", "d");
     }
 
-    /** The leader appends heartbeats, and they are trimmed. */
+    /** The leader of an idle cluster still appends heartbeats, so they must be trimmed. */
     @Test
     void idleClusterKeepsLogSmall() {
         started();

@@ -82,7 +82,7 @@ class SeededLogTest {
         assertThat(SimCluster.commandsOf(cluster.member(2))).containsExactly("a", "b", "c", "d");
     }
 
-    /** Joining would lose writes that the member has acknowledged. */
+    /** If the member with the newer state joined, it would lose writes that it has acknowledged. */
     @Test
     void memberWithNewerStateDoesNotJoin() throws IOException {
         moveToNewLog(member -> member.id() == 2);

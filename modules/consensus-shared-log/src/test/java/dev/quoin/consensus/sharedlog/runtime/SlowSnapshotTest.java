@@ -72,7 +72,8 @@ class SlowSnapshotTest {
         cluster.startAll();
         cluster.awaitLeader();
         writeAndTrim(cluster);
-        // The log was trimmed after 30 commands and a few records per second from the leader.
+        // Before the trim, the log received 30 commands and a few records per second from the leader. The bound covers
+        // both.
         assertThat(cluster.member(1).node().status().firstIndex()).isLessThan(500);
     }
 
@@ -96,7 +97,9 @@ class SlowSnapshotTest {
         assertThat(trimmer.trimmed()).isEqualTo(18_000 - KEPT);
     }
 
-    /** The trimmer is not the leader, so it never uses its log. */
+    /**
+     * Returns a trimmer that has seen a snapshot request. Its member is not the leader, so it never accesses the log.
+     */
     private static Trimmer trimmerAfterSnapshotAt(long position) {
         Trimmer trimmer = new Trimmer(
                 proxy(SharedLog.class, (self, method, arguments) -> {

@@ -29,8 +29,8 @@ final class AuthSwitch {
     }
 
     /**
-     * Enables authentication, unless it is already enabled. Requires a root user with the root role, so that it can be
-     * disabled again.
+     * Enables authentication, unless it is already enabled. A root user with the root role must exist, so that
+     * authentication can be disabled again.
      */
     byte[] enable(StoreTxn txn, ResponseHeader header) {
         if (!rules.now().enabled()) {

@@ -109,8 +109,8 @@ final class Roles {
     }
 
     /**
-     * Adds or updates a permission. As in etcd, only the first permission with the same start key is checked for an
-     * equal range, so the list can contain a range twice.
+     * Adds or updates a permission. If several permissions share the new permission's start key, only the first of them
+     * is compared with the new range, as in etcd. The list can therefore contain the same range twice.
      */
     private static List<Permission> with(List<Permission> sorted, Permission added) {
         List<Permission> all = new ArrayList<>(sorted);

@@ -107,7 +107,10 @@ final class Users {
                 .toByteArray();
     }
 
-    /** Grants a role. The root role can be granted without being added first. Granting a role again has no effect. */
+    /**
+     * Grants a role to a user. The root role can be granted even if it has not been created. Granting a role again has
+     * no effect.
+     */
     byte[] grantRole(StoreTxn txn, AuthUserGrantRoleRequest request, ResponseHeader header) {
         User user = require(txn, request.getUser());
         String role = request.getRole();

@@ -16,14 +16,16 @@ import dev.quoin.protocol.method.EtcdMethods;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Identifies the caller of a call and its permissions. A token, whether issued by Quoin or by an authentication
- * provider, takes precedence over a certificate. No credentials are required while authentication is disabled.
- * Thread-safe; never blocks.
+ * Identifies the user who made a call, and finds that user's permissions. A token takes precedence over a certificate,
+ * whether Quoin or an authentication provider issued the token. No credentials are required while authentication is
+ * disabled. Thread-safe; never blocks.
  */
 public final class Authentication implements Callers {
     private static final String TOKEN = "token";
     private static final String AUTHORIZATION = "authorization";
-    /** The header that marks calls from the gateway. Their certificate is the gateway's, not the client's. */
+    /**
+     * The header that marks calls from the gRPC gateway. Such calls carry the gateway's certificate, not the client's.
+     */
     private static final String GATEWAY_HEADER = "grpcgateway-accept";
     /** The path prefix of the health and reflection services, which need no authentication. */
     private static final String GRPC_PREFIX = "/grpc.";
@@ -72,7 +74,10 @@ public final class Authentication implements Callers {
         return caller;
     }
 
-    /** Returns true if a method needs no credentials. A client with an expired token must be able to log in. */
+    /**
+     * Returns true if a method needs no credentials. This includes the login method, because a client with an expired
+     * token must be able to log in again.
+     */
     private static boolean isPublicMethod(String method) {
         return method.startsWith(GRPC_PREFIX) || method.equals(EtcdMethods.AUTHENTICATE.path());
     }
@@ -93,12 +98,14 @@ public final class Authentication implements Callers {
     }
 
     /**
-     * Returns the index that this member must apply before it can check the call's token, or 0 if it can check it now.
+     * Returns the index that this member must apply before it can check the call's token, or 0 if the token can be
+     * checked now.
      */
     long requiredIndex(Call call) {
         String token = isOn() ? token(call) : null;
         long from = token == null ? 0 : tokens.requiredIndex(token);
-        // A provider's token may look like a simple token.
+        // If an authentication provider has accepted the token, there is no login to wait for, even if the token looks
+        // like a simple token.
         return from == 0 || call.identity().isByToken() ? 0 : from;
     }
 
@@ -121,7 +128,7 @@ public final class Authentication implements Callers {
         return new Access(rules.now(), caller);
     }
 
-    /** Returns the permissions of a call. The user of its token is looked up now. */
+    /** Returns the permissions of a call. Looks up the token's user each time this method is called. */
     public Access access(Call call) {
         return access(of(call));
     }

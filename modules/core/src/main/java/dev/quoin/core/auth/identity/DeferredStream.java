@@ -7,8 +7,8 @@ import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A stream that is passed to its handler only after the caller's login has been applied. No message arrives before
- * then, because none has been requested. Used on the call's event loop.
+ * A stream that is passed to its handler only after the caller's login has been applied. Until then, the stream
+ * receives no messages, because the handler has not requested any. Used on the call's event loop.
  */
 public final class DeferredStream implements CallListener {
     private final Call call;
@@ -23,7 +23,10 @@ public final class DeferredStream implements CallListener {
         this.handler = handler;
     }
 
-    /** Opens the stream on the handler and replays an earlier half-close. Does nothing if it was cancelled. */
+    /**
+     * Passes the stream to the handler. If the client has already half-closed the stream, also reports the half-close.
+     * Does nothing if the stream was cancelled.
+     */
     public void open() {
         if (cancelled) {
             return;

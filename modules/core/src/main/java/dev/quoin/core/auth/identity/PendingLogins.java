@@ -8,8 +8,8 @@ import java.util.List;
 import java.util.function.LongSupplier;
 
 /**
- * Delays calls whose token comes from a login that this member has not applied yet, because the client has just logged
- * in through another member. A call proceeds when the login is applied or its timeout expires. Thread-safe.
+ * Delays calls whose token comes from a login that this member has not applied yet. This happens if the client has just
+ * logged in through another member. A call proceeds when the login is applied or the wait times out. Thread-safe.
  */
 public final class PendingLogins implements AutoCloseable {
     private static final int MAX_WAITING = 4096;

@@ -7,9 +7,9 @@ import java.util.concurrent.atomic.AtomicReferenceArray;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Caches which tokens belong to an authentication provider. The provider is still consulted on every call; a hit only
- * skips the check for a Quoin token, which can cost a signature verification. The cache is direct-mapped, so its memory
- * is bounded. Thread-safe; never blocks.
+ * A cache of the tokens that belong to an authentication provider. On a cache hit, Quoin skips checking whether it
+ * issued the token itself. That check can require a signature verification. The provider is still consulted on every
+ * call. The cache is direct-mapped, so its memory is bounded. Thread-safe; never blocks.
  */
 final class ProviderTokens {
     private static final int SLOTS = 1 << 10;

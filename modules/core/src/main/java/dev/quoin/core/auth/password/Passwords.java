@@ -44,7 +44,7 @@ public final class Passwords implements AutoCloseable {
     /**
      * Hashes a password, which must not be too long.
      *
-     * @param wanted checked when the task starts; the task is skipped if it returns false
+     * @param wanted called when the task is about to start. If {@code wanted} returns false, the task is skipped
      * @param done receives the hash on a password thread; must not throw
      * @return false if the queues are full; the task then does not run
      */
@@ -59,9 +59,9 @@ public final class Passwords implements AutoCloseable {
     /**
      * Checks a password.
      *
-     * @param hash the user's hash, or null for an unknown user, whose check takes equally long
-     * @param wanted checked when the task starts; the task is skipped if it returns false
-     * @param done receives true if the password matches, on a password thread; must not throw
+     * @param hash the user's hash, or null if the user is unknown. The check takes equally long in both cases
+     * @param wanted called when the task is about to start. If {@code wanted} returns false, the task is skipped
+     * @param done called on a password thread, with true if the password matches; must not throw
      * @return false if the queues are full; the task then does not run
      */
     public boolean check(byte @Nullable [] hash, String password, BooleanSupplier wanted, Consumer<Boolean> done) {

@@ -130,8 +130,9 @@ public final class Access {
     }
 
     /**
-     * Returns the error for a caller that is not a user of this cluster. If a provider authenticated the caller, the
-     * message says that the token is valid and names the missing user. All other callers get etcd's error.
+     * Returns the error for a caller that is not a user of this cluster. If an authentication provider accepted the
+     * caller's token, the message says that the token is valid but the user does not exist. All other callers get
+     * {@code defaultError}, as in etcd.
      */
     private RequestException unknown(EtcdError defaultError) {
         return caller.isFromProvider()

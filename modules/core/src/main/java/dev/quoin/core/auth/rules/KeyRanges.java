@@ -29,7 +29,8 @@ final class KeyRanges {
         for (Permission permission : permissions) {
             KeyRange range = KeyRange.of(
                     permission.getKey().toByteArray(), permission.getRangeEnd().toByteArray());
-            // The empty key is invalid. Early versions accepted permissions on it; they grant nothing.
+            // The empty key is invalid. Early versions accepted permissions on the empty key, but such permissions
+            // grant nothing.
             if (range.from().length > 0 && !range.isEmpty()) {
                 ranges.add(range);
             }
@@ -69,7 +70,10 @@ final class KeyRanges {
         return rangeOf(key) >= 0;
     }
 
-    /** Returns true if the set contains the whole range. An empty range is contained if its start key is. */
+    /**
+     * Returns true if the set contains the whole range. For an empty range, returns true if the set contains its start
+     * key.
+     */
     boolean contains(KeyRange range) {
         int at = rangeOf(range.from());
         if (at < 0) {

@@ -5,6 +5,6 @@ import java.util.function.Consumer;
 /** Looks up the keys attached to a lease. */
 @FunctionalInterface
 public interface KeysOfLease {
-    /** Visits the keys of a lease; none if the lease does not exist. */
+    /** Visits the keys attached to a lease. Does nothing if the lease does not exist. */
     void forEach(long lease, Consumer<byte[]> visitor);
 }

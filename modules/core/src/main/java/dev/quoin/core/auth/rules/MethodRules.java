@@ -3,7 +3,8 @@ package dev.quoin.core.auth.rules;
 import dev.quoin.protocol.method.EtcdMethods;
 
 /**
- * The authorization that each method requires regardless of its request. Handlers check request-specific permissions.
+ * The authorization rules of the API methods. A method's rule applies to every call, regardless of the request's
+ * content. The method's handler checks any permissions that depend on the request.
  */
 public enum MethodRules {
     /** No requirement: the method is public, or its handler checks the request. */
@@ -14,7 +15,8 @@ public enum MethodRules {
     ADMIN;
 
     /**
-     * Returns the rule for a method. The switch has no default, so a new method does not compile until it has a rule.
+     * Returns the rule for an API method. The switch has no default case, so after an API method is added, this class
+     * does not compile until the method has a rule.
      */
     public static MethodRules of(EtcdMethods method) {
         return switch (method) {

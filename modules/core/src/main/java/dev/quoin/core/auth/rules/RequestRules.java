@@ -11,15 +11,17 @@ import dev.quoin.protocol.rpc.TxnRequest;
 import java.util.List;
 
 /**
- * The permissions that each kind of request requires. A transaction is checked in all branches, whichever is taken.
- * Methods throw like those of {@link Access}, and run their checks in etcd's order.
+ * The permissions that each kind of request requires. All branches of a transaction are checked, including those that
+ * will not run. The methods throw the same exceptions as those of {@link Access}, and run their checks in the same
+ * order as etcd.
  */
 public final class RequestRules {
     private RequestRules() {}
 
     /**
-     * Authorizes a put. Requires write permission on the key and on every key attached to the lease, because they
-     * expire together. {@code prevKv} also requires read permission on the key.
+     * Authorizes a put. Requires write permission on the key. If the put names a lease, also requires write permission
+     * on every key that is attached to the lease, because all those keys expire together. If {@code prevKv} is set,
+     * also requires read permission on {@code key}.
      */
     public static void put(Access access, byte[] key, long lease, boolean prevKv, KeysOfLease keysOfLease) {
         access.requireWrite(key);
@@ -36,7 +38,10 @@ public final class RequestRules {
         }
     }
 
-    /** Authorizes a delete. Requires write permission on the range, and read permission for {@code prevKv}. */
+    /**
+     * Authorizes a delete. Requires write permission on the range. If {@code prevKv} is set, also requires read
+     * permission.
+     */
     public static void delete(Access access, DeleteRangeRequest deletion) {
         delete(access, range(deletion.getKey(), deletion.getRangeEnd()), deletion.getPrevKv());
     }
@@ -50,7 +55,8 @@ public final class RequestRules {
     }
 
     /**
-     * Authorizes a transaction: read permission on the compared keys, and all operations of both branches, recursively.
+     * Authorizes a transaction. Requires read permission on the compared keys, and authorizes every operation in both
+     * branches, including nested transactions.
      */
     public static void txn(Access access, TxnRequest txn, KeysOfLease keysOfLease) {
         for (Compare compare : txn.getCompareList()) {

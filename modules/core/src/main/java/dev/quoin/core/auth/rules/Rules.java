@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 public final class Rules {
     /** The user that cannot be removed while authentication is on. */
     public static final String ROOT_USER = "root";
-    /** The revision of a store whose users and roles never changed. */
+    /** The auth revision of a store whose users and roles have never changed. */
     public static final long FIRST_REVISION = 1;
 
     private final boolean enabled;

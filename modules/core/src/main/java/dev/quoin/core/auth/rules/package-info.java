@@ -1,4 +1,4 @@
-/** An immutable snapshot of the permissions at each auth revision, and the authorization of requests against it. */
+/** Holds an immutable snapshot of the permissions at each auth revision, and authorizes requests against that snapshot. */
 @NullMarked
 package dev.quoin.core.auth.rules;
 

@@ -21,8 +21,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The stored users, roles and settings. The rows of the three tables are those of etcd's buckets {@code auth},
- * {@code authUsers} and {@code authRoles}, so that a backup copies them as they are.
+ * The stored users, roles and settings. The three tables have the same rows as etcd's buckets {@code auth},
+ * {@code authUsers} and {@code authRoles}, so a backup can copy the rows unchanged.
  */
 public final class AuthRows {
     private static final byte[] ENABLED = "authEnabled".getBytes(US_ASCII);

@@ -10,9 +10,11 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The current rules, kept in memory. The apply thread replaces them during the operation that changes them, so the next
- * operation of the batch is checked against the new rules. Any thread may read them. A reader can see a change shortly
- * before the data of the same batch, but never after it.
+ * The current rules, kept in memory. The apply thread replaces the rules as soon as an operation changes them, so the
+ * next operation in the batch is checked against the new rules.
+ *
+ * <p>Any thread may read the rules. If a batch changes the rules, a reader may see the new rules shortly before it sees
+ * the batch's other changes. A reader never sees those other changes together with the old rules.
  */
 public final class LiveRules {
     private volatile Rules rules;

@@ -14,7 +14,7 @@ import java.security.PublicKey;
 import java.security.Signature;
 import java.util.Set;
 
-/** Ed25519 signatures from the JDK. The JWT library supports them only through an additional dependency. */
+/** Implements Ed25519 signatures with the JDK, because the JWT library would need an additional dependency for them. */
 final class Ed25519 {
     private static final Set<JWSAlgorithm> METHODS = Set.of(JWSAlgorithm.EdDSA);
 
@@ -68,7 +68,10 @@ final class Ed25519 {
         }
     }
 
-    /** Verifies a signature with only the private key, by signing again. Ed25519 is deterministic. */
+    /**
+     * Verifies a signature when only the private key is available, by signing the data again and comparing the results.
+     * This works because Ed25519 is deterministic.
+     */
     static final class Resigner extends BaseJWSProvider implements JWSVerifier {
         private final PrivateKey key;
 

@@ -17,8 +17,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Signed tokens that carry the user, the auth revision at issue and the expiry time. The only state is a cache of
- * recently verified tokens.
+ * Signed tokens that carry the user, the auth revision at which the token was issued, and the expiry time. The only
+ * state that this class keeps is a cache of recently verified tokens.
  */
 final class JwtTokens implements Tokens {
     private static final Logger LOG = LoggerFactory.getLogger(JwtTokens.class);

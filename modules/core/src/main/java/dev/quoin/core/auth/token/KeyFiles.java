@@ -73,8 +73,8 @@ final class KeyFiles implements AutoCloseable {
     }
 
     /**
-     * Switches to new keys. If only one of the two files has been replaced, they do not match, and the next poll
-     * retries.
+     * Switches to new keys. If only one of the two files has been replaced so far, the public and private keys do not
+     * match. The old keys then stay in use, and the next poll tries again.
      */
     private void take(byte @Nullable [] newPublic, byte @Nullable [] newPrivate) {
         try {

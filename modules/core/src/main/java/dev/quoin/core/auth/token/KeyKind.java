@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 
 /** The key types of the signing algorithms. */
 enum KeyKind {
-    /** For RS and PS. */
+    /** For the RS and PS algorithms, such as RS256 and PS256. */
     RSA("RSA", "300d06092a864886f70d0101010500"),
     /** For ES256. */
     P256("EC", "301306072a8648ce3d020106082a8648ce3d030107"),
@@ -75,7 +75,10 @@ enum KeyKind {
         };
     }
 
-    /** Extracts the public point that usually ends an EC private key file: the byte 4, then both coordinates. */
+    /**
+     * Extracts the public point from an EC private key file. Such a file usually ends with the point, encoded as the
+     * byte 4 followed by both coordinates.
+     */
     private static ECPoint point(ECParameterSpec curve, byte[] der) throws GeneralSecurityException {
         int size = (curve.getCurve().getField().getFieldSize() + 7) / 8;
         int at = der.length - 2 * size;

@@ -58,7 +58,8 @@ record Pem(String type, byte[] der) {
     /**
      * Returns the private key.
      *
-     * @param algorithm the encoded algorithm identifier, for PKCS #1 and SEC 1, which do not include it
+     * @param algorithm the encoded algorithm identifier. It is needed for keys in PKCS #1 or SEC 1 format, which do not
+     *     include one
      */
     PrivateKey privateKey(KeyFactory keys, byte[] algorithm) throws GeneralSecurityException {
         return switch (type) {

@@ -81,7 +81,8 @@ record SigningKeys(@Nullable JWSSigner signer, List<JWSVerifier> verifiers) {
     }
 
     /**
-     * Reads the verification keys. Uses only the first certificate of a chain, so that its issuer cannot sign tokens.
+     * Reads the verification keys. If the file holds a certificate chain, only the first certificate is used. The other
+     * certificates belong to issuers, and a token that an issuer has signed must not be accepted.
      */
     private static List<JWSVerifier> verifiers(byte[] file, KeyFactory factory)
             throws GeneralSecurityException, JOSEException {

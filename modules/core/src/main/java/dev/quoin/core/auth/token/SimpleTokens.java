@@ -12,9 +12,9 @@ import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Random tokens that every member keeps in memory, because logins go through the log. A token becomes invalid when it
- * has not been used on this member for its TTL, when its user is deleted or gets a new password, and when the process
- * exits.
+ * Random tokens that are kept in memory. Every member knows each token, because logins go through the log. A token
+ * expires on a member if that member sees no use of the token for the duration of the TTL. A token also becomes invalid
+ * if its user is deleted or gets a new password, or if the process exits.
  */
 final class SimpleTokens implements Tokens {
     private static final String LETTERS = "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ";
@@ -127,7 +127,10 @@ final class SimpleTokens implements Tokens {
         sweeper.close();
     }
 
-    /** The user and expiry time of a token. Caches the caller, so that most requests do not allocate one. */
+    /**
+     * The user and expiry time of a token. Also caches the {@code Caller} object, so that most requests do not allocate
+     * one.
+     */
     private static final class Held {
         private final String user;
         private volatile long end;

@@ -17,7 +17,8 @@ public interface Tokens extends AutoCloseable {
      *
      * @param randomPart the value from {@link #generateRandomPart}
      * @param index the log index of the entry
-     * @return the token, or empty if only the responding member creates it, with {@link #sign}
+     * @return the token, or an empty string. If the result is empty, the member that responds to the client must create
+     *     the token with {@link #sign}
      */
     String assign(String user, String randomPart, long index);
 

@@ -5,8 +5,9 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Caches recently verified tokens, so that a client's next requests skip signature verification. When the young
- * generation is full, it replaces the old one, which evicts the tokens not used since the last rotation. Thread-safe.
+ * Caches recently verified tokens, so that a client's next requests skip signature verification. The cache has a young
+ * and an old generation. When the young generation is full, it becomes the old one, and the previous old generation is
+ * dropped. This evicts the tokens that have not been used since the last rotation. Thread-safe.
  */
 final class VerifiedTokenCache {
     private static final int MAX_YOUNG = 4096;

@@ -38,7 +38,7 @@ import java.util.Base64;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** The operations of the Auth service on a store, applied one by one as the log would. */
+/** Applies Auth service operations to a store one at a time, as if they came from the log. */
 final class AuthFixture {
     static final String HASH = "not a real hash";
 

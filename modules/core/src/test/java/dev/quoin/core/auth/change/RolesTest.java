@@ -21,7 +21,10 @@ import dev.quoin.protocol.rpc.AuthStatusResponse;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Tests that roles, permissions and enabling auth have etcd's checks, check order and effects. */
+/**
+ * Tests role operations, permission operations and enabling auth. Their checks, the order of those checks, and their
+ * effects must match etcd's.
+ */
 class RolesTest {
     private final AuthFixture auth = new AuthFixture();
 

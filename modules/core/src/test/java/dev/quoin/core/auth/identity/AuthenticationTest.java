@@ -110,7 +110,10 @@ class AuthenticationTest {
                 .hasMessage(EtcdError.PERMISSION_DENIED.text());
     }
 
-    /** Otherwise the token would be mistaken for one whose login this member has not applied yet. */
+    /**
+     * A token from an identity provider may resemble a simple token. This member must not treat it as a simple token
+     * and wait for its login to be applied.
+     */
     @Test
     void doesNotDelayProviderTokenThatResemblesSimpleToken() {
         assertThat(authentication.requiredIndex(call("token", "abc.99", ALICE))).isZero();

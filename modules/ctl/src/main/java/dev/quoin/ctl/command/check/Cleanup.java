@@ -21,7 +21,8 @@ final class Cleanup {
     /**
      * Fails the command if keys already exist under the check's prefix.
      *
-     * @param quote the quotation mark to put around the command that the error message suggests
+     * @param quote the quotation mark for the error message. The message suggests a command, and encloses that command
+     *     in this mark
      */
     static void requireEmptyPrefix(Run run, Client client, String quote) throws RpcException {
         String prefix = run.flags().text("prefix");

@@ -16,7 +16,9 @@ import java.time.Duration;
 final class Metrics {
     private Metrics() {}
 
-    /** Returns the value of a metric without labels. If it cannot be read, prints the reason and returns 0. */
+    /**
+     * Returns the value of a metric that has no labels. If the metric cannot be read, prints the reason and returns 0.
+     */
     static double value(Run run, String endpoint, String name) {
         boolean secure = Endpoint.of(endpoint).security() == Endpoint.Security.REQUIRED;
         String base = (secure ? "https://" : "http://") + Endpoint.of(endpoint).address();

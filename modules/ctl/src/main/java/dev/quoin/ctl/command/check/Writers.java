@@ -18,7 +18,7 @@ import java.util.Random;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
-/** A set of clients, each with its own connection, that write keys and measure the latency of each write. */
+/** A set of clients that write keys and measure the latency of each write. Each client has its own connection. */
 final class Writers implements AutoCloseable {
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
 

@@ -59,7 +59,8 @@ final class HealthCheck {
         try {
             client.call(EtcdMethods.KV_RANGE, get, RangeResponse.class, limit);
         } catch (RpcException e) {
-            // The permission check follows the quorum read, so a member that denies permission is healthy.
+            // A member checks permissions only after the quorum read has succeeded. A permission error therefore shows
+            // that the member is healthy.
             error = e.is(EtcdError.PERMISSION_DENIED) ? "" : e.text();
         }
         String took = GoDuration.format(Duration.ofNanos(System.nanoTime() - start));

@@ -21,7 +21,8 @@ final class MixedClusterNotice {
             try (Client client = run.open(Members.at(run, member.endpoint()))) {
                 (Program.of(client, run) == Program.QUOIN ? quoins : etcds).add(member.endpoint());
             } catch (RpcException e) {
-                // The member's status was just printed, so omit it from this report without an error.
+                // Omit this member from the report. The failure is not worth an error message, because the member has
+                // just responded to a status request.
             }
         }
         if (!etcds.isEmpty() && !quoins.isEmpty()) {

@@ -27,7 +27,8 @@ final class GetFilters {
             case "VERSION" -> SortTarget.VERSION;
             default -> throw bad("bad sort target " + flags.text("sort-by"));
         };
-        // Ascending key order is the default. An explicit sort makes the server read all keys before the limit applies.
+        // Ascending key order is the default, so do not request it. An explicit sort order makes the server read all
+        // keys before it applies the limit.
         boolean natural = target == SortTarget.KEY && order == SortOrder.ASCEND;
         request.setSortTarget(target).setSortOrder(natural ? SortOrder.NONE : order);
     }

@@ -18,7 +18,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 
-/** The {@code lock} command, which holds a lock until it is interrupted or while a subprocess runs. */
+/**
+ * The {@code lock} command, which acquires a lock. If a subprocess is given, the lock is held until the subprocess
+ * exits. Without a subprocess, the lock is held until the user interrupts the command.
+ */
 public final class LockCommand {
     /** The error that etcdctl prints if it is interrupted while waiting for a lock or for leadership. */
     static final String CANCELLED = "context canceled";

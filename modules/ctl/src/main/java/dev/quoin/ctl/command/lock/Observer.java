@@ -73,7 +73,10 @@ final class Observer {
         run.out().flush();
     }
 
-    /** Prints the leader's updates until its key is deleted or, if there is no leader, waits for a candidate. */
+    /**
+     * If there is a leader, prints its updates until its key is deleted. If there is none, waits until a candidate
+     * appears.
+     */
     private void follow(WatchCreateRequest.Builder request, boolean leads) throws RpcException {
         try (Watches watches = new Watches(client)) {
             watches.add(request.build(), event -> {

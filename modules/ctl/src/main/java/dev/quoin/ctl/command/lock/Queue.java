@@ -17,9 +17,9 @@ import dev.quoin.protocol.rpc.RangeRequest.SortTarget;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * The queue of waiters for a lock or an election: the keys under a name, ordered by create revision. The owner of the
- * oldest key holds the lock or is the leader, and every other waiter watches the key before its own. The key layout
- * matches that of etcd's clients, so they can share a queue with this tool.
+ * The queue of waiters for a lock or an election. The queue consists of the keys under one name, ordered by create
+ * revision. The owner of the oldest key holds the lock or is the leader. Each of the remaining waiters watches the key
+ * just before its own. etcd's clients use the same key layout, so they can share a queue with this tool.
  */
 final class Queue {
     private final Client client;
@@ -79,8 +79,9 @@ final class Queue {
     }
 
     /**
-     * Waits until no older key remains. Returns false if {@code stop} completes first. If no older key exists, returns
-     * true even if {@code stop} is already complete. The caller must then leave the queue as usual.
+     * Waits until this session's key is the oldest in the queue, or until {@code stop} completes. Returns true if the
+     * key is the oldest, and false if {@code stop} completed first. If the key is already the oldest at the start, the
+     * result is true even if {@code stop} is complete. The caller must leave the queue afterward, whatever the result.
      */
     boolean waitForTurn(CompletableFuture<?> stop) throws RpcException {
         RangeRequest newestOlder = RangeRequest.newBuilder()

@@ -9,7 +9,10 @@ import dev.quoin.protocol.rpc.LeaseGrantRequest;
 import dev.quoin.protocol.rpc.LeaseGrantResponse;
 import java.util.concurrent.CompletableFuture;
 
-/** A lease that is kept alive while this process runs, so that its keys expire after the process dies. */
+/**
+ * A lease that is kept alive while this process runs. After the process dies, the lease expires and its keys are
+ * deleted.
+ */
 final class Session {
     private final long lease;
     private final CompletableFuture<Void> lost = new CompletableFuture<>();

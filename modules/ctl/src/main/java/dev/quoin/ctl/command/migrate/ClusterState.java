@@ -17,9 +17,9 @@ import java.util.Comparator;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The observed state of all members, and the checks that must pass before one is migrated. */
+/** The observed state of all members, and the checks that must pass before a member is migrated. */
 record ClusterState(List<MemberState> members) {
-    /** The number of entries by which a member may lag while clients write. */
+    /** The number of log entries by which a member may lag. Some lag is normal while clients are writing. */
     private static final long MAX_LAG = 1000;
 
     private static final String KNOWN = "3\\.[567]\\..*";
@@ -38,7 +38,10 @@ record ClusterState(List<MemberState> members) {
         }
     }
 
-    /** Queries the same members again at their own URLs, because the endpoint that listed them may be down. */
+    /**
+     * Queries the same members again. Each member is contacted at its own URLs, because the endpoint that provided the
+     * member list may be down.
+     */
     ClusterState refresh(Run run) {
         return new ClusterState(
                 members.stream().map(seen -> MemberState.of(run, seen.member())).toList());
@@ -110,7 +113,10 @@ record ClusterState(List<MemberState> members) {
                 .toList();
     }
 
-    /** Returns the oldest running etcd version, or else the cluster's version, as major.minor. */
+    /**
+     * Returns the oldest etcd version among the members, as major.minor. A member that does not run etcd contributes
+     * its storage version instead. If no member reports a known version, the result is 3.6.
+     */
     String etcdVersion() {
         return members.stream()
                 .map(seen -> seen.runs(Program.ETCD)

@@ -12,10 +12,13 @@ import java.util.function.ToLongFunction;
  * @param failures one line for each member that returned no hash
  */
 record HashComparison(List<HashKVResponse> hashes, List<String> failures) {
-    /** A concurrent compaction can invalidate an attempt. */
+    /** The maximum number of attempts to compare the hashes. A concurrent compaction can invalidate an attempt. */
     private static final int ATTEMPTS = 3;
 
-    /** Returns the reasons why the members' data cannot be confirmed to be equal. */
+    /**
+     * Compares the members' hashes to confirm that all members have the same data. Returns one line for each problem
+     * found.
+     */
     static List<String> blockers(Run run, List<MemberState> members) {
         HashComparison comparison = of(run, members);
         for (int i = 1; i < ATTEMPTS && !comparison.isPossible(); i++) {

@@ -9,7 +9,10 @@ import java.util.Map;
 
 /** Checks that all members have the same cluster ID and member list, and that at most one of them is the leader. */
 final class MembershipComparison {
-    /** A membership change or an election between two requests can invalidate an attempt. */
+    /**
+     * The maximum number of attempts to compare the members. An attempt can find a false disagreement if a membership
+     * change or an election happens between two of its requests.
+     */
     private static final int ATTEMPTS = 3;
 
     private MembershipComparison() {}
@@ -40,7 +43,8 @@ final class MembershipComparison {
             namesByView.forEach((view, names) -> views.add(view + " according to " + String.join(", ", names)));
             found.add("the members disagree on the membership: " + String.join("; ", views));
         }
-        // The API does not show Raft's voters. A member that counts too few of them elects itself.
+        // The API does not expose the voters in a member's Raft state, so check for a symptom of wrong voters instead.
+        // A member that knows too few voters elects itself and becomes a second leader.
         List<String> leaders = members.stream()
                 .filter(MemberState::isLeader)
                 .map(MemberState::name)

@@ -11,8 +11,9 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /**
- * {@code migrate-cluster}: guides the operator through migrating a cluster, one member at a time. It changes nothing
- * itself and derives the progress from the members, so it can be stopped and restarted at any time.
+ * The {@code migrate-cluster} command, which guides the operator through migrating a cluster, one member at a time. The
+ * command itself changes nothing. It derives the progress of the migration from the members' state, so it can be
+ * stopped and restarted at any time.
  */
 public final class MigrateClusterCommand {
     private static final long POLL_SECONDS = 1;

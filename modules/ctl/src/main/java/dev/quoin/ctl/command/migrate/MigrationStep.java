@@ -7,7 +7,7 @@ import java.io.PrintStream;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Prints the commands that migrate one member. They are run on its machine, manually or by a script. */
+/** Prints the commands that migrate one member. An operator or a script runs them on that member's machine. */
 final class MigrationStep {
     private MigrationStep() {}
 
@@ -36,7 +36,10 @@ final class MigrationStep {
         }
     }
 
-    /** Free disk space, like flags and certificate files, can be checked only on the member's machine. */
+    /**
+     * Returns a shell command that checks the free disk space. This tool cannot check the space itself. Like flags and
+     * certificate files, disk space can be checked only on the member's machine.
+     */
     private static String freeSpaceCheck(long bytes) {
         return "df -Pk /var/lib | awk 'NR == 2 && $4 < " + Math.ceilDiv(bytes, 1024)
                 + " { print \"too little free disk\"; exit 1 }'";

@@ -15,8 +15,8 @@ import javax.net.ssl.X509TrustManager;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Inspects a member's peer certificate. Established connections outlive the certificate, so a cluster can look healthy
- * although a stopped member could not reconnect.
+ * Inspects a member's peer certificate. Established connections keep working after the certificate expires, so a
+ * cluster can look healthy even though a member could not reconnect after a restart.
  */
 final class PeerCertificate implements X509TrustManager {
     private static final int TIMEOUT_MILLIS = 2000;
@@ -26,8 +26,8 @@ final class PeerCertificate implements X509TrustManager {
     private PeerCertificate() {}
 
     /**
-     * Returns an error if the certificate at a URL is outside its validity period, or empty if it is valid or
-     * unreachable.
+     * Returns an error message if the certificate at a URL is outside its validity period. Returns empty if the
+     * certificate is within that period or cannot be fetched.
      */
     static Optional<String> fault(String url, Instant now) {
         X509Certificate certificate = url.startsWith("https:") ? at(url) : null;
@@ -47,7 +47,9 @@ final class PeerCertificate implements X509TrustManager {
         try {
             observer.beginHandshake(URI.create(url));
         } catch (IOException | GeneralSecurityException | IllegalArgumentException e) {
-            // The handshake always fails. An unreachable peer port is not an error; operators often lack access.
+            // Ignore the failure. The handshake is expected to fail, because this trust manager records the certificate
+            // and then rejects it. The peer port may also be unreachable, which is normal because operators often have
+            // no access to that port.
         }
         return observer.shown;
     }

@@ -13,7 +13,7 @@ import dev.quoin.protocol.method.EtcdMethods;
 public enum Program {
     /** The member runs etcd. */
     ETCD("etcd"),
-    /** The member runs Quoin, which is detected by a health check for a service of this name. */
+    /** The member runs Quoin. This is detected by a successful gRPC health check for the service named "quoin". */
     QUOIN("quoin");
 
     final String text;

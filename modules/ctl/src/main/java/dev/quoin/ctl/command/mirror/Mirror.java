@@ -113,7 +113,10 @@ final class Mirror {
         return Bytes.of(destinationPrefix + (raw.startsWith(prefix) ? raw.substring(prefix.length()) : raw));
     }
 
-    /** Copies events. The events of one revision form one transaction, unless they exceed {@code --max-txn-ops}. */
+    /**
+     * Copies events to the destination cluster. The events of one revision are written in one transaction. If there are
+     * more events than {@code --max-txn-ops} allows, several transactions are used.
+     */
     private void copy(WatchEvent event) {
         if (event.isLast()) {
             throw ExitException.of(ExitCode.ERROR, event.failure());

@@ -9,7 +9,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** Maps recorded lease IDs that were already in use on the target to their replacements. */
+/**
+ * Maps recorded lease IDs to replacement IDs. A lease gets a replacement if its recorded ID is already in use on the
+ * target cluster.
+ */
 final class LeaseIds {
     private final Map<Long, Long> others = new ConcurrentHashMap<>();
 

@@ -13,8 +13,8 @@ import java.util.List;
 
 /**
  * Converts messages to and from human-readable JSON. Bytes that are valid UTF-8 are written as a string, and other
- * bytes as {@code {"base64": "..."}}. An omitted value is replaced by {@code value_size}, which is read back as that
- * many '0' characters.
+ * bytes as {@code {"base64": "..."}}. If values are omitted, only the length of each value is written, as
+ * {@code value_size}. When the JSON is read back, such a value is filled with that many '0' characters.
  */
 final class MessageJson {
     private static final String VALUE = "value";

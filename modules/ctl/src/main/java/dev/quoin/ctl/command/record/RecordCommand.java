@@ -129,7 +129,10 @@ public final class RecordCommand {
         }
     }
 
-    /** Prints the last line. It includes the hash unless values were omitted or the revision has been compacted. */
+    /**
+     * Prints the last line of the recording. The line includes the key-value hash, unless values were omitted or the
+     * final revision has been compacted.
+     */
     private void end(Client client) {
         JsonObject end = new JsonObject();
         end.addProperty("requests", count);

@@ -46,8 +46,9 @@ record Recorded(long index, long time, String user, long revision, String error,
     }
 
     /**
-     * Returns this request as it appears in a recording without values. A transaction that compares values could not be
-     * evaluated on replay, so it is replaced by the branch that it took.
+     * Returns this request in the form needed by a recording that omits values. A replay of such a recording cannot
+     * evaluate comparisons of values. A transaction that compares values is therefore replaced by the branch that it
+     * took.
      */
     Recorded withTakenBranch() {
         if (!(request instanceof TxnRequest txn)
@@ -112,8 +113,10 @@ record Recorded(long index, long time, String user, long revision, String error,
     }
 
     /**
-     * Returns true if the state at the given revision already includes this request. For a request that may leave the
-     * revision unchanged, such as a lease grant, this is certain only if it was applied at an earlier revision.
+     * Returns true if a store at revision {@code state} is known to include the effect of this request. Some requests,
+     * such as a lease grant, may leave the revision unchanged. If such a request has exactly the revision
+     * {@code state}, the store may or may not include it. Such a request therefore counts as included only if its
+     * revision is lower than {@code state}.
      */
     boolean isIn(long state) {
         boolean changesKeys =

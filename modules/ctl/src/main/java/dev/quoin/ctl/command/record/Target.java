@@ -24,7 +24,10 @@ import java.util.concurrent.TimeUnit;
 
 /** The cluster that a recording is replayed against. */
 final class Target {
-    /** Added to each TTL, so that leases end when the recording revokes them and do not expire earlier. */
+    /**
+     * The extra seconds added to each lease's TTL, so that the lease does not expire before the replay reaches its
+     * recorded revocation.
+     */
     private static final long MORE_SECONDS = TimeUnit.DAYS.toSeconds(1);
 
     private static final long PAUSE_MILLIS = 10;
@@ -81,7 +84,10 @@ final class Target {
         return client.call(method, request, Message.class, Deadline.in(timeout));
     }
 
-    /** Grants a lease. Keys store their lease ID, so the recorded ID is reused unless it is taken. */
+    /**
+     * Grants a lease with its recorded ID, because that ID is stored with each attached key. If the ID is already in
+     * use, the target chooses a new one.
+     */
     private Message grant(LeaseGrantRequest recorded) throws RpcException {
         LeaseGrantRequest longer =
                 recorded.toBuilder().setTTL(recorded.getTTL() + MORE_SECONDS).build();

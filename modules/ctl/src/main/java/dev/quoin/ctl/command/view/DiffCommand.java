@@ -71,7 +71,10 @@ public final class DiffCommand {
                 "bad revision " + run.arguments().word(argument) + ": get -w fields prints the newest one");
     }
 
-    /** Compares two revisions in a single merge pass, since both are sorted by key. */
+    /**
+     * Compares the keys of two revisions. One merge pass is enough, because both iterators return the keys in sorted
+     * order.
+     */
     private void compare(Pages older, Pages newer) throws RpcException {
         KeyValue before = older.next();
         KeyValue after = newer.next();

@@ -59,7 +59,10 @@ final class LiveScreen implements AutoCloseable {
         lastLine = shown.size() - 1;
     }
 
-    /** Waits for the given time, a key press or a signal. Returns false if the command should exit. */
+    /**
+     * Waits until the given time has passed, a key is pressed or a signal arrives. Returns false if the command should
+     * exit.
+     */
     boolean waits(Duration time) throws IOException, InterruptedException {
         long until = System.nanoTime() + time.toNanos();
         while (!signal.isDone() && System.nanoTime() - until < 0) {

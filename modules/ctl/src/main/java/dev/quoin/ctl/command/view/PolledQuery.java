@@ -38,10 +38,11 @@ final class PolledQuery<T> {
     }
 
     /**
-     * Returns the result of the pending query or, on timeout, the previous result or a fallback.
+     * Waits for the pending query and returns its result. If the deadline passes first, the previous result is returned
+     * instead. If there is no valid previous result, a fallback is returned.
      *
      * @param until the deadline, on the {@link System#nanoTime} clock
-     * @param valid how long after the start of the pending query the previous result may be used
+     * @param valid how long the previous result stays valid, measured from the start of the pending query
      * @param fallback computes the fallback from the time spent waiting
      */
     T result(long until, Duration valid, Function<Duration, T> fallback) throws InterruptedException {

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** Counts keys in a directory tree that results from splitting them at a separator. */
+/** Counts keys per directory. Each key is treated as a path and is split into directories at a separator. */
 final class Tree {
     private static final int MAX_DIRECTORIES = 100_000;
 

@@ -16,7 +16,10 @@ import java.io.IOException;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Implements interactive mode: each {@code watch} line starts a watch, and {@code progress} requests progress. */
+/**
+ * Implements interactive mode. An input line with {@code watch} starts a watch, and a line with {@code progress}
+ * requests a progress notification.
+ */
 final class InteractiveWatch {
     private final Run run;
     private final String key;

@@ -32,10 +32,11 @@ public final class BboltFile implements Closeable {
     }
 
     /**
-     * Opens a database through a given file object, for example one that decrypts it.
+     * Opens a database that is read through the given {@code DiskFile}. That {@code DiskFile} may, for example, decrypt
+     * the content.
      *
-     * @param path for messages
-     * @param file the content; closed with the returned object
+     * @param path the path to show in error messages
+     * @param file the file to read; closing the returned object also closes this file
      */
     public static BboltFile open(Path path, DiskFile file, int trailer) throws IOException {
         return new BboltFile(PageFile.open(path, file, trailer));
@@ -52,9 +53,9 @@ public final class BboltFile implements Closeable {
     }
 
     /**
-     * Walks the whole file: every page must be free or belong to exactly one tree.
+     * Validates the whole file. Every page must be free or belong to exactly one tree.
      *
-     * @throws BboltException naming the first page that does not
+     * @throws BboltException if a page violates this rule; the message names the first such page
      */
     public void check() throws IOException {
         new FileCheck(pages).run();

@@ -10,13 +10,14 @@ import org.jspecify.annotations.Nullable;
 /**
  * Writes a bbolt file sequentially in one pass over the rows, with only a few pages in memory. Not thread-safe.
  *
- * <p>The first three pages must name every bucket's root and the page count before any row is read. The layout is
- * therefore computed from upper bounds: each bucket gets a {@link Region} that is certain to hold its rows, with the
- * root at a fixed position. Unused pages go on the free list at the end of the file, as they do in bbolt after
- * deletions. With 64 KiB leaves, about 3% of the pages are unused.
+ * <p>The first three pages contain the page count and the root page of every bucket, but they must be written before
+ * any row is read. The layout is therefore computed from upper bounds on the bucket sizes: each bucket gets a
+ * {@link Region} that is certain to hold its rows, with the root at a fixed position. Unused pages go on the free list
+ * at the end of the file, as they do in bbolt after deletions. With 64 KiB leaves, about 3% of the pages are unused.
  *
  * <p>The alternative is an extra pass to count pages. That would double the cost of a backup, because the rows of
- * etcd's {@code key} bucket are looked up one by one in revision order. The bounds need only sizes, in any order.
+ * etcd's {@code key} bucket are looked up one by one in revision order. Computing the upper bounds is cheaper, because
+ * it needs only the sizes of the rows, which can be read in any order.
  */
 public final class BboltStream implements AutoCloseable {
     private static final long ROOT_LEAF = Format.META_PAGES;
@@ -63,9 +64,9 @@ public final class BboltStream implements AutoCloseable {
     }
 
     /**
-     * Returns the next whole pages, or null at the end of the file.
+     * Returns the next chunk of the file, which consists of whole pages, or null at the end of the file.
      *
-     * @throws IllegalStateException if a source exceeds its bounds or its keys are not ascending
+     * @throws IllegalStateException if a source exceeds its declared size bounds or its keys are not ascending
      */
     public @Nullable ByteBuffer next() {
         return switch (stage) {
@@ -100,7 +101,10 @@ public final class BboltStream implements AutoCloseable {
         return free.page();
     }
 
-    /** Both meta pages are valid. The first has the higher transaction ID, so bbolt next overwrites the second. */
+    /**
+     * Encodes the two meta pages, both of which are valid. The first has the higher transaction ID, so bbolt's next
+     * commit overwrites the second.
+     */
     private ByteBuffer metaPages() {
         ByteBuffer both =
                 ByteBuffer.allocate(Format.META_PAGES * Format.PAGE_SIZE).order(ByteOrder.LITTLE_ENDIAN);
@@ -120,7 +124,7 @@ public final class BboltStream implements AutoCloseable {
         return leaf.leaf(ROOT_LEAF, rootLeafPages);
     }
 
-    /** An empty bucket is stored inline as an empty leaf. */
+    /** Encodes the value of a bucket's entry in the root bucket. An empty bucket is stored inline as an empty leaf. */
     private static ByteBuffer bucketValue(Region region) {
         ByteBuffer value = ByteBuffer.allocate(region.isEmpty() ? INLINE_SIZE : Format.BUCKET_HEADER)
                 .order(ByteOrder.LITTLE_ENDIAN);

@@ -24,9 +24,9 @@ public final class Bucket {
     }
 
     /**
-     * Reads the value of an entry that is a bucket.
+     * Creates a nested bucket from the value of its entry in the parent bucket.
      *
-     * @param holder the page that holds the entry
+     * @param holder the ID of the page that contains the entry
      */
     static Bucket of(PageFile file, long holder, ByteBuffer value) throws BboltException {
         if (value.remaining() < Format.BUCKET_HEADER) {

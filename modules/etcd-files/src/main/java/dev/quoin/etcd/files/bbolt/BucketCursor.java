@@ -7,8 +7,9 @@ import java.util.Deque;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Iterates over a bucket's rows in key order and validates the tree: each page is within its parent's key bounds, there
- * are no cycles, and keys ascend across pages. Holds the pages from the root to the current row. Not thread-safe.
+ * Iterates over a bucket's rows in key order. Along the way, it checks that each page is within its parent's key
+ * bounds, that there are no cycles, and that keys ascend across pages. It keeps the pages on the path from the root to
+ * the current row in memory. Not thread-safe.
  */
 public final class BucketCursor {
     private final PageFile file;
@@ -162,13 +163,13 @@ public final class BucketCursor {
         return step;
     }
 
-    /** The row's key; stays valid. */
+    /** Returns the current row's key. The buffer stays valid after the cursor moves. */
     public ByteBuffer key() {
         Step step = row();
         return step.page.key(step.at);
     }
 
-    /** The row's value; stays valid. */
+    /** Returns the current row's value. The buffer stays valid after the cursor moves. */
     public ByteBuffer value() {
         Step step = row();
         return step.page.value(step.at);

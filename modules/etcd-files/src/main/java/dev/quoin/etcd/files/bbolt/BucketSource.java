@@ -8,18 +8,18 @@ public interface BucketSource {
     /** Returns upper bounds for the rows that {@link #open} yields. */
     Size size();
 
-    /** Opens the rows; called once. */
+    /** Opens an iterator over the rows. This method is called only once. */
     Rows open();
 
     /**
-     * Bounds of a bucket's rows.
+     * Upper bounds on the number and size of a bucket's rows.
      *
-     * @param rows the largest number of rows
-     * @param bytes the largest number of bytes in all keys and values together
-     * @param longestKey the largest number of bytes in one key
+     * @param rows the maximum number of rows
+     * @param bytes the maximum total size of all keys and values, in bytes
+     * @param longestKey the maximum size of one key, in bytes
      */
     record Size(long rows, long bytes, int longestKey) {
-        /** No rows. */
+        /** The bounds for a bucket that has no rows. */
         public static final Size EMPTY = new Size(0, 0, 1);
 
         /** Returns the bytes needed in leaves: keys, values and one element header per row. */

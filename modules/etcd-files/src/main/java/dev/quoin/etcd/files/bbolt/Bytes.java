@@ -2,7 +2,7 @@ package dev.quoin.etcd.files.bbolt;
 
 import java.nio.ByteBuffer;
 
-/** Byte strings compared and copied. */
+/** Compares and copies the contents of byte buffers. */
 final class Bytes {
     private Bytes() {}
 

@@ -4,8 +4,8 @@ import java.io.IOException;
 import java.util.BitSet;
 
 /**
- * Validates a whole file: every tree is valid, and each page is in exactly one tree, holds the free list, or is free.
- * Uses bit sets over the pages. If the file has no free list, unreferenced pages count as free.
+ * Validates a whole file. Every tree must be valid, and each page must belong to exactly one tree, hold the free list,
+ * or be free. The pages are tracked in bit sets. If the file has no free list, unreferenced pages count as free.
  */
 final class FileCheck {
     private final PageFile file;

@@ -4,7 +4,10 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The unused pages between each tree and its root, and the free list that records them. */
+/**
+ * Tracks the unused pages and encodes them as the free list. In each bucket's region, the unused pages lie just before
+ * the root page.
+ */
 final class FreePages {
     private final long start;
     private final long pages;

@@ -7,8 +7,9 @@ import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Selects the current meta page. Transactions write the two alternately, so if one is torn, the other is used. If the
- * first is invalid, the page size is unknown, and the second is searched for with every possible page size.
+ * Selects the current meta page. Transactions write the two meta pages alternately, so if one is torn, the other is
+ * used. The offset of the second meta page depends on the page size, which is normally read from the first. If the
+ * first meta page is invalid, this class therefore tries every possible page size to find the second.
  */
 final class MetaChoice {
     private MetaChoice() {}

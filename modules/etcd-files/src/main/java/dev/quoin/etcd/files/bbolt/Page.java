@@ -71,7 +71,7 @@ final class Page {
         return bytes.getLong(element(i) + 8);
     }
 
-    /** Returns the 8-byte number at an index of the page body, for free lists. */
+    /** Returns the {@code i}-th 8-byte number in the body of a free list page. */
     long number(int i) {
         return bytes.getLong(Format.PAGE_HEADER + i * Long.BYTES);
     }

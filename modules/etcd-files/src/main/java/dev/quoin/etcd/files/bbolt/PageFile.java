@@ -8,8 +8,8 @@ import java.nio.ByteOrder;
 import java.nio.file.Path;
 
 /**
- * A file as a sequence of pages, described by the newer valid meta page. It uses positional reads, because the file may
- * exceed the heap and a mapping would count as resident memory. Thread-safe.
+ * Reads a bbolt file as a sequence of pages, using the layout in the newest valid meta page. It uses positional reads,
+ * because the file may be larger than the heap, and a memory-mapped file would count as resident memory. Thread-safe.
  */
 final class PageFile implements Closeable {
     private final Path path;
@@ -27,8 +27,8 @@ final class PageFile implements Closeable {
     /**
      * Opens a file.
      *
-     * @param path for messages
-     * @param file the content; closed with the returned object
+     * @param path the path to show in error messages
+     * @param file the file to read; closing the returned object also closes this file
      * @param trailer the number of trailing bytes to ignore
      */
     static PageFile open(Path path, DiskFile file, int trailer) throws IOException {
@@ -81,7 +81,6 @@ final class PageFile implements Closeable {
         return PageReader.read(this, id);
     }
 
-    /** Reads bytes of the file. */
     ByteBuffer read(long position, int size) throws IOException {
         return read(path, file, position, size);
     }

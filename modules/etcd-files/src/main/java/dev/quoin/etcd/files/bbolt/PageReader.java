@@ -21,7 +21,7 @@ final class PageReader {
     /**
      * Creates a reader.
      *
-     * @param head at least the page header
+     * @param head the first bytes of the page, which must include the page header
      * @param capacity the size of the page and its overflow pages, in bytes
      */
     private PageReader(Path path, long id, ByteBuffer head, long capacity) {

@@ -54,12 +54,12 @@ final class PageWriter {
         return dataSize + count * Format.ELEMENT;
     }
 
-    /** The first key; valid until the page is written. */
+    /** Returns the first key. The buffer is valid until the page is encoded. */
     ByteBuffer firstKey() {
         return ByteBuffer.wrap(data, 0, keySizes[0]).slice();
     }
 
-    /** The last key; valid until the next element or page. */
+    /** Returns the last key. The buffer is valid until another element is added or the page is encoded. */
     ByteBuffer lastKey() {
         int last = count - 1;
         return ByteBuffer.wrap(data, dataSize - valueSizes[last] - keySizes[last], keySizes[last])

@@ -7,7 +7,7 @@ import java.nio.channels.FileChannel;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 
-/** A file of the operating system, opened for reading. Any thread may read. */
+/** A read-only file in the operating system's file system. Any thread may read from it. */
 record ReadChannel(FileChannel channel) implements DiskFile {
     static ReadChannel open(Path path) throws IOException {
         return new ReadChannel(FileChannel.open(path, StandardOpenOption.READ));

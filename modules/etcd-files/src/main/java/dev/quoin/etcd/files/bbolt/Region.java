@@ -1,9 +1,9 @@
 package dev.quoin.etcd.files.bbolt;
 
 /**
- * The pages reserved for a bucket, computed from the bounds of its rows. A small bucket is a single leaf. A large
- * bucket is a tree whose root is at the end of the region, because the other nodes may need less space than reserved;
- * the gap becomes free pages.
+ * The pages reserved for a bucket, computed from upper bounds on the number and size of its rows. A small bucket is a
+ * single leaf, and a large bucket is a tree. The tree's root is always at the end of the region. The other nodes may
+ * need less space than was reserved, and the gap between them and the root becomes free pages.
  *
  * @param start the first page
  * @param pages the number of pages
@@ -11,13 +11,16 @@ package dev.quoin.etcd.files.bbolt;
  * @param branchPages the number of pages per branch
  */
 record Region(long start, long pages, int branchKeys, int branchPages) {
-    /** A leaf is complete once its elements reach this size. Larger leaves lose less space to rounding. */
+    /**
+     * The size in bytes at which a leaf is considered full. Larger leaves waste less space when they are rounded up to
+     * whole pages.
+     */
     static final int LEAF_BYTES = 1 << 16;
 
     private static final int SMALLEST_BRANCH = 2;
     private static final int BODY = Format.PAGE_SIZE - Format.PAGE_HEADER;
 
-    /** The region of a bucket with given bounds. */
+    /** Computes the region for a bucket with the given size bounds. */
     static Region of(long start, BucketSource.Size size) {
         long elements = size.elementBytes();
         if (size.rows() == 0) {
@@ -30,7 +33,7 @@ record Region(long start, long pages, int branchKeys, int branchPages) {
         int keys = Math.max(SMALLEST_BRANCH, BODY / entry);
         int branchPages = (int) pagesFor(Format.PAGE_HEADER + (long) keys * entry);
         long leaves = elements / LEAF_BYTES + 1;
-        // Rounding costs each leaf less than a page, and its header.
+        // Each leaf also needs a page header, and wastes less than one page when it is rounded up to whole pages.
         long leafPages = pagesFor(elements + leaves * Format.PAGE_HEADER) + leaves;
         return new Region(start, leafPages + branches(leaves, keys) * branchPages, keys, branchPages);
     }
@@ -69,7 +72,10 @@ record Region(long start, long pages, int branchKeys, int branchPages) {
         return start + pages;
     }
 
-    /** The largest number of pages that may stay free: all but the root, since the bounds may be far too high. */
+    /**
+     * Returns the maximum number of pages that can stay unused. The size bounds may be far too high, so in a tree every
+     * page except the root can stay unused.
+     */
     long mostFree() {
         return isTree() ? pages - branchPages : 0;
     }

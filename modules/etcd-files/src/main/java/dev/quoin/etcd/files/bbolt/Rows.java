@@ -7,10 +7,12 @@ public interface Rows extends AutoCloseable {
     /** Moves to the next row, or to the first on the first call. Returns false at the end. */
     boolean next();
 
-    /** The row's key, not empty; valid until the next move. */
+    /**
+     * Returns the current row's key, which is never empty. The buffer is valid until the next call to {@link #next}.
+     */
     ByteBuffer key();
 
-    /** The row's value; valid until the next move. */
+    /** Returns the current row's value. The buffer is valid until the next call to {@link #next}. */
     ByteBuffer value();
 
     @Override

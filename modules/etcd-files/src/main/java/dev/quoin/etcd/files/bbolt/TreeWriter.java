@@ -9,8 +9,8 @@ import java.util.Queue;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes one bucket's region sequentially as rows arrive, emitting each leaf and branch when it is full. Holds one
- * leaf, and one branch per level.
+ * Writes one bucket's region sequentially as rows arrive, emitting each leaf and branch when it is full. It keeps only
+ * one leaf and one branch per tree level in memory.
  */
 final class TreeWriter {
     private static final int ZERO_PAGES = 16;
@@ -36,7 +36,7 @@ final class TreeWriter {
         this.nextPage = region.start();
     }
 
-    /** Returns the next whole pages of the region, or null at its end. */
+    /** Returns the next chunk of the region, which consists of whole pages, or null at the end of the region. */
     @Nullable
     ByteBuffer next() {
         ByteBuffer made = ready.poll();
@@ -106,7 +106,10 @@ final class TreeWriter {
         return leaf.leaf(region.start(), region.pages());
     }
 
-    /** Writes a leaf or branch and adds it to its parent, which is written first if it is full. */
+    /**
+     * Writes a leaf or branch and adds it to its parent. If the current parent is full, first writes that parent and
+     * starts a new one.
+     */
     private void write(PageWriter page, int level, long pages) {
         if (nextPage + pages > region.root()) {
             throw tooMuch();

@@ -19,8 +19,8 @@ import java.util.NoSuchElementException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The write-ahead log of a stopped etcd member. Opening scans the whole log and keeps its metadata, hard state and
- * extent. Entries are read again on demand.
+ * The write-ahead log of a stopped etcd member. Opening the log scans all of it, and keeps its metadata, hard state,
+ * last index and terms in memory. Entries are not kept, and are read again on demand.
  */
 public final class EtcdWal {
     private final Path dir;
@@ -39,7 +39,7 @@ public final class EtcdWal {
     /**
      * Opens a log.
      *
-     * @throws IOException naming the file and the record that is not as expected
+     * @throws IOException if the log is invalid; the message names the file and the record
      */
     public static EtcdWal open(Path dir) throws IOException {
         EtcdWal log = new EtcdWal(dir, WalFiles.in(dir));
@@ -96,7 +96,8 @@ public final class EtcdWal {
     }
 
     /**
-     * Returns the index of the last entry, or of the snapshot that the log continues from, or 0 if there is neither.
+     * Returns the index of the last entry. If the log continues from a snapshot and has no later entries, returns the
+     * snapshot's index. Returns 0 if the log has neither entries nor a snapshot.
      */
     public long lastIndex() {
         return extent.last();
@@ -128,14 +129,15 @@ public final class EtcdWal {
     }
 
     /**
-     * Reads the entries after an index, in the order in which they were written: a later one may override earlier ones.
-     * Omits entries that a received snapshot or an entry at or below the index has discarded.
+     * Reads the entries after the given index, in the order in which they were written. A later entry may therefore
+     * override earlier ones. Discarded entries are omitted. An entry counts as discarded if, after it was written, the
+     * member installed a received snapshot or truncated the log at or below the given index.
      */
     public Entries entriesAfter(long index) {
         return new Entries(new WalReader(files), index, extent.discarded(index));
     }
 
-    /** Entries of a log. */
+    /** An iterator over the entries of a log. */
     public static final class Entries implements Iterator<Entry>, Closeable {
         private final WalReader reader;
         private final long after;

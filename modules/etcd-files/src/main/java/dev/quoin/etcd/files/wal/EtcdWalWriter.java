@@ -16,7 +16,7 @@ import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.file.Path;
 
-/** Writes a write-ahead log that etcd starts from, as one file. Durable once {@link #close} has returned. */
+/** Writes a single-file write-ahead log from which etcd can start. The log is durable after {@link #close} returns. */
 public final class EtcdWalWriter implements Closeable {
     private static final String FIRST_FILE = "0000000000000000-0000000000000000.wal";
     private static final int BUFFER = 1 << 16;

@@ -11,23 +11,29 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tracks the last index and the terms of a log while its records are replayed in order. A member that installs a
- * snapshot discards its entries and continues after the snapshot, and so does a log that was created for restored
- * state.
+ * Tracks the last index and the terms of a log while its records are replayed in order. A log may continue from a
+ * snapshot instead of from earlier entries. This happens if the member installed a snapshot and discarded its entries,
+ * or if the log was created for restored state.
  */
 final class LogExtent {
-    /** Entries of one term, from an index on. */
+    /** A run of consecutive entries that have the same term, starting at index {@code from}. */
     private record Run(long from, long term) {}
 
     private final Deque<Run> runs = new ArrayDeque<>();
-    /** For each index at which the log was truncated, the number of entries written before. Both ascend. */
+    /**
+     * Maps each index at which the log was truncated to the number of entries written before that truncation. The
+     * values ascend with the keys.
+     */
     private final NavigableMap<Long, Long> truncations = new TreeMap<>();
 
     private long last;
     private long seen;
     private long givenUp;
 
-    /** A snapshot that does not match the log. It takes effect once the log continues from it. */
+    /**
+     * A received snapshot that does not match the log's entries. The snapshot replaces those entries only when a later
+     * record shows that the log continues from the snapshot.
+     */
     private @Nullable Snapshot received;
 
     void entry(Entry entry) {
@@ -42,7 +48,7 @@ final class LogExtent {
             truncations.put(index, seen);
         }
         if (index > last + 1) {
-            // The files that held the skipped entries were purged.
+            // The indexes have a gap, because the files that held the missing entries were purged.
             runs.clear();
         }
         while (!runs.isEmpty() && runs.getLast().from() >= index) {
@@ -66,7 +72,10 @@ final class LogExtent {
         }
     }
 
-    /** Returns true if the member created the snapshot from its own current or compacted entries. */
+    /**
+     * Returns true if the member created the snapshot from its own entries, which are either still in the log or were
+     * compacted.
+     */
     private boolean leadsTo(Snapshot snapshot) {
         long index = snapshot.getIndex();
         return !runs.isEmpty()
@@ -98,8 +107,9 @@ final class LogExtent {
     }
 
     /**
-     * Returns how many entries, counted from the start of the first file, a reader of the entries after an index must
-     * skip. A received snapshot or a truncation at or below the index has discarded those that it would read.
+     * Returns the number of entries that a reader must skip if it wants the entries after the index {@code after}. The
+     * count starts at the beginning of the first file. A skipped entry may have an index above {@code after}, but only
+     * if a received snapshot or a truncation at or below {@code after} has discarded that entry.
      */
     long discarded(long after) {
         Map.Entry<Long, Long> truncation = truncations.floorEntry(after);

@@ -8,7 +8,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** The files of a log: {@code SEQUENCE-INDEX.wal}, 16 hexadecimal digits each. */
+/**
+ * Lists the files of a log. Each is named {@code SEQUENCE-INDEX.wal}, where both numbers have 16 hexadecimal digits.
+ */
 final class WalFiles {
     private static final Pattern NAME = Pattern.compile("([0-9a-f]{16})-([0-9a-f]{16})\\.wal");
 

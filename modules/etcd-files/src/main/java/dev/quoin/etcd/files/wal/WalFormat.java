@@ -21,7 +21,7 @@ final class WalFormat {
     /** The unit that a disk is assumed to write atomically. */
     static final int SECTOR = 512;
 
-    /** A record larger than this cannot be genuine. */
+    /** The maximum record size. A larger size indicates corruption. */
     static final int MAX_RECORD = 1 << 30;
 
     private WalFormat() {}

@@ -147,7 +147,10 @@ final class WalReader implements Closeable {
         throw damaged(what);
     }
 
-    /** A sector that the disk never wrote is still zero. */
+    /**
+     * Returns true if the record's bytes in at least one disk sector are all zero. This indicates a torn write, because
+     * a sector that the disk never wrote is still zero.
+     */
     private boolean hasEmptySector(byte[] bytes) {
         int at = 0;
         while (at < bytes.length) {

@@ -1,4 +1,4 @@
-/** The format of etcd's write-ahead log, read and written. {@code docs/internals/formats.md} describes it. */
+/** Reads and writes etcd's write-ahead log. {@code docs/internals/formats.md} describes the format. */
 @NullMarked
 package dev.quoin.etcd.files.wal;
 

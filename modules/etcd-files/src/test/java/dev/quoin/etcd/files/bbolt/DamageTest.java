@@ -102,7 +102,7 @@ class DamageTest {
         bytes.putInt(PAGE + Format.PAGE_HEADER + at, value);
     }
 
-    /** These fields are validated only if the checksum matches, so the test recomputes it. */
+    /** The meta page's fields are validated only if its checksum matches, so the test recomputes the checksum. */
     @Test
     void detectsInvalidMetaFieldsWithValidChecksum() throws IOException {
         meta(new Meta(PAGE, 99_999, 0, Format.NO_FREELIST, pages(), 9), "the meta page's root is page 99999");

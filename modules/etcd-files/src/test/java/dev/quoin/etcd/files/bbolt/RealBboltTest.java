@@ -35,7 +35,10 @@ class RealBboltTest {
         }
     }
 
-    /** etcdutl opens the copy for writing, changes it, and compacts it into a file of its own. */
+    /**
+     * A restore with etcdutl copies the file and modifies the copy. Defragmentation then rewrites the copy into a new
+     * file. Both results must be readable.
+     */
     @Test
     void readsFilesModifiedByBbolt() throws Exception {
         Path etcdutl = etcdutl();
@@ -70,7 +73,10 @@ class RealBboltTest {
         }
     }
 
-    /** Rows as etcd keeps revisions: a KeyValue with a key, of which field 5 is the value. */
+    /**
+     * Returns a bucket whose rows look like etcd's revisions. Each row holds a KeyValue message with a key (field 1)
+     * and a value (field 5).
+     */
     private static TestBucket revisions(int count) {
         Random random = new Random(count);
         TestBucket bucket = TestBucket.named("key");

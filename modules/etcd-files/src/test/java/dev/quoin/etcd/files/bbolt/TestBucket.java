@@ -20,7 +20,7 @@ record TestBucket(String text, TreeMap<byte[], byte[]> rows, Size size) implemen
         return new TestBucket(name, new TreeMap<>(Arrays::compareUnsigned), Size.EMPTY);
     }
 
-    /** Returns a copy whose bounds exceed the actual rows by the given amounts. */
+    /** Returns a copy whose declared size bounds exceed the actual row count and byte count by the given amounts. */
     TestBucket bounded(long spareRows, long spareBytes) {
         long bytes = rows.entrySet().stream()
                 .mapToLong(row -> row.getKey().length + row.getValue().length)

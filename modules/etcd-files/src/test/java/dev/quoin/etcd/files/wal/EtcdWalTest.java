@@ -86,7 +86,7 @@ class EtcdWalTest {
         assertThat(newest.getIndex()).isEqualTo(9);
         assertThat(log.term(9)).isEqualTo(2);
         assertThat(log.term(39)).isEqualTo(4);
-        // The entry that overrides another follows it.
+        // Index 39 was overwritten. Both entries are returned, in the order in which they were written.
         assertThat(entries(log, 37)).containsExactly("3:38", "3:39", "4:39");
     }
 
@@ -147,7 +147,7 @@ class EtcdWalTest {
         assertThatThrownBy(() -> EtcdWal.open(empty)).hasMessage(empty + ": has no .wal file, expected one or more");
     }
 
-    /** The chain of checksums goes from file to file. */
+    /** Each file must start with the final checksum of the previous file, so a file from another log is detected. */
     @Test
     void rejectsFileOfAnotherLog() throws IOException {
         Files.copy(file, dir.resolve("0000000000000001-0000000000000030.wal"));

@@ -116,7 +116,10 @@ public record Brokers(List<String> servers, String client, Duration timeout, Map
         return make(() -> new KafkaConsumer<>(settings(own), new ByteArrayDeserializer(), new ByteArrayDeserializer()));
     }
 
-    /** Creating a client resolves host names, which may fail temporarily. All other failures are permanent. */
+    /**
+     * Creates a Kafka client. A failure to resolve the brokers' host names is reported as temporary, and any other
+     * failure as permanent.
+     */
     private <T> T make(Supplier<T> client) {
         try {
             return client.get();

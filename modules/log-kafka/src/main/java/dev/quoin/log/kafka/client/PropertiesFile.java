@@ -12,7 +12,7 @@ import java.util.Set;
 
 /** Reads the operator's additional client settings, including secrets that must not appear in flags. */
 final class PropertiesFile {
-    /** Settings that the log's guarantees depend on and that the file must not override. */
+    /** The settings that the file must not override, because the log's guarantees depend on them. */
     private static final Set<String> OURS = Set.of(
             "bootstrap.servers",
             "client.id",

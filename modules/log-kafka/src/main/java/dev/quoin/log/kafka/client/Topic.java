@@ -47,7 +47,7 @@ public final class Topic implements AutoCloseable {
         this.settings = new TopicSettings(copies);
     }
 
-    /** Returns the one partition. */
+    /** Returns the topic's only partition. */
     public TopicPartition partition() {
         return partition;
     }
@@ -122,7 +122,8 @@ public final class Topic implements AutoCloseable {
         if (description.partitions().size() != 1) {
             throw unfit("it has " + description.partitions().size() + " partitions, and must have one");
         }
-        // A broker lowers min.insync.replicas to the number of replicas, so the setting alone guarantees nothing.
+        // A broker caps min.insync.replicas at the topic's replication factor, so the replication factor must be
+        // checked too.
         int actualReplicas = description.partitions().getFirst().replicas().size();
         if (actualReplicas < settings.copies()) {
             throw unfit("its replication factor is " + actualReplicas + ", and must be at least " + settings.copies()
@@ -147,8 +148,9 @@ public final class Topic implements AutoCloseable {
     }
 
     /**
-     * Returns true if eligible leader replicas (KIP-966) are enabled. Without them, the last in-sync replica becomes
-     * the leader again after a power failure, and the others truncate the records that it had not flushed.
+     * Returns true if eligible leader replicas (KIP-966) are enabled. Without this feature, the last in-sync replica
+     * becomes the leader again after a power failure, even if it lost unflushed records. The other replicas then
+     * truncate their copies of those records.
      */
     private boolean tracksEligibleLeaders() {
         FinalizedVersionRange version = admin.call(

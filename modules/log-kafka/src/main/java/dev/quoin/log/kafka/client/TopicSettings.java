@@ -6,7 +6,7 @@ import java.util.Map;
 import java.util.StringJoiner;
 
 /**
- * The settings without which a topic would lose records or reject large ones.
+ * The settings that a topic must have so that it neither loses records nor rejects large ones.
  *
  * @param copies the minimum number of in-sync replicas
  */
@@ -36,12 +36,13 @@ record TopicSettings(int copies) {
         all.put("min.insync.replicas", String.valueOf(copies));
         all.put("max.message.bytes", String.valueOf(MESSAGE_BYTES));
         all.put("segment.bytes", String.valueOf(SEGMENT_BYTES));
-        // Keep batches uncompressed, as producers send them: commands may be encrypted, and the plugin has no codecs.
+        // Store batches as the producer sends them, which is uncompressed. Commands may be encrypted and so would not
+        // compress, and this plugin includes no compression codecs.
         all.put("compression.type", "producer");
         return all;
     }
 
-    /** Returns the settings that an existing topic must change, or an empty string. */
+    /** Returns the settings that must be changed on an existing topic, or an empty string if there are none. */
     String missing(Map<String, String> actual) {
         StringJoiner missing = new StringJoiner(", ");
         EXACT.forEach((name, wanted) -> {

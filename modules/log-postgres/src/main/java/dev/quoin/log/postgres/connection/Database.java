@@ -29,7 +29,10 @@ public record Database(
     /** The SQLSTATE for invalid authorization. */
     private static final String INVALID_AUTHORIZATION = "28000";
 
-    /** Returns the maximum wait for a lock. It is shorter than the response timeout, so the server reports it first. */
+    /**
+     * Returns the lock timeout. It is shorter than the response timeout, so that the server reports a lock timeout
+     * before the client gives up on the connection.
+     */
     public long lockTimeoutSeconds() {
         return Math.max(1, timeout.toSeconds() / 2);
     }
@@ -47,7 +50,8 @@ public record Database(
         how.setProperty("socketTimeout", seconds);
         how.setProperty("tcpKeepAlive", "true");
         how.setProperty("targetServerType", "primary");
-        // Error details include row values, which are client commands.
+        // Keep the server's error details out of exceptions, because they include row values, which are client
+        // commands.
         how.setProperty("logServerErrorDetail", "false");
         user.ifPresent(name -> how.setProperty("user", name));
         if (passwordFile.isPresent()) {
@@ -56,7 +60,7 @@ public record Database(
         if (sslPasswordFile.isPresent()) {
             how.setProperty("sslpassword", password(sslPasswordFile.get()));
         }
-        // DriverManager cannot see the drivers of plugins.
+        // Call the driver directly, because DriverManager cannot see drivers that are loaded from plugins.
         Connection connection = new Driver().connect(url.jdbcUrl(host), how);
         if (connection == null) {
             throw new SQLException("the driver does not accept the URL");

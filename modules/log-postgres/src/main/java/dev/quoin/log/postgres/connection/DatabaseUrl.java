@@ -15,8 +15,9 @@ import java.util.regex.Pattern;
 import org.postgresql.Driver;
 
 /**
- * The value of {@code --postgres-url}: a JDBC URL, or a libpq URL as database providers print it. The driver logs URLs
- * that it cannot parse, so it sees only URLs that were checked here for passwords.
+ * The value of {@code --postgres-url}: either a JDBC URL, or a libpq URL such as database providers hand out. The
+ * driver logs any URL that it cannot parse. This class therefore rejects a URL with a password before the driver sees
+ * it.
  *
  * @param hosts each host with its port
  * @param name the URL-encoded database name
@@ -33,7 +34,10 @@ public record DatabaseUrl(List<String> hosts, String name, List<String> paramete
     private static final Map<String, String> PASSWORD_FLAGS =
             Map.of("password", "--postgres-password-file", "sslpassword", "--postgres-ssl-password-file");
 
-    /** The driver's names for the libpq parameters that it supports. It would silently ignore the others. */
+    /**
+     * Maps each supported libpq parameter to the driver's name for that parameter. The driver would silently ignore any
+     * other libpq parameter.
+     */
     private static final Map<String, String> LIBPQ_PARAMETERS = Map.of(
             "user", "user",
             "options", "options",

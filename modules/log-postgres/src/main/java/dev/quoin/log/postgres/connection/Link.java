@@ -18,8 +18,8 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Link implements AutoCloseable {
     /**
-     * A client that dies during a statement may hold the log's lock and block all others, so the server must detect
-     * dead clients quickly.
+     * The settings for each session. They include short TCP keepalive intervals, so that the server detects dead
+     * clients quickly. A client that dies during a statement may hold the log's lock and block all other clients.
      */
     private static final String SESSION = """
             SET default_transaction_isolation = 'read committed';
@@ -31,7 +31,8 @@ public final class Link implements AutoCloseable {
             SET tcp_keepalives_count = 3""";
 
     /**
-     * Terminates this client's earlier sessions. Those left blocked would gradually exhaust the server's connections.
+     * The SQL that terminates this client's earlier sessions. Such sessions may still be blocked on the server, and
+     * would gradually use up its connections.
      */
     private static final String TERMINATE_PREVIOUS = """
             SELECT pg_terminate_backend(pid) FROM pg_stat_activity
@@ -68,7 +69,7 @@ public final class Link implements AutoCloseable {
         this.preparation = preparation;
     }
 
-    /** Returns the connection, which is new after a failure. */
+    /** Returns the open connection. Opens a new one on first use and after a failure. */
     public Connection connection() throws SQLException {
         Connection open = connection;
         if (open != null) {
@@ -83,8 +84,9 @@ public final class Link implements AutoCloseable {
     }
 
     /**
-     * Like {@link #connection}, but replaces a connection that broke while it was idle, for example because the server
-     * restarted. A write on it would fail with an unknown outcome, and could therefore not be retried.
+     * Returns a connection as {@link #connection} does, but first replaces the connection if it broke while idle, for
+     * example because the server restarted. A write on a broken connection would fail with an unknown outcome, and
+     * could therefore not be retried.
      */
     public Connection testedConnection() throws SQLException {
         Connection open = connection;
@@ -104,8 +106,9 @@ public final class Link implements AutoCloseable {
     }
 
     /**
-     * Tries each host with its own timeout. Given all hosts, the driver would share one timeout among them, so a host
-     * that drops packets would leave no time for the others.
+     * Connects to the primary by trying the hosts one by one, each with its own timeout. If the driver received all
+     * hosts at once, it would share one timeout among them. A host that drops packets would then leave no time for the
+     * others.
      */
     private Connection findPrimary() throws SQLException {
         List<String> hosts = database.url().hosts();

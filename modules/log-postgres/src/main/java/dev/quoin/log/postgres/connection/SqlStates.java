@@ -31,7 +31,7 @@ public final class SqlStates {
         return failure instanceof SQLTimeoutException || failure.getCause() instanceof SocketTimeoutException;
     }
 
-    /** Combines the failures of all hosts. The result is transient only if each of them is. */
+    /** Combines the failures of all hosts into one exception, which is transient only if every failure is transient. */
     static SQLException combine(Map<String, SQLException> failures) {
         SQLException decisive = failures.values().stream()
                 .min(Comparator.comparing(SqlStates::isTransient))

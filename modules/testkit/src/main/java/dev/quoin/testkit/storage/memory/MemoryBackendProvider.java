@@ -10,8 +10,8 @@ import java.util.EnumSet;
 import java.util.Set;
 
 /**
- * Provides the model backend. Stores opened through one provider share its {@link MemoryMedium}; another provider has
- * another disk.
+ * Provides the model backend. Each provider has a {@link MemoryMedium}, which acts as its disk. All stores that are
+ * opened through one provider share that medium.
  */
 public final class MemoryBackendProvider implements StorageBackendProvider {
     private final MemoryMedium medium;

@@ -7,8 +7,8 @@ import java.util.Map;
 import java.util.random.RandomGenerator;
 
 /**
- * The simulated disk of the model backend. It holds the stores of one simulated machine by directory, and tracks which
- * commits survive a crash. Thread-safe.
+ * The simulated disk of the model backend. The disk holds one store for each directory of a simulated machine, and
+ * tracks which commits survive a crash. Thread-safe.
  */
 public final class MemoryMedium {
     private final Map<Path, MemoryStore> stores = new HashMap<>();
@@ -18,8 +18,9 @@ public final class MemoryMedium {
     public MemoryMedium() {}
 
     /**
-     * Sets a task that the writer's thread runs between the steps of work that takes several transactions: at the end
-     * of a commit that does not raise the applied index, and again before the next transaction begins.
+     * Sets a task that the writer's thread runs between the transactions of a multi-transaction operation. The task
+     * runs at the end of each commit that does not raise the applied index, and again before the next transaction
+     * begins.
      */
     public void betweenSteps(Runnable task) {
         betweenSteps = task;

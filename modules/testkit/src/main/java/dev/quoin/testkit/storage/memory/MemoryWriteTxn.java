@@ -4,7 +4,7 @@ import dev.quoin.api.storage.Table;
 import dev.quoin.api.storage.WriteTxn;
 import org.jspecify.annotations.Nullable;
 
-/** A transaction that works on private roots, which the commit publishes. */
+/** A transaction that updates its own copy of the tables' tree roots. The commit publishes those roots. */
 final class MemoryWriteTxn extends MemoryView implements WriteTxn {
     private static final int MAX_KEY = 65_535;
     private boolean ended;

@@ -161,7 +161,10 @@ record Tree(
                 node(right.key, right.value, top.right, right.right));
     }
 
-    /** A double rotation is needed only if the inner grandchild is the taller one, so it cannot be null. */
+    /**
+     * Returns the inner grandchild for a double rotation. The grandchild cannot be null, because a tree needs a double
+     * rotation only if its inner grandchild is taller than its outer one.
+     */
     private static Tree inner(@Nullable Tree grandchild) {
         if (grandchild == null) {
             throw new AssertionError("an AVL tree leans the wrong way");

@@ -3,8 +3,8 @@ package dev.quoin.transport.grpc.client;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * Counts the unsent bytes of a call, including those still queued for the event loop. The sending thread increases the
- * count, and the event loop decreases it.
+ * Counts the unsent bytes of a call, including the bytes that have not reached the event loop yet. The sending thread
+ * increases the count, and the event loop decreases it.
  */
 final class Backlog {
     private final long enough;
@@ -38,7 +38,7 @@ final class Backlog {
     /**
      * Records that submitted bytes have reached the event loop.
      *
-     * @param queued the number of them that are queued in the stream; the rest were written immediately
+     * @param queued how many of the {@code sent} bytes are queued in the stream; the rest were written immediately
      * @return true if a paused sender should resume
      */
     boolean queued(long sent, long queued) {

@@ -17,8 +17,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Turns the streams of one connection into calls, or refuses them with grpc-go's order of checks and messages. Holds
- * the client's address and identity.
+ * Turns each stream of one connection into a call, or refuses the stream. The checks run in the same order as in
+ * grpc-go, and produce the same error messages. The opener also holds the client's address and identity.
  */
 final class CallOpener implements StreamOpener {
     private static final AsciiString CONTENT_TYPE = AsciiString.cached("content-type");
@@ -58,7 +58,10 @@ final class CallOpener implements StreamOpener {
         return service;
     }
 
-    /** Returns the backpressure state, which most connections never need. Event loop only. */
+    /**
+     * Returns the connection's backpressure state. It is created on first use, because most connections never need it.
+     * Event loop only.
+     */
     Intake intake(Http2Connection connection) {
         if (intake == null) {
             intake = new Intake(connection, service.requests());
@@ -127,7 +130,8 @@ final class CallOpener implements StreamOpener {
             return refuse(connection, streamId, 200, StatusCode.RESOURCE_EXHAUSTED, why);
         }
         CallHead head = new CallHead(method.path(), headers, deadline, gzip);
-        // No type switch here or on the response path: the JVM generates a class for each one during the first call.
+        // Avoid pattern switches here and on the response path: the JVM generates a class for each one, which slows
+        // down the first call.
         if (method instanceof ApiMethod.Unary unary) {
             return new UnaryCall(this, connection, streamId, head, unary.handler());
         }
@@ -173,7 +177,7 @@ final class CallOpener implements StreamOpener {
         }
         long now = System.nanoTime();
         long nanos = GrpcTimeout.nanos(timeout);
-        // Beyond half of the clock's range, time differences would overflow.
+        // Treat a timeout beyond half of the clock's range as infinite, because time differences would overflow.
         return nanos > Long.MAX_VALUE / 2 ? Long.MAX_VALUE : now + nanos;
     }
 

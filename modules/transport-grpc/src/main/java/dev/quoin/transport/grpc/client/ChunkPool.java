@@ -12,11 +12,12 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A pool of fixed-size chunks for large responses. An allocator would free the memory after a 50 MB list, and mapping
- * and zeroing it again is slow. Each {@link #trim} frees half of the unused chunks.
+ * A pool of fixed-size chunks for large responses. A general-purpose allocator would free the memory after each large
+ * response, such as a 50 MB list. The next response would have to map and zero that memory again, which is slow. Each
+ * {@link #trim} frees half of the unused chunks.
  *
- * <p>The memory on loan is bounded. At the bound, responses are refused. Above half of it, responses should be streamed
- * at the pace of the client.
+ * <p>The pool limits how much memory it lends out at a time. At the limit, responses are refused. Above half of the
+ * limit, responses should be streamed at the pace of the client.
  *
  * <p>Thread-safe.
  */
@@ -35,11 +36,14 @@ final class ChunkPool implements AutoCloseable {
     private final AtomicInteger lent = new AtomicInteger();
 
     /**
-     * The free chunks, most recently returned first because those are still in the CPU caches. Guarded by itself. A 50
-     * MB list takes 200 chunks.
+     * The free chunks. The most recently returned come first, because they are still in the CPU caches. A 50 MB list
+     * response takes 200 chunks. Guarded by the deque's own monitor.
      */
     private final ArrayDeque<Chunk> free = new ArrayDeque<>();
-    /** The minimum number of free chunks since the last trim, which is the number that went unused. */
+    /**
+     * The number of chunks that have stayed unused since the last trim. It is the smallest size that {@code free} has
+     * had in that time.
+     */
     private int unused;
 
     private boolean closed;
@@ -65,7 +69,10 @@ final class ChunkPool implements AutoCloseable {
         maxKept = Math.min(tuning.keptPieces(), max / 2);
     }
 
-    /** Returns true if so much is on loan that further responses should not be assembled in memory. */
+    /**
+     * Returns true if more than half of the pool's limit is lent out. Further responses should then not be assembled in
+     * memory.
+     */
     boolean isLow() {
         return lent.get() > max / 2;
     }
@@ -145,7 +152,8 @@ final class ChunkPool implements AutoCloseable {
             this.chunk = chunk;
         }
 
-        // Netty passes an address to the socket. Without this one, it would ask the JVM for it on every frame.
+        // Netty needs the buffer's address for socket writes. Without this override, it would ask the JVM for the
+        // address on every frame.
         @Override
         public boolean hasMemoryAddress() {
             return true;

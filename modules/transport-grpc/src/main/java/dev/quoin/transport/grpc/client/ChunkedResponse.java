@@ -51,7 +51,7 @@ final class ChunkedResponse {
 
     /**
      * Returns true if another chunk may be sent. Even if memory is low, each response may have one chunk in flight;
-     * otherwise none would ever finish.
+     * otherwise no response would ever finish.
      */
     boolean isReady() {
         return backlog.isEmpty() || backlog.isShort() && !call.chunks().isLow();

@@ -11,7 +11,10 @@ import dev.quoin.transport.grpc.http2.Http2Options;
 
 /** The configuration of the gRPC client transport. */
 public final class ClientTransportSettings {
-    /** The cap on open streams per connection, also under etcd's default of no limit. More is an attack or a bug. */
+    /**
+     * The maximum number of open streams per connection. etcd's default setting is "no limit", but this maximum applies
+     * even then, because more streams indicate an attack or a bug.
+     */
     private static final int MAX_STREAMS = 65_536;
 
     private static final String MAX_VALUE = "2147483647";

@@ -16,7 +16,10 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The base class of calls: holds the caller, method and deadline, and handles termination from outside the handler. */
+/**
+ * The base class of calls. It holds the caller, the method and the deadline. It also ends the call when something other
+ * than the handler terminates it.
+ */
 abstract class GrpcCall extends MessageStream implements Call, MessageReader.Sink {
     private static final Logger LOG = LoggerFactory.getLogger(GrpcCall.class);
 
@@ -217,7 +220,7 @@ abstract class GrpcCall extends MessageStream implements Call, MessageReader.Sin
         return delivering;
     }
 
-    /** Runs handler code while message delivery is suspended. */
+    /** Runs handler code, and suspends message delivery until that code returns. */
     final void undisturbed(Runnable handlerCode) {
         delivering = true;
         try {

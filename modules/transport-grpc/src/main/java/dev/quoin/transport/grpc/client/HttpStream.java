@@ -29,8 +29,8 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Passes a non-gRPC request to the HTTP protocol of the same port. That protocol gets an embedded channel with this
- * single request, which looks like an HTTP/1.1 connection. Event loop only.
+ * Passes a non-gRPC request to the HTTP protocol that serves the same port. The HTTP protocol receives the request on
+ * an embedded channel. That channel looks like an HTTP/1.1 connection and carries no other request. Event loop only.
  */
 final class HttpStream extends Http2Stream {
     /** The response bytes that may be queued before the inner channel becomes unwritable. */

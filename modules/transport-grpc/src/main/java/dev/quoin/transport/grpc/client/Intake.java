@@ -16,16 +16,18 @@ import org.jspecify.annotations.Nullable;
  * Applies backpressure to the unary requests of one connection, in three steps.
  *
  * <ol>
- *   <li>A large request gets more stream window only with a grant from {@link RequestMemory}, and then for all of it.
- *   <li>While requests wait for grants, the initial stream window is narrow. The client then keeps large requests to
- *       itself, while small requests, pings and streams go on.
- *   <li>If memory gets scarce all the same, because of many connections or many small requests, the connection is not
- *       read.
+ *   <li>A large request must get a grant (a memory reservation) from {@link RequestMemory} before its stream window is
+ *       extended. The window then covers the whole request.
+ *   <li>While requests wait for grants, the initial stream window is reduced. Flow control then holds large requests
+ *       back at the client, while small requests, pings and streaming calls continue.
+ *   <li>If memory still becomes scarce, because of many connections or many small requests, the server pauses reading
+ *       from the connection.
  * </ol>
  *
- * <p>Invariant: reading pauses only while no granted request is incomplete, and only while the connection waits for a
- * grant or for the release of a held request. Neither needs input from this connection, so every pause ends. A grant
- * whose client stops sending lapses, so that it cannot block other clients.
+ * <p>Invariant: reading pauses only while both of these conditions hold. First, every granted request has fully
+ * arrived. Second, the connection is waiting for a grant or for the release of a held request. Neither event needs
+ * input from this connection, so every pause ends. If a client stops sending a granted request, the grant is revoked,
+ * so that it cannot block other clients.
  *
  * <p>Owned by the connection's event loop.
  */
@@ -33,7 +35,10 @@ final class Intake {
 
     private static final long CHECK_NANOS = TimeUnit.SECONDS.toNanos(1);
 
-    /** A grant lapses if fewer bytes of its request arrive between two checks. */
+    /**
+     * The minimum number of bytes of a granted request that must arrive between two checks. If fewer bytes arrive, the
+     * grant is revoked.
+     */
     private static final int MIN_PROGRESS = 16 << 10;
 
     /** The estimated memory of a call whose request is held, without the message. */
@@ -48,8 +53,8 @@ final class Intake {
     private int heldRequests;
 
     /**
-     * True while this connection has a reservation queued at the port. Each connection has at most one, so connections
-     * are served in turn.
+     * True while this connection has a reservation queued in the port's {@link RequestMemory}. Each connection queues
+     * at most one, so connections are served in turn.
      */
     private boolean claiming;
 
@@ -74,7 +79,10 @@ final class Intake {
         this.memory = memory;
     }
 
-    /** Queues a request for a grant. The caller reports {@link #progress} and then the {@link #end}. */
+    /**
+     * Queues a request to wait for a grant. The caller must then call {@link #progress} as bytes arrive, and finally
+     * {@link #end}.
+     */
     Transfer begin(UnaryCall call, int size) {
         Transfer transfer = new Transfer(call, size);
         waiting.addLast(transfer);

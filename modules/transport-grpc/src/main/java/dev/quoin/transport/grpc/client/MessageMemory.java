@@ -8,9 +8,9 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The message buffers that a call has lent to its handler. Small messages use heap memory: they are copied after the
- * frame header when sent, and are cheap to collect. Larger ones use pooled direct memory with space for the gRPC
- * prefix, and go to the socket without a copy.
+ * The message buffers that a call has lent to its handler. Small messages use heap memory, which is cheap to
+ * garbage-collect. Sending a small message copies it into the output, behind the frame header. Larger messages use
+ * pooled direct memory that has space for the gRPC prefix, and they go to the socket without a copy.
  *
  * <p>Confined to the thread that uses the call.
  */
@@ -45,8 +45,9 @@ final class MessageMemory {
     }
 
     /**
-     * Takes the pooled memory that backs a buffer allocated here, or returns null for any other buffer. The reader
-     * index is at the buffer's position, with space for the prefix before it.
+     * Returns the pooled memory that backs {@code view}, and transfers its ownership to the caller. Returns null if
+     * {@code view} is not a pooled buffer that this object allocated. The result's reader index corresponds to the
+     * position of {@code view}. The result has space for the prefix before that index.
      */
     @Nullable
     ByteBuf take(ByteBuffer view) {

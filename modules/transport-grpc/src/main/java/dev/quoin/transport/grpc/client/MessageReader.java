@@ -8,8 +8,8 @@ import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Splits a request's bytes into messages. A message within one network buffer is delivered in place. Bytes are copied
- * only if a message spans buffers or has not been requested yet.
+ * Splits a request's bytes into messages. A message that lies within one network buffer is delivered without a copy.
+ * Bytes are copied only if a message spans several buffers, or if the handler has not asked for the message yet.
  */
 final class MessageReader {
     private static final int COMPRESSED = 1;
@@ -37,7 +37,10 @@ final class MessageReader {
         void message(ByteBuffer message);
     }
 
-    /** Delivers the complete, requested messages from the buffered bytes and this data, and buffers the rest. */
+    /**
+     * Appends the data to any buffered bytes, and delivers each complete message that the sink has asked for. Buffers
+     * the remaining bytes.
+     */
     void read(ByteBuf data, ByteBufAllocator allocator, Sink sink) throws MalformedRequest {
         ByteBuf before = kept;
         if (before != null) {
@@ -61,7 +64,7 @@ final class MessageReader {
         return kept == null ? 0 : kept.readableBytes();
     }
 
-    /** Returns the size of the incomplete message with its prefix, or 0 if that is not known yet. */
+    /** Returns the size of the incomplete message including its prefix, or 0 if the size is not known yet. */
     int expectedBytes() {
         return kept == null || kept.readableBytes() < MessageMemory.PREFIX
                 ? 0

@@ -9,8 +9,9 @@ import java.nio.ByteBuffer;
 import java.util.List;
 
 /**
- * A stream that sends gRPC messages. A message has one of three forms: a {@link ByteBuf} from {@link MessageMemory}
- * with space for the prefix, a plain {@link ByteBuffer}, or an array of such parts.
+ * A stream that sends gRPC messages. A message has one of three forms. It can be a {@link ByteBuf} from
+ * {@link MessageMemory}, which has space for the prefix. It can be a plain {@link ByteBuffer}. It can also be an array
+ * whose elements have either of those two forms.
  */
 abstract class MessageStream extends Http2Stream {
     /** Small parts of a large message are coalesced into chunks of at most this size. */
@@ -31,8 +32,9 @@ abstract class MessageStream extends Http2Stream {
     }
 
     /**
-     * Releases the buffers that were lent and not sent. Called on the call's thread after its last use of the call.
-     * Unsafe for streaming calls, which another thread may end while their next message is being written.
+     * Releases the buffers that were lent to the handler and not sent. The thread that uses the call invokes this
+     * method after it has finished with the call. This method is unsafe for streaming calls: one thread may end a
+     * streaming call while another thread is still writing the next message into a lent buffer.
      */
     final void takeBack() {
         memory.release();
@@ -88,7 +90,10 @@ abstract class MessageStream extends Http2Stream {
         }
     }
 
-    /** Sends the prefix of a message of this size, whose parts follow separately. Event loop only. */
+    /**
+     * Sends only the prefix of a message of this size. The caller sends the parts of the message separately. Event loop
+     * only.
+     */
     final void beginMessage(int size) {
         send(prefix(allocator().directBuffer(MessageMemory.PREFIX), size));
     }

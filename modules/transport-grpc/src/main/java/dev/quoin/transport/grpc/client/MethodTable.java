@@ -10,8 +10,8 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Looks up methods by their path as it arrives on the wire. An ASCII string caches its hash, and is the same object for
- * every request of a connection.
+ * Looks up methods by their path as it arrives on the wire. The lookup is cheap, because the path is an
+ * {@code AsciiString} that caches its hash, and a connection reuses the same object for every request to that path.
  */
 final class MethodTable {
     private final Map<CharSequence, ApiMethod> methods = new HashMap<>();
@@ -30,7 +30,10 @@ final class MethodTable {
         return methods.get(path instanceof AsciiString ? path : AsciiString.of(path));
     }
 
-    /** Returns the error message, as etcd's clients know it, for a path that {@link #find} did not find. */
+    /**
+     * Returns the error message for a path that {@link #find} did not find. The message has the wording that etcd's
+     * clients expect.
+     */
     String explainMissing(String path) {
         int slash = path.lastIndexOf('/');
         if (slash <= 0) {

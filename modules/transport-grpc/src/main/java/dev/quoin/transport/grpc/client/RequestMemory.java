@@ -4,11 +4,13 @@ import java.util.ArrayDeque;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * Decides when the connections of a port may receive large requests.
+ * Decides when the connections of a port may receive large requests. Permission to send one such request is called a
+ * grant.
  *
- * <p>It counts the full size of each request that a client was asked to send, and the complete requests that wait for
- * the member. Both go away without further grants, so partly received requests cannot deadlock: see {@link Intake}. A
- * grant is given while the sum is below the limit, so a request of any size gets one. Thread-safe.
+ * <p>Two kinds of requests count toward the limit. A granted request counts with its full size. A complete request
+ * counts while it waits for the member to process it. Neither kind needs a further grant before its memory is released,
+ * so partly received requests cannot deadlock; see {@link Intake}. A grant is given whenever the current total is below
+ * the limit, so even a request larger than the limit gets a grant. Thread-safe.
  */
 final class RequestMemory {
 
@@ -25,19 +27,25 @@ final class RequestMemory {
     /**
      * Creates the accounting for one port.
      *
-     * @param maxHeldBytes the memory of the port above which requests are refused
+     * @param maxHeldBytes the port's limit on request memory; above it, requests are refused
      */
     RequestMemory(long maxHeldBytes) {
         limit = Math.max(1, maxHeldBytes / 8);
         pauseAbove = pauseThreshold(maxHeldBytes);
     }
 
-    /** Returns the threshold for pausing reads. The rest is for granted requests and one more read per connection. */
+    /**
+     * Returns the number of buffered bytes above which reads pause. The rest of {@code maxHeldBytes} is left for
+     * granted requests and for one more read per connection.
+     */
     static long pauseThreshold(long maxHeldBytes) {
         return maxHeldBytes / 8 * 3;
     }
 
-    /** Returns one connection's share of the grants, so that a few stalled clients cannot take them all. */
+    /**
+     * Returns the limit on the bytes granted to one connection. This limit keeps a few stalled clients from taking all
+     * the grants.
+     */
     long connectionLimit() {
         return Math.max(1, limit / 4);
     }
@@ -76,7 +84,7 @@ final class RequestMemory {
         buffered.addAndGet(bytes);
     }
 
-    /** Returns true if clients have sent so much without a grant that reading from their connections should pause. */
+    /** Returns true if so many request bytes are buffered that the port's connections should pause reading. */
     boolean isScarce() {
         return buffered.get() > pauseAbove;
     }

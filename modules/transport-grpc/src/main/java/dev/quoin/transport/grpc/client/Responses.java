@@ -52,7 +52,9 @@ final class Responses {
         return message.isEmpty() ? block : block.field("grpc-message", percentEncode(message));
     }
 
-    /** Percent-encodes the UTF-8 bytes of all characters except printable ASCII other than the percent sign. */
+    /**
+     * Percent-encodes a message as UTF-8. Printable ASCII characters are left unchanged, except for the percent sign.
+     */
     static String percentEncode(String message) {
         StringBuilder out = new StringBuilder(message.length());
         for (byte b : message.getBytes(StandardCharsets.UTF_8)) {

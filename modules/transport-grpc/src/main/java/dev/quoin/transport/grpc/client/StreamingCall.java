@@ -108,8 +108,9 @@ final class StreamingCall extends GrpcCall {
         if (isOver()) {
             return;
         }
-        // Return credit for an incomplete message that the handler has requested. Otherwise it could wait for a window
-        // that only its completion would open.
+        // If the handler has requested a message, also return flow control credit for the bytes of that message that
+        // have already arrived. Without this credit, the call could deadlock: the client would wait for the window to
+        // open, and the window would open only after the whole message had arrived.
         int waiting = wanted > 0 ? 0 : keptBytes();
         int done = owed - waiting;
         if (done > 0) {
@@ -264,7 +265,10 @@ final class StreamingCall extends GrpcCall {
         }
     }
 
-    /** Never refuses client streams such as watches, because the client would only request the same data again. */
+    /**
+     * Returns false for a call with a request stream, such as a watch. Refusing such a call would not help, because the
+     * client would request the same data again.
+     */
     @Override
     boolean mayBeRefused() {
         return oneRequest;

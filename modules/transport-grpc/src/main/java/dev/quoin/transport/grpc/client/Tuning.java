@@ -3,10 +3,12 @@ package dev.quoin.transport.grpc.client;
 import dev.quoin.api.host.Knobs;
 
 /**
- * The optimization settings of this module. Zero or false disables one; benchmarks/tricks measures the effect.
+ * The optimization settings of this module. A value of zero or false disables an optimization. The benchmarks in
+ * {@code benchmarks/tricks} measure the effect of each one.
  *
- * @param keptPieces the number of chunks pooled for the next large response. A list maps and zeroes less memory; up to
- *     64 MiB is retained for a few seconds
+ * @param keptPieces the number of chunks that the pool keeps for the next large response. Pooling reduces the memory
+ *     that must be mapped and zeroed for a large list response. In return, the pool retains up to 64 MiB for a few
+ *     seconds
  */
 record Tuning(int keptPieces) {
     static Tuning of(Knobs knobs) {

@@ -12,11 +12,15 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A call with one request and one response. The call holds the response until it is closed, so a response from another
- * thread costs one entry in the loop's queue: this object.
+ * A call with one request and one response. The call stores the response until the handler closes the call, and then
+ * submits itself to the event loop as a task. A response from another thread therefore costs only one entry in the
+ * loop's queue.
  */
 final class UnaryCall extends GrpcCall implements Runnable {
-    /** A request of up to this size fits into the narrowest window, with room for padding, and needs no grant. */
+    /**
+     * A request of up to this size fits into the smallest stream window, even with padding, and so needs no grant from
+     * {@link RequestMemory}.
+     */
     private static final int SMALL_REQUEST = Http2Connection.NARROW_STREAM_WINDOW / 2;
 
     private final UnaryHandler handler;

@@ -5,7 +5,7 @@ import java.util.concurrent.TimeUnit;
 
 /**
  * Closes an abusive connection after a delay. The client has already received the error, and its input is no longer
- * read. The delay keeps it from reconnecting immediately at the same cost.
+ * read. The delay keeps the client from reconnecting immediately and causing the same load again.
  */
 final class DelayedClose {
     private static final long SECONDS = 1;

@@ -7,8 +7,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Shuts down a connection gracefully (RFC 9113, section 6.8). The first GOAWAY asks the client to open no more streams,
- * but accepts those in flight. A ping after it shows when the client has read it. The second GOAWAY is final, and the
- * connection closes after its last stream.
+ * but streams already in flight are still accepted. A ping follows, and its acknowledgment shows that the client has
+ * read the GOAWAY. The second GOAWAY is final, and the connection closes after its last stream ends.
  */
 final class Drain {
     private static final long PING = 0x676f_2061_7761_7921L;

@@ -14,7 +14,8 @@ import org.jspecify.annotations.Nullable;
  */
 final class FrameOutput {
     /**
-     * The RFC's default frame size limit. Larger frames gain nothing and make streams share a connection less fairly.
+     * The maximum size of an outbound frame, which is the RFC's default. Larger frames would gain nothing, and the
+     * streams would share the connection less fairly.
      */
     static final int MAX_FRAME = 16384;
 
@@ -26,7 +27,7 @@ final class FrameOutput {
     /** The HPACK instruction that sets the dynamic table size to 0. */
     private static final int NO_TABLE = 0x20;
 
-    /** A single response fits in the first chunk; a batch gets larger chunks. */
+    /** The size of the first chunk, which is enough for a single response. A batch of responses gets larger chunks. */
     private static final int FIRST_CHUNK = 2048;
 
     private static final int NEXT_CHUNK = 16384;
@@ -79,8 +80,9 @@ final class FrameOutput {
     }
 
     /**
-     * Handles a client that has reduced its header table size. The next header block must acknowledge this even though
-     * the table is unused (RFC 7541, section 4.2). The size is set to 0, so one update is enough.
+     * Handles a client's reduction of its header table size. The server does not use the table, but its next header
+     * block must still acknowledge the change (RFC 7541, section 4.2). That block announces a table size of 0, so later
+     * reductions need no further announcement.
      */
     void shrinkHeaderTable() {
         tellsTable = !tableSizeAnnounced;
@@ -92,7 +94,7 @@ final class FrameOutput {
         return frame(length, Http2FrameTypes.DATA, 0, streamId, length);
     }
 
-    /** Begins a DATA frame whose payload follows by {@link #copy} and {@link #pass}. */
+    /** Begins a DATA frame. The caller must then append the payload with {@link #copy} and {@link #pass}. */
     void dataHeader(int streamId, int length) {
         frame(length, Http2FrameTypes.DATA, 0, streamId, 0);
     }
@@ -109,8 +111,9 @@ final class FrameOutput {
     }
 
     /**
-     * Passes the written part of the chunk to the channel and keeps the free part for reuse, because only frame headers
-     * are written between large payloads.
+     * Passes the written part of the chunk to the channel, and keeps the free part for reuse. Between two large
+     * payloads, the chunk receives only a frame header. Passing the whole chunk each time would therefore waste most of
+     * it.
      */
     private void handOverWritten() {
         ByteBuf current = chunk;

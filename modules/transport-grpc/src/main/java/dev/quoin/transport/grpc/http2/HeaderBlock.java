@@ -5,7 +5,7 @@ import java.nio.charset.StandardCharsets;
 
 /**
  * Builds HPACK header blocks (RFC 7541) from static and literal fields only. A block uses no dynamic table, so it can
- * be built once and sent on any connection, at a cost of about 20 bytes on the wire.
+ * be built once and sent on any connection. In return, the block is about 20 bytes larger on the wire.
  */
 public final class HeaderBlock {
     private static final int INDEXED = 0x80;

@@ -24,8 +24,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A client's HTTP/2 connection, after the preface. Reads frames, maintains the stream table, and flushes once per read
- * or per batch of responses from other threads. Owned by the connection's event loop.
+ * A client's HTTP/2 connection, after the preface. This class reads frames and maintains the stream table. It flushes
+ * the output once after each read, and once after each batch of responses that other threads have submitted. Owned by
+ * the connection's event loop.
  */
 public final class Http2Connection extends ByteToMessageDecoder implements Flushable {
     private static final Logger LOG = LoggerFactory.getLogger(Http2Connection.class);
@@ -34,8 +35,8 @@ public final class Http2Connection extends ByteToMessageDecoder implements Flush
     private static final long MAX_CONTROL_BYTES = 1024 * 1024;
 
     /**
-     * The time for which a connection stays throttled after its last wait. A throttled client always appears to be
-     * within the rate limits.
+     * The minimum time for which a connection stays throttled. The frame rate alone cannot show when throttling should
+     * end, because a throttled client always appears to be within the rate limits.
      */
     private static final long THROTTLE_NANOS = TimeUnit.SECONDS.toNanos(10);
 
@@ -110,11 +111,13 @@ public final class Http2Connection extends ByteToMessageDecoder implements Flush
     }
 
     /**
-     * Narrows or restores the windows of all present and future streams (RFC 9113, section 6.9.2). Violations are still
-     * judged by the configured window, because the client may have sent data before it saw the change.
+     * Reduces or restores the windows of all current and future streams (RFC 9113, section 6.9.2). Flow control
+     * violations are still checked against the configured window, because the client may have sent data before it saw
+     * the change.
      */
     public void narrowStreamWindows(boolean narrowed) {
-        // A window that was extended while narrow must not overflow when it is restored.
+        // Do not narrow a very large window: if a stream's window is extended in the meantime, restoring it could
+        // overflow.
         if (narrow == narrowed || closing || options.streamWindow() > Integer.MAX_VALUE / 2) {
             return;
         }
@@ -122,8 +125,8 @@ public final class Http2Connection extends ByteToMessageDecoder implements Flush
         output.settings(Http2CodecUtil.SETTINGS_INITIAL_WINDOW_SIZE, streamWindow());
         touched();
         if (narrowed) {
-            // Announce consumed bytes that were held back as too few for a frame, because they may exceed the narrow
-            // window.
+            // Return any credit that was held back because it was too small to be worth a WINDOW_UPDATE frame. That
+            // credit may be larger than the whole narrowed window.
             for (Http2Stream stream : streams.values()) {
                 stream.consumed(0);
             }
@@ -239,7 +242,10 @@ public final class Http2Connection extends ByteToMessageDecoder implements Flush
         }
     }
 
-    /** Throttles an abusive connection: from now on its frames wait for a time slice. */
+    /**
+     * Throttles an abusive connection. From now on, its frames are processed only when it gets a time slice on the
+     * event loop.
+     */
     void throttle() {
         if (turnstile == null) {
             gaveWay = System.nanoTime();
@@ -251,7 +257,10 @@ public final class Http2Connection extends ByteToMessageDecoder implements Flush
         return turnstile != null;
     }
 
-    /** Defers the start of a call until the available input is read, because the client may already have reset it. */
+    /**
+     * Defers the start of a call until the available input has been read, because that input may contain a reset of the
+     * call's stream.
+     */
     void postpone(Http2Stream stream, ByteBuf rest) {
         ByteBuf kept = rest.retainedSlice();
         postponed.add(() -> {
@@ -368,8 +377,9 @@ public final class Http2Connection extends ByteToMessageDecoder implements Flush
     }
 
     /**
-     * Pauses reading if too much output is unsent. Messages wait in their streams while the channel is full, but
-     * headers and control frames do not, so the input that causes them must be stopped.
+     * Pauses reading if too much output is unsent. While the channel is full, messages wait in their streams, but
+     * headers and control frames are still written to the channel. The client's input triggers these frames, so the
+     * only way to limit them is to stop reading.
      */
     private void pauseReadingWhenStuck() {
         if (paused || ctx.channel().bytesBeforeWritable() > MAX_CONTROL_BYTES) {

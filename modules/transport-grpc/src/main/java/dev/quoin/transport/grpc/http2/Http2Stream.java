@@ -6,8 +6,8 @@ import java.util.ArrayDeque;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An HTTP/2 stream: its queued output, both flow control windows, and which sides have ended. The owner subclasses it,
- * so that a request is a single object. Event loop only.
+ * An HTTP/2 stream. It tracks the queued output, both flow control windows, and which sides have ended. A subclass
+ * handles the request, so each request needs only one object. Event loop only.
  */
 public abstract class Http2Stream {
     /** Payload chunks up to this size are copied after the frame header. */

@@ -22,19 +22,22 @@ final class InboundFrames implements Http2FrameListener {
     private static final int MAX_EMPTY_DATA = 64;
 
     /**
-     * The limit on stream resets per second. Opening streams only to reset them causes work that the limit on open
-     * streams does not bound (CVE-2023-44487). A legitimate client stays far below this limit, even if it cancels all
-     * its calls.
+     * The limit on stream resets per second. An attacker can cause work by opening streams and resetting them at once
+     * (CVE-2023-44487). The limit on open streams does not bound that work. A legitimate client stays far below the
+     * reset limit, even if it cancels all its calls.
      */
     private static final int MAX_RESETS = 10_000;
 
-    /** The connection is throttled above this rate per second of resets and of frames for refused requests. */
+    /**
+     * The limit per second on wasted frames: resets, and frames for refused requests. A connection that exceeds it is
+     * throttled.
+     */
     private static final int MAX_WASTED_FRAMES = 100;
 
     /** The limit per second on SETTINGS, PRIORITY, GOAWAY and ping acknowledgments. A client needs only a few. */
     private static final int MAX_HOUSEKEEPING = 1000;
 
-    /** The limit per second. A client that receives 1 GB/s sends fewer. */
+    /** The limit on WINDOW_UPDATE frames per second. Even a client that receives 1 GB/s stays below it. */
     private static final int MAX_WINDOW_UPDATES = 100_000;
 
     private final Http2Connection connection;
@@ -188,8 +191,9 @@ final class InboundFrames implements Http2FrameListener {
     }
 
     /**
-     * Returns connection window credit immediately, even for discarded data, so that a blocked stream never stalls the
-     * others. The stream windows and {@link Http2Connection#hold} bound the buffered data.
+     * Counts received data against the connection window, and gives the credit back immediately, even if the data is
+     * discarded. A blocked stream therefore never stalls the other streams. The amount of buffered data is bounded by
+     * the stream windows and by {@link Http2Connection#hold}.
      */
     private void countConnection(int length) throws Http2Exception {
         if (!window.receive(length)) {

@@ -49,7 +49,7 @@ final class KeepAlive {
 
     private void expire() {
         if (connection.isPaused()) {
-            // The response may be waiting in the socket.
+            // Reading is paused, so the acknowledgment may be waiting unread in the socket.
             schedule(timeout, this::expire);
         } else {
             connection.channel().close();

@@ -4,9 +4,9 @@ import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Detects clients that ping too often, by gRPC's rule: a ping that follows the previous one too soon is a strike, more
- * than two strikes are too many, and any server output on a stream clears the strikes. A client without open streams
- * may ping only every 2 hours.
+ * Detects clients that ping too often, using gRPC's rule. A ping that follows the previous one too soon counts as a
+ * strike, and at most two strikes are allowed. Any server output on a stream clears the strikes. A client without open
+ * streams may ping only every 2 hours.
  */
 final class PingPolicy {
     private static final int MAX_STRIKES = 2;

@@ -17,9 +17,10 @@ final class ReceiveWindow {
     }
 
     /**
-     * Counts processed bytes. Returns the increment to announce, or 0 while it is too small to be worth a frame.
+     * Counts processed bytes. Returns the window increment to announce, or 0 while the increment is too small to be
+     * worth a frame.
      *
-     * @param announcedSize the window size last announced to the client, which may be narrowed
+     * @param announcedSize the window size last announced to the client, which is smaller than usual under backpressure
      */
     int consume(int bytes, int announcedSize) {
         owed += bytes;

@@ -6,7 +6,10 @@ import io.netty.handler.codec.http2.Http2Headers;
 
 /** Netty's HPACK decoder, adapted to produce {@link RequestHeaders}. */
 final class RequestHeadersDecoder extends DefaultHttp2HeadersDecoder {
-    /** Headers above the limit reset the stream. Headers above this multiple of the limit close the connection. */
+    /**
+     * A multiplier for the limit on header size. If a request's headers exceed the limit, the stream is reset. If they
+     * exceed the limit times this multiplier, the connection is closed.
+     */
     private static final long FAR_TOO_LARGE = 4;
 
     RequestHeadersDecoder(int maxHeaderListSize) {

@@ -63,7 +63,7 @@ final class SendScheduler {
         queuedBytes += bytes;
     }
 
-    /** Queues a stream that has both output and send window. */
+    /** Queues a stream that has output to send and space in its send window. */
     void enqueue(Http2Stream stream) {
         waiting.add(stream);
     }

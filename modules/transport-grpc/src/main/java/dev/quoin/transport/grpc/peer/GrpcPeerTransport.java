@@ -54,11 +54,17 @@ import org.jspecify.annotations.Nullable;
 public final class GrpcPeerTransport implements PeerTransport, SharesPort {
     private static final int LOOPS = 2;
     private static final int BACKLOG = 1024;
-    /** The accept pause, during which clients are served. A longer one would lock members out in a connection flood. */
+    /**
+     * The pause between batches of accepted connections while the peer listener is at its connection limit. During a
+     * connection flood, the pause leaves time to serve clients. A longer pause would lock other members out.
+     */
     private static final Duration REST_WHEN_FULL = Duration.ofNanos(250_000);
 
     private static final int MAX_SNAPSHOTS = 4;
-    /** Unknown members that connect are dialed back while the total number of peers is below this limit. */
+    /**
+     * The limit on dialing unknown members. If an unknown member connects, this member dials it back only if the total
+     * number of peers is below this limit.
+     */
     private static final int MAX_PEERS_WITH_UNKNOWN = 64;
 
     private final PeerTransportContext context;
@@ -211,8 +217,9 @@ public final class GrpcPeerTransport implements PeerTransport, SharesPort {
     }
 
     /**
-     * Dials back an unknown member. Runs on an event loop, for which {@link #close} and {@link #start} may be waiting
-     * while they hold the lock. To avoid deadlock it takes no lock, and rechecks the state afterwards.
+     * Dials back an unknown member. This method runs on an event loop. {@link #close} or {@link #start} may hold the
+     * lock while waiting for that loop. To avoid a deadlock, this method takes no lock, and instead rechecks the state
+     * after dialing.
      */
     private void onUnknownMember(long memberId, List<URI> urls) {
         if (urls.isEmpty() || peers.containsKey(memberId) || peers.size() >= MAX_PEERS_WITH_UNKNOWN) {

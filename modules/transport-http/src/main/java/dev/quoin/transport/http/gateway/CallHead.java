@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The properties of a call that come from its request line and headers.
  *
- * @param held the memory share of the incomplete request
+ * @param held this call's share of the memory budget for incomplete requests
  * @param maxMessageBytes the maximum size of a request message in protobuf encoding
  * @param deadlineNanos the deadline on the monotonic clock, or {@link Long#MAX_VALUE} if there is none
  */
@@ -54,8 +54,11 @@ record CallHead(
     }
 
     /**
-     * Returns a header of the call, preferring the form with the gateway's metadata prefix. Every call has the header
-     * that identifies etcd's gateway, so that the user is never taken from the connection's certificate.
+     * Returns a header of the call. If the header is present both with and without the gateway's metadata prefix,
+     * returns the prefixed one.
+     *
+     * <p>The {@code grpcgateway-accept} header marks a call as coming from etcd's gateway. This method always returns a
+     * value for that header, so that the connection's certificate never determines the call's user.
      */
     @Nullable
     String header(String name) {
@@ -92,7 +95,7 @@ record CallHead(
             throw new IllegalArgumentException("invalid grpc-timeout: " + timeout);
         }
         long nanos = unit.toNanos(Long.parseLong(timeout.substring(0, last)));
-        // Beyond half of the clock's range, time differences would overflow.
+        // Treat a timeout above half of the clock's range as no deadline, because time differences would overflow.
         return nanos > Long.MAX_VALUE / 2 ? Long.MAX_VALUE : System.nanoTime() + nanos;
     }
 

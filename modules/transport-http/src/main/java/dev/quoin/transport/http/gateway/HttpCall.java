@@ -23,7 +23,10 @@ import org.slf4j.LoggerFactory;
 abstract class HttpCall implements Call {
     private static final Logger LOG = LoggerFactory.getLogger(HttpCall.class);
 
-    /** Converting a larger response would block the event loop for more than a few milliseconds. */
+    /**
+     * The size in bytes of the largest response that is converted to JSON on the event loop. A larger one would block
+     * the loop for more than a few milliseconds.
+     */
     private static final int MAX_CONVERTED_ON_LOOP = 64 << 10;
 
     private final CallHead head;
@@ -49,12 +52,12 @@ abstract class HttpCall implements Call {
         }
     }
 
-    /** Releases the request's memory share. */
+    /** Returns the request's memory to the budget for incomplete requests. */
     void dropRequest() {
         head.held().hold(0);
     }
 
-    /** Releases the request's memory share and cancels the deadline. */
+    /** Returns the request's memory to the budget for incomplete requests, and cancels the deadline timer. */
     final void release() {
         dropRequest();
         if (watched != null) {
@@ -81,10 +84,11 @@ abstract class HttpCall implements Call {
     }
 
     /**
-     * Converts a response to JSON, and passes the result to {@code then} on the event loop. A small response is done
-     * before this returns. A large one is converted on a virtual thread; a call has at most one of those at a time.
+     * Converts a response to JSON, and passes the result to {@code then} on the event loop. A small response is
+     * converted and passed on before this method returns. A large response is converted on a virtual thread. A call has
+     * at most one such conversion in progress at a time.
      *
-     * @param encode turns the text into the form in which it is sent
+     * @param encode turns the JSON text into the form in which it is sent
      */
     final <T> void convert(ByteBuffer message, Function<String, T> encode, Consumer<T> then) {
         if (message.remaining() <= MAX_CONVERTED_ON_LOOP) {

@@ -3,8 +3,8 @@ package dev.quoin.transport.http.gateway;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * The memory budget for large responses during conversion to JSON, which takes several times their size on the heap.
- * Thread-safe.
+ * The memory budget for large responses that are being converted to JSON. The heap memory that a conversion needs is
+ * several times the size of the response. Thread-safe.
  */
 public final class ResponseMemory {
     /** Smaller responses are not counted. */
@@ -26,12 +26,12 @@ public final class ResponseMemory {
         return new Share();
     }
 
-    /** The usage of one response. */
+    /** The amount of the budget that one response uses. */
     final class Share {
         private long mine;
         private boolean over;
 
-        /** Raises the usage to this many bytes in total. Returns false if the budget is exceeded. */
+        /** Raises this response's share to a total of {@code bytes}. Returns false if that exceeds the budget. */
         synchronized boolean take(long bytes) {
             if (over || bytes <= Math.max(mine, SMALL)) {
                 return true;
@@ -41,7 +41,7 @@ public final class ResponseMemory {
             return taken.addAndGet(more) <= max;
         }
 
-        /** Releases the usage permanently. */
+        /** Returns this share to the budget. Later calls to {@code take} have no effect. */
         synchronized void end() {
             over = true;
             taken.addAndGet(-mine);

@@ -28,7 +28,10 @@ final class StreamCall extends HttpCall implements Runnable {
     private volatile boolean full;
     private boolean running;
 
-    /** True while a response is converted. Later ones wait in the outbox, which keeps their order. */
+    /**
+     * True while a response is being converted to JSON. Later responses wait in the outbox, so that they are sent in
+     * order.
+     */
     private boolean converting;
 
     private boolean over;
@@ -66,7 +69,9 @@ final class StreamCall extends HttpCall implements Runnable {
         }
     }
 
-    /** Counts the buffered bytes of an incomplete request. */
+    /**
+     * Charges the buffered bytes of an incomplete request to the memory budget, and ends the call if they exceed it.
+     */
     void hold(int bytes) {
         if (!over && !head().held().hold(bytes)) {
             endFromOutside(StatusCode.RESOURCE_EXHAUSTED, CallHead.TOO_MUCH_HELD);

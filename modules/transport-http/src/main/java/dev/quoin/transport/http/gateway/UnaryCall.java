@@ -35,7 +35,10 @@ final class UnaryCall extends HttpCall implements RequestBody, Runnable {
 
     private boolean over;
 
-    /** True while the response is converted. Its memory then stays counted, even if the client goes away. */
+    /**
+     * True while the response is being converted to JSON. During that time, the response's memory counts against the
+     * budget, even if the client disconnects.
+     */
     private boolean converting;
 
     // Owned by the responding thread until the response is handed to the event loop.
@@ -139,7 +142,7 @@ final class UnaryCall extends HttpCall implements RequestBody, Runnable {
 
     @Override
     void endFromOutside(StatusCode outer, String message) {
-        // Release the memory even if the client has disconnected, because a failed conversion ends here.
+        // Release the memory even if the client has disconnected. After a failed conversion, nothing else releases it.
         memory.end();
         if (!over) {
             over = true;

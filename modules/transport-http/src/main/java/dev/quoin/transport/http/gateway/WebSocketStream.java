@@ -52,8 +52,8 @@ final class WebSocketStream extends SimpleChannelInboundHandler<WebSocketFrame> 
     }
 
     /**
-     * Returns the token from {@code Sec-WebSocket-Protocol: Bearer, TOKEN}, the only header that a browser client can
-     * set, or null.
+     * Returns the token from {@code Sec-WebSocket-Protocol: Bearer, TOKEN}, or null if there is none. The token uses
+     * this header because a WebSocket client in a browser cannot set any other header.
      */
     static @Nullable String token(Exchange exchange) {
         String protocols = exchange.header("sec-websocket-protocol");

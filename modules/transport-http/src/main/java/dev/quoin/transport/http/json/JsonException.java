@@ -1,6 +1,6 @@
 package dev.quoin.transport.http.json;
 
-/** Thrown for invalid JSON in a request. The message is one line for the client. */
+/** Thrown if a request contains invalid JSON. The exception message is a single line that is sent to the client. */
 public final class JsonException extends Exception {
     private static final long serialVersionUID = 1L;
 

@@ -11,8 +11,8 @@ import java.io.Reader;
 import java.io.StringReader;
 
 /**
- * Parses requests. Like etcd's gateway, and unlike protobuf's Java library, it rejects unquoted names and quoted
- * booleans. Unknown fields and unknown enum names are skipped.
+ * Parses JSON requests. Like etcd's gateway, this parser rejects unquoted names and quoted booleans, although
+ * protobuf's Java library accepts both. Unknown fields and unknown enum names are skipped.
  */
 public final class RequestJson {
     /** Matches protobuf's own recursion limit. */

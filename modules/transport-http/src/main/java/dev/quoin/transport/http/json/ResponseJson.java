@@ -13,8 +13,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Serializes responses with proto field names, bytes as base64, quoted 64-bit numbers and enums by name. Fields with
- * default values are omitted.
+ * Serializes responses as JSON. Fields have the names from the proto file. Bytes are written in base64, 64-bit numbers
+ * as quoted strings, and enum values by name. Fields with default values are omitted.
  */
 public final class ResponseJson {
     private final JsonWriter writer;

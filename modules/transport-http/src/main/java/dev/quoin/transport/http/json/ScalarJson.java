@@ -9,7 +9,10 @@ import java.math.BigInteger;
 import java.util.Base64;
 import java.util.Locale;
 
-/** Parses scalar values of requests. Numbers may be quoted, which languages without 64-bit integers need. */
+/**
+ * Parses the scalar values in requests. Numbers may be quoted, because languages without 64-bit integers have to send
+ * them as strings.
+ */
 final class ScalarJson {
     /** The result for an unknown enum name. */
     static final Object UNKNOWN = new Object();

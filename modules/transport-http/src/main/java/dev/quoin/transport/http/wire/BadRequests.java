@@ -13,7 +13,7 @@ import io.netty.handler.codec.http.TooLongHttpLineException;
 import java.nio.charset.StandardCharsets;
 import org.jspecify.annotations.Nullable;
 
-/** Validates the request line and headers, with Go's error responses. */
+/** Validates the request line and headers. The error responses match those of Go's HTTP server. */
 final class BadRequests {
     private BadRequests() {}
 

@@ -79,7 +79,7 @@ public final class Exchange {
         common.put(name, value);
     }
 
-    /** Sends a plain text error response, followed by a line break. */
+    /** Sends an error response whose body is the given plain text followed by a line break. */
     public void refuse(int status, String text) {
         addHeader("X-Content-Type-Options", "nosniff");
         respond(status, TEXT, text + "\n");

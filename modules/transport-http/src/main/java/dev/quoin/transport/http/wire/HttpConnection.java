@@ -68,7 +68,10 @@ public final class HttpConnection extends ChannelInboundHandlerAdapter {
 
     // ---- timeouts
 
-    /** Counts input. Starts the header timeout if no request is active, and throttles large requests. */
+    /**
+     * Counts received bytes. Starts the header timeout if no request is active, and throttles the connection if the
+     * request is large.
+     */
     void bytesCame(int number) {
         if (exchange == null && !closing) {
             timeout.beginOnce("head", options.headerTimeout());
@@ -79,7 +82,7 @@ public final class HttpConnection extends ChannelInboundHandlerAdapter {
         }
     }
 
-    /** Resets the size and stops throttling, because the next request may be small. */
+    /** Resets the count of received bytes and stops throttling, because the next request may be small. */
     private void forgetSize() {
         size = 0;
         if (turnstile != null) {
@@ -101,7 +104,7 @@ public final class HttpConnection extends ChannelInboundHandlerAdapter {
         takeAhead();
     }
 
-    /** Processes queued input, stopping at the next request while one is active. */
+    /** Processes queued input. If a request is active, stops when it reaches the start of the next request. */
     private void takeAhead() {
         if (taking) {
             return;
@@ -200,8 +203,8 @@ public final class HttpConnection extends ChannelInboundHandlerAdapter {
     // ---- responses
 
     /**
-     * Sends a complete response. It is throttled if the client is still sending a long body, which forces the
-     * connection to close.
+     * Sends a complete response. If the client is still sending a long request body, the response forces the connection
+     * to close. Responses of that kind are rate-limited, so they may be delayed.
      */
     ChannelFuture send(FullHttpResponse response) {
         if (bodyComplete || isRestShort()) {
@@ -256,8 +259,8 @@ public final class HttpConnection extends ChannelInboundHandlerAdapter {
     }
 
     /**
-     * Returns true if the connection closes after the current response. It does so instead of waiting for a long
-     * unwanted body.
+     * Returns true if the connection will close after the current response. For example, if a long request body is no
+     * longer needed, the server closes the connection instead of waiting for the rest of the body.
      */
     boolean closesAfterResponse() {
         closing |= draining || !bodyComplete && body.isBounded() && !isRestShort();

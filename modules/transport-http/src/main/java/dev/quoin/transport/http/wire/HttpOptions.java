@@ -16,11 +16,11 @@ import java.util.List;
  * @param cors the allowed origins; {@code *} for all
  * @param hostWhitelist the host names allowed in plaintext requests; {@code *} for all
  * @param headerBytes the maximum size of the request headers
- * @param headerTimeout the timeout for the request headers, from their first byte
+ * @param headerTimeout the timeout for the request headers, measured from their first byte
  * @param bodyTimeout the timeout for a request body that is not streamed
- * @param idleTimeout the timeout for the next request on a connection
- * @param heldBytes the limit on incomplete requests, across all connections
- * @param responseBytes the limit on responses being converted to JSON, across all connections
+ * @param idleTimeout how long a connection may wait for its next request
+ * @param heldBytes the maximum total size of incomplete requests, across all connections
+ * @param responseBytes the maximum total size of responses being converted to JSON, across all connections
  */
 public record HttpOptions(
         boolean gateway,

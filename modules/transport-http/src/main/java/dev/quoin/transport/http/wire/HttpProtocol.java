@@ -82,7 +82,7 @@ public final class HttpProtocol implements ConnectionProtocol {
         }
     }
 
-    /** Reports raw input before it is decoded into a request. */
+    /** Tells the {@code HttpConnection} how many bytes have arrived, before they are decoded into a request. */
     private static final class Arrival extends ChannelInboundHandlerAdapter {
         private final HttpConnection requests;
 

@@ -15,11 +15,12 @@ import java.util.concurrent.TimeUnit;
 /**
  * Performs a lingering close of a connection whose client may still be sending. Closing with unread input would make
  * the kernel reset the connection, and the client would lose the response. The server therefore shuts down its output
- * and discards input until the client closes, for at most 1 second and {@link #MAX_BYTES} bytes.
+ * and discards input until the client closes. The server waits at most 1 second, and discards at most
+ * {@link #MAX_BYTES} bytes.
  */
 final class LingeringClose extends ChannelInboundHandlerAdapter {
     private static final long TIMEOUT_SECONDS = 1;
-    /** The limit in raw network bytes. Discarded input is not decrypted. */
+    /** The maximum amount of input to discard. Counts raw network bytes, because discarded input is not decrypted. */
     private static final long MAX_BYTES = 4 << 20;
 
     private long dropped;
@@ -55,7 +56,10 @@ final class LingeringClose extends ChannelInboundHandlerAdapter {
         }
     }
 
-    /** Swallows the event, because decoders that received nothing would request another read and undo the pause. */
+    /**
+     * Does not forward the read-complete event. The decoders later in the pipeline have received no input. If they got
+     * the event, they would request another read, even while reading is paused.
+     */
     @Override
     public void channelReadComplete(ChannelHandlerContext context) {}
 }

@@ -29,8 +29,8 @@ public interface RequestBody {
     default void writable() {}
 
     /**
-     * Returns true if the body must arrive completely within a timeout, or false if it is streamed for as long as the
-     * response lasts.
+     * Returns true if the whole body must arrive within a timeout. Returns false if the client may keep streaming the
+     * body for as long as the response lasts.
      */
     default boolean isBounded() {
         return true;

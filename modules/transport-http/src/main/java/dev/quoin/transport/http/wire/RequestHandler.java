@@ -4,8 +4,8 @@ package dev.quoin.transport.http.wire;
 @FunctionalInterface
 public interface RequestHandler {
     /**
-     * Starts handling a request whose headers have arrived. The handler responds through the exchange, now or later, on
-     * its event loop.
+     * Starts handling a request whose headers have arrived. The handler may respond now or later. It responds through
+     * the exchange, on the connection's event loop.
      */
     RequestBody begin(Exchange exchange);
 }

@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param key the path; empty for the root
  * @param value the value, or null for a directory or a deleted node
- * @param expires the expiry time in epoch milliseconds; 0 for never
+ * @param expires the expiry time in epoch milliseconds, or 0 if the node never expires
  * @param nodes the children, added while the response is built
  */
 public record ShownNode(

@@ -13,8 +13,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Authenticates the user name and password that v2 clients send with every request. A login is deliberately expensive,
- * so its token is reused until it is refused.
+ * Authenticates the user name and password that v2 clients send with every request. Checking a password is deliberately
+ * expensive, so the token from one login is reused until the v3 API rejects it.
  */
 public final class LogIns {
     private static final int MAX_TOKENS = 1000;

@@ -13,8 +13,9 @@ import java.util.Locale;
 import java.util.function.Function;
 
 /**
- * Modifies nodes with optimistic concurrency: reads the path, applies etcd v2's rules, and writes in a transaction that
- * succeeds only if the nodes read are unchanged. Retries on conflict.
+ * Modifies nodes with optimistic concurrency. Each change reads the nodes on the path, applies etcd v2's rules, and
+ * writes the result in a transaction. The transaction succeeds only if those nodes have not changed since the read. On
+ * a conflict, the change is retried.
  */
 public final class Changes {
     private static final int ATTEMPTS = 100;
@@ -27,7 +28,7 @@ public final class Changes {
         this.paths = paths;
     }
 
-    /** PUT: sets, creates, updates, or compares and swaps. */
+    /** Handles a PUT request, which is a set, create, update or compare-and-swap. */
     public Event put(Api api, WriteRequest writeRequest) {
         Boolean exists = writeRequest.prevExist();
         if (exists != null && !exists) {
@@ -42,7 +43,10 @@ public final class Changes {
                 snapshot -> exists == null ? Write.set(snapshot, writeRequest) : update(api, snapshot, writeRequest));
     }
 
-    /** Plans an update. The contents of a directory expire with it, so they must follow a change of its TTL. */
+    /**
+     * Plans an update. The contents of a directory expire with the directory. If the update changes a directory's TTL,
+     * it must therefore also rewrite the directory's contents.
+     */
     private Write update(Api api, PathSnapshot snapshot, WriteRequest writeRequest) {
         Write write = Write.update(snapshot, writeRequest);
         Node node = snapshot.existing();
@@ -52,7 +56,10 @@ public final class Changes {
         return write;
     }
 
-    /** POST: creates an in-order node, whose name sorts after the earlier ones in its directory. */
+    /**
+     * Handles a POST request by creating an in-order node. The new node's name sorts after the names of all earlier
+     * nodes in the directory.
+     */
     public Event append(Api api, WriteRequest writeRequest) {
         String directory = writeRequest.path().equals(Paths.ROOT) ? "" : writeRequest.path();
         for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
@@ -91,7 +98,7 @@ public final class Changes {
         return V2Error.request(V2Error.RAFT_INTERNAL, path + " has too many concurrent modifications");
     }
 
-    /** DELETE: deletes, or compares and deletes. */
+    /** Handles a DELETE request, which is a delete or a compare-and-delete. */
     public Event delete(Api api, WriteRequest writeRequest) {
         for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
             PathSnapshot snapshot = tree.snapshot(api, writeRequest.path(), true);

@@ -5,11 +5,21 @@ import java.nio.charset.StandardCharsets;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The stored value of a key: a header line, then the node's value. The header fields are {@code v2}, the kind
- * ({@code f} or {@code d}), the action that wrote it, the creation revision (0 if this write created the node), the
- * expiry time in epoch milliseconds (0 for never), and {@code quiet} or {@code loud}.
+ * The stored value of a key: a header line, followed by the node's value.
  *
- * @param quiet true if watchers are not notified, as for an implicitly created directory or a TTL refresh
+ * <p>The header has these fields:
+ *
+ * <ol>
+ *   <li>The marker {@code v2}.
+ *   <li>The kind: {@code f} for a file, or {@code d} for a directory.
+ *   <li>The action that wrote the value.
+ *   <li>The creation revision, or 0 if this write created the node.
+ *   <li>The expiry time in epoch milliseconds, or 0 if the node never expires.
+ *   <li>The word {@code quiet} or {@code loud}.
+ * </ol>
+ *
+ * @param quiet true if watchers are not notified of the write, for example for an implicitly created directory or a TTL
+ *     refresh
  */
 record Entry(boolean dir, String action, long created, long expires, boolean quiet, String value) {
     private static final String MARK = "v2";

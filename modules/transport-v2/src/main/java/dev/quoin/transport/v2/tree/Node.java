@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * A file or directory as it is stored.
  *
- * @param lease the lease that expires it, or 0 for none
+ * @param lease the lease whose expiry deletes the node, or 0 for none
  */
 record Node(String path, Entry entry, long modified, long lease) {
     static @Nullable Node of(Paths paths, KeyValue stored) {

@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  * A snapshot of a path and its ancestor directories at one revision.
  *
  * @param steps the ancestor paths from the top down, then the path itself
- * @param nodes the nodes of the steps that exist
+ * @param nodes the existing nodes at the paths in {@code steps}, keyed by path
  */
 record PathSnapshot(Paths paths, String path, List<String> steps, Map<String, Node> nodes, long revision) {
     /** Returns the node at the path, or null if there is none. */
@@ -20,9 +20,10 @@ record PathSnapshot(Paths paths, String path, List<String> steps, Map<String, No
     }
 
     /**
-     * Returns the node at the path, which must exist.
+     * Returns the node at the path. The node must exist.
      *
-     * @throws V2Error for the first step that is missing or is not a directory
+     * @throws V2Error if the node or an ancestor is missing, or if an ancestor is not a directory. The error names the
+     *     topmost path that has such a problem
      */
     Node existing() {
         for (String step : steps) {
@@ -81,7 +82,10 @@ record PathSnapshot(Paths paths, String path, List<String> steps, Map<String, No
         return nearest;
     }
 
-    /** Returns comparisons that hold if no step has changed. */
+    /**
+     * Returns transaction comparisons that are true if neither the node nor any ancestor has changed since this
+     * snapshot.
+     */
     List<Compare> unchanged() {
         return steps.stream().map(this::unchanged).toList();
     }

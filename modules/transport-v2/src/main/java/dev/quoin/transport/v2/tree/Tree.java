@@ -19,7 +19,10 @@ import java.util.Map;
 
 /** Reads nodes. A path and its ancestors are read at one revision. */
 public final class Tree {
-    /** The maximum path depth, which must fit the default limit on operations per transaction. */
+    /**
+     * The maximum path depth. Each level takes one operation in a transaction, so the depth must stay within the
+     * default limit on operations per transaction.
+     */
     private static final int MAX_DEPTH = 120;
     /** The maximum number of nodes in a listing. A larger response would be of no practical use. */
     private static final int MAX_NODES = 100_000;
@@ -79,7 +82,10 @@ public final class Tree {
         return new Event("get", top, null, snapshot.revision());
     }
 
-    /** Adds a directory's contents at the same revision. Keys are sorted, so a directory precedes its contents. */
+    /**
+     * Adds the contents of a directory, read at {@code revision}, to {@code top}. Keys are sorted, so each subdirectory
+     * is seen before its contents.
+     */
     private void fill(Api api, String path, ShownNode top, boolean recursive, long revision) {
         Map<String, ShownNode> dirs = new HashMap<>(Map.of(path, top));
         for (Node node : below(api, path, revision)) {

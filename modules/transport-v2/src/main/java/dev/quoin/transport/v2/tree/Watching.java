@@ -12,7 +12,10 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** Waits for the next change of a node or its contents. One revision is one change, however many keys it touched. */
+/**
+ * Waits for the next change to a node or its contents. Each revision counts as one change, even if it modified many
+ * keys.
+ */
 public final class Watching {
     /** The watch timeout, as in etcd. The client then retries. */
     private static final long TIMEOUT_MILLIS = TimeUnit.MINUTES.toMillis(5);
@@ -71,8 +74,9 @@ public final class Watching {
     }
 
     /**
-     * Picks the event to report for one revision: the key whose write was not quiet, or else the first deleted key,
-     * which contains the others.
+     * Picks the event to report for one revision. If the revision has a put that is not marked as quiet, reports that
+     * put. If it has no such put, reports the deletion of the first key, because any other deleted keys are descendants
+     * of that key.
      */
     private @Nullable Event eventToReport(String path, List<dev.quoin.protocol.mvcc.Event> change) {
         Event deleted = null;
@@ -99,7 +103,8 @@ public final class Watching {
     }
 
     /**
-     * Returns true for the path and its visible descendants. The key range also covers siblings such as {@code /a-b}.
+     * Returns true if {@code changed} is {@code path} or one of its visible descendants. The check is needed because
+     * the watched key range for {@code /a} also covers siblings such as {@code /a-b}.
      */
     private static boolean isWithin(String path, String changed) {
         if (changed.equals(path)) {

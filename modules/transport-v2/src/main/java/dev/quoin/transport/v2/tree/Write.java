@@ -123,7 +123,7 @@ final class Write {
         conditions.add(condition);
     }
 
-    /** Includes the descendants that have no TTL of their own in this write. */
+    /** Extends this write to the descendants that have no TTL of their own. */
     void take(List<Node> below, Paths paths) {
         below.stream().filter(node -> node.entry().expires() == 0).forEach(along::add);
         if (along.size() > MAX_DESCENDANTS) {
@@ -170,8 +170,9 @@ final class Write {
     }
 
     /**
-     * Returns a new lease for the node's TTL, or the lease of an ancestor that expires earlier, or 0. The contents of a
-     * directory expire with it.
+     * Returns the lease to attach to the node, or 0 if the node never expires. The contents of a directory expire with
+     * the directory. If an ancestor expires before the node would, this method therefore returns the ancestor's lease.
+     * If the node expires first, it returns a new lease for the node's TTL.
      */
     private long lease(Api api) {
         Node ending = snapshot.firstExpiringAncestor();

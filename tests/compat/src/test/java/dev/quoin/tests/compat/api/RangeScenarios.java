@@ -245,7 +245,7 @@ final class RangeScenarios {
         return RangeRequest.newBuilder().setKey(bytes(key));
     }
 
-    /** All keys with a prefix that ends in a slash. */
+    /** Returns a request for all keys with the given prefix, which must end in a slash. */
     static RangeRequest.Builder prefix(String prefix) {
         return range(prefix).setRangeEnd(bytes(prefix.substring(0, prefix.length() - 1) + "0"));
     }

@@ -30,8 +30,8 @@ public final class Texts {
     }
 
     /**
-     * Replaces the version, sizes and log indexes with constants, and normalizes alarm spacing, which varies by etcd
-     * version.
+     * Replaces the version, sizes and log indexes with constants. Also normalizes the spaces in alarm messages, because
+     * the spacing varies by etcd version.
      */
     private static StatusResponse normal(StatusResponse status) {
         StatusResponse.Builder normal = status.toBuilder().clearErrors();

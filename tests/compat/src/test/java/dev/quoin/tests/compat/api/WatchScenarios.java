@@ -154,7 +154,10 @@ final class WatchScenarios {
         }
     }
 
-    /** Including their previous values, the events of the second revision exceed the maximum message size. */
+    /**
+     * Tests watch fragments. If the events of the second transaction include the previous values, they exceed the
+     * maximum message size.
+     */
     private static void fragments(Conversation talk) {
         long first = talk.put("watch/fragment", ".") + 1;
         for (String letter : List.of("f", "g")) {

@@ -49,8 +49,8 @@ final class Api {
     }
 
     /**
-     * Maps each response field to a predicate for source code that calls an RPC returning it. That suffices because
-     * tests compare whole responses.
+     * Maps each response field to a predicate on source code. The predicate is true if the code calls an RPC whose
+     * response contains the field. Such a call is enough to cover the field, because tests compare whole responses.
      */
     Map<String, Predicate<String>> responseFields() {
         Map<String, Predicate<String>> all = new LinkedHashMap<>();

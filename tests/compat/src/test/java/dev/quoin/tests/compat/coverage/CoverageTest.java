@@ -13,7 +13,10 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
-/** Every RPC, every field and every flag that has an effect is used by a test. */
+/**
+ * Checks that every RPC and every field is used by at least one test. Checks the same for every flag that has an
+ * effect.
+ */
 class CoverageTest {
     private static final String ETCDS_FLAGS =
             "modules/server/src/test/resources/dev/quoin/server/config/etcd-flags.tsv";
@@ -42,7 +45,8 @@ class CoverageTest {
     @Test
     void everyEffectiveFlagIsTested() throws IOException {
         Set<String> names = new TreeSet<>(names(FIRST_WORD, ETCDS_FLAGS, "", ""));
-        // Plugin flags are tested in their own modules, where they have no prefix.
+        // Add only the member's own flags. Each plugin's module tests that plugin's flags, and those tests use the flag
+        // names without the prefix.
         names.addAll(names(FIRST_CELL, "docs/configuration.md", "### Member\n", "### Client ports"));
         names.removeAll(names(FIRST_CELL, "docs/compatibility.md", "<!-- flags:", "<!-- end of flags -->"));
         Map<String, Predicate<String>> flags = new TreeMap<>();

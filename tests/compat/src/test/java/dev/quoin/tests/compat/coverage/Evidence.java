@@ -11,7 +11,10 @@ import java.util.Map;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/** The source code of all tests. Each test's text includes the helper classes that it uses from its package. */
+/**
+ * The source code of all tests. If a test uses helper classes from its own package, their source counts as part of that
+ * test.
+ */
 final class Evidence {
     static final Path ROOT = Path.of("../..");
 

@@ -9,12 +9,13 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * An accepted difference between etcd and Quoin. Everything that is not in the table must match.
+ * An accepted difference between etcd and Quoin. The servers must match in everything that is not listed as an accepted
+ * difference.
  *
- * @param steps the steps that it applies to
- * @param notCompared a regular expression for the ignored part of the response; empty if the step is skipped because
- *     the stores would diverge
- * @param reason the justification
+ * @param steps the steps to which the difference applies
+ * @param notCompared a regular expression for the part of the response to ignore. If it is empty, the step is skipped
+ *     entirely, because running the step would make the two stores diverge
+ * @param reason why the difference is accepted
  */
 record AcceptedDifference(Which steps, String notCompared, String reason) {
 

@@ -9,7 +9,10 @@ import java.util.List;
  */
 record Difference(List<Step> steps, String expected, String actual) {
 
-    /** Returns the kind and method of the last step, to identify the same difference in another run. */
+    /**
+     * Returns the kind and method of the last step. These identify the difference, so that it can be recognized in
+     * another run.
+     */
     String about() {
         Step last = steps.getLast();
         return last.kind() + " " + last.method();

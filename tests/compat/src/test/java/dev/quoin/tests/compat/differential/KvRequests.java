@@ -64,8 +64,8 @@ final class KvRequests {
     }
 
     /**
-     * Returns a range sorted by key, for use in transactions. With other sort targets, etcd orders ties arbitrarily,
-     * which is hard to normalize inside a transaction.
+     * Returns a range request that sorts by key, for use in transactions. With other sort targets, etcd returns tied
+     * keys in an arbitrary order. That order is hard to normalize inside a transaction's response.
      */
     RangeRequest sortedByKey(long head) {
         return range(head).toBuilder().clearSortTarget().build();

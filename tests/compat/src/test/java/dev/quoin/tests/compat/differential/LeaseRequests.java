@@ -7,7 +7,10 @@ import dev.quoin.protocol.rpc.LeaseLeasesRequest;
 import dev.quoin.protocol.rpc.LeaseRevokeRequest;
 import dev.quoin.protocol.rpc.LeaseTimeToLiveRequest;
 
-/** Generates lease requests. Long-lived leases have widely spaced TTLs, because leases are listed by remaining time. */
+/**
+ * Generates lease requests. A server lists leases in order of their remaining time. To keep that order the same on both
+ * servers, the TTLs of long-lived leases are far apart.
+ */
 final class LeaseRequests {
 
     private static final long ENDS_SOON = 90;
@@ -53,7 +56,8 @@ final class LeaseRequests {
     }
 
     /**
-     * Returns a TTL that does not expire during the test, because the two servers would expire it at different times.
+     * Returns a TTL long enough that the lease does not expire during the test. If the lease did expire, it would
+     * expire at a different time on each server.
      */
     private long ttl(long id) {
         long any = anyTtl(id);

@@ -5,7 +5,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 
-/** Removes steps as long as the servers still differ at the same kind of step. */
+/**
+ * Shrinks a failing sequence of steps. Keeps removing steps as long as the servers still differ at the same kind of
+ * step.
+ */
 final class Minimizer {
 
     private final Function<List<Step>, Optional<Difference>> replay;

@@ -8,7 +8,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 
-/** Transactions that put a key and delete it too. */
+/** Detects transactions that both put and delete the same key. */
 final class Overlap {
 
     private static final Comparator<ByteString> ORDER = ByteString.unsignedLexicographicalComparator();

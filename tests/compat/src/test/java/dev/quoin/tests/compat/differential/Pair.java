@@ -27,10 +27,13 @@ final class Pair implements AutoCloseable {
 
     private static final int STREAMS = 3;
 
-    /** The number of streams on which all events arrive before a progress response. See {@link WatchRequests}. */
+    /**
+     * The number of ordered watch streams. On an ordered stream, a progress response proves that all earlier events
+     * have arrived. {@link WatchRequests} explains why the last stream gives no such proof.
+     */
     private static final int ORDERED_STREAMS = 2;
 
-    /** An error begins with its code. */
+    /** Matches the status code at the start of an error result. */
     private static final Pattern REFUSED = Pattern.compile("[A-Z_]+: ");
 
     private static final long TIMEOUT_NANOS = 5_000_000_000L;
@@ -46,7 +49,10 @@ final class Pair implements AutoCloseable {
     private final Set<EtcdMethods> notServed = EnumSet.noneOf(EtcdMethods.class);
     private final Set<Long> compactions = new HashSet<>();
 
-    /** Streams on which etcd no longer reports progress. Progress requests are skipped until they are reopened. */
+    /**
+     * The streams on which etcd no longer reports progress. No progress requests are sent on such a stream until it is
+     * reopened.
+     */
     private final Set<Integer> silent = new HashSet<>();
 
     private long compacted = -1;
@@ -100,8 +106,8 @@ final class Pair implements AutoCloseable {
     }
 
     /**
-     * Returns true if the step may end a watch. Pending events must be delivered first, or the result depends on
-     * timing.
+     * Returns true if the step may end a watch. Pending events must be delivered before such a step runs. If they were
+     * still pending, timing would decide which of them the watch receives.
      */
     private static boolean endsWatches(Step step) {
         return step.method() == EtcdMethods.KV_COMPACT
@@ -125,8 +131,9 @@ final class Pair implements AutoCloseable {
     }
 
     /**
-     * Updates the tracked state after a successful step. A watch that starts before the compacted revision is canceled
-     * asynchronously, so this waits for the cancellation before the next step.
+     * Updates the tracked state after a successful step. If the step created a watch that starts before the compacted
+     * revision, the servers cancel that watch asynchronously. This method waits for the cancellation, so that the next
+     * step runs after it.
      */
     private void follow(Step step) {
         if (step.kind() == Step.Kind.REOPEN) {

@@ -55,7 +55,7 @@ final class RandomValues {
         return choices[random.nextInt(choices.length)];
     }
 
-    /** A key, rarely an empty one. */
+    /** Returns a random key, which is occasionally empty. */
     ByteString key() {
         return chance(60) ? ByteString.EMPTY : KEYS.get(random.nextInt(KEYS.size()));
     }

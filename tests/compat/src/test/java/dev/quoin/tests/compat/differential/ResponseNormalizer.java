@@ -55,7 +55,10 @@ final class ResponseNormalizer {
                 .build();
     }
 
-    /** Sorts the keys. With a limit it drops them, because the choice among tied keys is not guaranteed either. */
+    /**
+     * Sorts the returned keys. If the request has a limit, removes the keys instead. The limit may cut through a group
+     * of keys that tie in the sort order, and each server may then return different keys from that group.
+     */
     private static Message sorted(RangeRequest request, RangeResponse range) {
         RangeResponse.Builder sorted = range.toBuilder().clearKvs();
         return request.getLimit() > 0

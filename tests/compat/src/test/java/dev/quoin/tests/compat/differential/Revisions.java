@@ -6,7 +6,8 @@ import com.google.protobuf.Message;
 import java.util.List;
 
 /**
- * Shifts the revisions in a request relative to the current revision, and reads the current revision from a response.
+ * Handles the revisions in requests and responses. A request is generated for one store revision, but may later run at
+ * another. This class shifts the revisions in such a request. It also reads the current revision from a response.
  */
 final class Revisions {
 

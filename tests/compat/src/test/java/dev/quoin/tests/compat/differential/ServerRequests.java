@@ -48,7 +48,9 @@ final class ServerRequests {
                 head);
     }
 
-    /** Returns an alarm request for another member ID, because the member's own alarms may clear automatically. */
+    /**
+     * Returns an alarm request that does not name this member's ID. The member may clear its own alarms automatically.
+     */
     private AlarmRequest alarm() {
         return AlarmRequest.newBuilder()
                 .setActionValue(dice.chance(10) ? 9 : dice.below(3))

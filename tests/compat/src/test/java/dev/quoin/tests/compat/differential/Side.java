@@ -110,7 +110,10 @@ final class Side implements AutoCloseable {
         }
     }
 
-    /** Grants a lease with a server-chosen ID, and revokes it at once because the two servers choose different IDs. */
+    /**
+     * Grants a lease and lets the server choose its ID. The two servers choose different IDs, so this method revokes
+     * the lease at once.
+     */
     private String namelessLease(LeaseGrantRequest request) {
         LeaseGrantResponse granted = client.call(EtcdMethods.LEASE_GRANT, request, LeaseGrantResponse.class);
         LeaseRevokeRequest revoke =

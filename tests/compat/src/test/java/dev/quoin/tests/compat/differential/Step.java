@@ -7,9 +7,9 @@ import dev.quoin.tests.compat.api.Texts;
 /**
  * One action that runs on both servers.
  *
- * @param stream the index of the watch stream that it uses
- * @param head the current revision when the step was generated; if it runs at another revision, its revisions are
- *     shifted
+ * @param stream the index of the watch stream that the step uses
+ * @param head the store's revision when the step was generated; if the step runs at a different revision, the revisions
+ *     in its request are shifted accordingly
  */
 record Step(Kind kind, EtcdMethods method, int stream, Message request, long head) {
 

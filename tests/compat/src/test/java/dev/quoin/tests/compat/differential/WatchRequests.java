@@ -5,9 +5,9 @@ import dev.quoin.protocol.rpc.WatchCreateRequest;
 import dev.quoin.protocol.rpc.WatchRequest;
 
 /**
- * Generates watch requests on three streams. Watches that start at a future or compacted revision use a separate
- * stream. etcd reports no progress on a stream while a watch waits for a future revision, and never again after a watch
- * has started at a compacted revision.
+ * Generates watch requests on three streams. One stream is reserved for watches that start at a future or compacted
+ * revision, because such watches stop etcd's progress reports on their stream. A watch at a future revision stops the
+ * reports until the store reaches that revision. A watch at a compacted revision stops them permanently.
  */
 final class WatchRequests {
 
@@ -62,7 +62,8 @@ final class WatchRequests {
         long start = create.getStartRevision();
         int stream = start > head || start != 0 && start < compacted ? APART : dice.below(APART);
         if (stream == APART) {
-            // After a compaction ends a watch, etcd reserves its ID until the client cancels it.
+            // Let the server choose the watch ID. After a compaction ends a watch, etcd keeps that watch's ID reserved
+            // until the client cancels the watch.
             create.clearWatchId();
         }
         return Step.onStream(

@@ -25,7 +25,7 @@ import java.util.function.BooleanSupplier;
  */
 final class WatchStream implements StreamObserver<Message>, AutoCloseable {
 
-    /** The prefix of the result of {@link #progress} if the server reported none. */
+    /** The prefix of the result that {@link #progress} returns if the server reported no progress. */
     static final String NO_PROGRESS = "no progress ";
 
     private static final long TIMEOUT_MILLIS = 5_000;
@@ -111,8 +111,8 @@ final class WatchStream implements StreamObserver<Message>, AutoCloseable {
     }
 
     /**
-     * Records the end of a watch once. etcd sends a second response if the client cancels a watch that a compaction
-     * ended.
+     * Records the end of a watch, unless the end is already recorded. etcd reports the end twice if the client cancels
+     * a watch that a compaction has already ended.
      */
     private void ended(WatchResponse response) {
         if (alive.remove(response.getWatchId())) {

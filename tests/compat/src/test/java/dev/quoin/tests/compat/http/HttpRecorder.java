@@ -26,7 +26,10 @@ final class HttpRecorder implements AutoCloseable {
     private static final Pattern DIFFERS = Pattern.compile(
             "\"(cluster_id|member_id|raft_term|leader|raftIndex|raftTerm|raftAppliedIndex|dbSize|dbSizeInUse)\":\"[0-9]+\"");
 
-    /** Matches the hash of the whole store, which differs because Quoin's storage format is not etcd's. */
+    /**
+     * Matches the hash of the whole store. This hash differs between the servers, because Quoin and etcd have different
+     * storage formats.
+     */
     private static final Pattern STORE_HASH = Pattern.compile("\"hash\":[0-9]+}");
 
     private static final Pattern SPACE = Pattern.compile("([\"}\\]0-9el][,:]) (?=[\"{\\[0-9tf-])");
@@ -60,7 +63,7 @@ final class HttpRecorder implements AutoCloseable {
         note("POST /v3/" + path + " " + json, lines);
     }
 
-    /** Any other request. */
+    /** Sends a request without a body to any path, and records the response. */
     void ask(String method, String path, String... headers) {
         note(method + " " + path + " " + String.join(" ", headers), request(path, method, "", headers));
     }
@@ -129,8 +132,8 @@ final class HttpRecorder implements AutoCloseable {
     }
 
     /**
-     * Removes the spaces that Go's JSON library adds after commas and colons in some builds to keep clients from
-     * relying on its format.
+     * Removes spaces after commas and colons. In some builds, Go's JSON library adds these spaces on purpose, so that
+     * clients do not rely on its exact format.
      */
     private static String compact(String json) {
         return json.startsWith("{") ? SPACE.matcher(json).replaceAll("$1") : json;

@@ -150,7 +150,8 @@ class KubernetesIT {
     }
 
     /**
-     * Lists, then watches from the list's revision. Progress responses report the watch's revision without an event.
+     * Lists the objects, and then watches from the list's revision. Also checks that a progress response advances the
+     * watch's revision even if the watch has received no event.
      */
     private static void watched(ApiserverStorage storage, ApiClient client) {
         ApiserverStorage.Page list = storage.page(PODS, bytes(PODS), 0, 1);
@@ -193,7 +194,7 @@ class KubernetesIT {
                 .satisfies(kv -> assertThat(kv.getVersion()).isEqualTo(1));
     }
 
-    /** Kubernetes attaches many events to one lease. */
+    /** Attaches many objects to one lease, as Kubernetes does with its Event objects. */
     private static void leased(ApiserverStorage storage, ApiClient client) {
         long lease = storage.lease(3600);
         for (int i = 0; i < 10; i++) {
@@ -213,7 +214,10 @@ class KubernetesIT {
         assertThat(storage.count("/registry/events/")).isZero();
     }
 
-    /** Only one of two competing API servers compacts. Afterwards, reads and watches at older revisions fail. */
+    /**
+     * Checks that only one of two competing API servers gets to compact, and that reads and watches at older revisions
+     * then fail.
+     */
     private static void compacted(ApiserverStorage storage, ApiClient client, List<Long> revisions) {
         assertThat(storage.takeCompaction(0, 0).getSucceeded()).isTrue();
         long compactAt = storage.get(pod(7)).getHeader().getRevision();

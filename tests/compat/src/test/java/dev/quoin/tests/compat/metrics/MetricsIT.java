@@ -38,8 +38,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Checks that etcd and Quoin clusters expose the same metrics after the same workload, except for those listed in
- * docs/compatibility.md.
+ * Runs the same workload on an etcd cluster and on a Quoin cluster, and checks that both expose the same metrics. The
+ * metrics that docs/compatibility.md lists are exempt.
  */
 class MetricsIT {
     private static final String DOCUMENT = "../../docs/compatibility.md";
@@ -52,7 +52,8 @@ class MetricsIT {
             Pattern.compile("\\b(etcd|grpc_server|jvm|process|promhttp|quoin)(_[a-z]+)+\\b");
 
     /**
-     * Metrics that the dashboards and alerts of etcd and kube-prometheus use. They must be nonzero after the workload.
+     * The metrics that appear in the dashboards and alerts of etcd and kube-prometheus. Each of these metrics must be
+     * nonzero after the workload.
      */
     private static final List<String> READ_BY_DASHBOARDS = List.of(
             "etcd_disk_backend_commit_duration_seconds",
@@ -115,7 +116,10 @@ class MetricsIT {
         assertThat(shown).isEqualTo(expected);
     }
 
-    /** Returns the metrics that the dashboard and alerts in deploy/ use, except those that require TLS certificates. */
+    /**
+     * Returns the metrics that appear in the dashboard and alerts under deploy/. Omits the metrics that exist only with
+     * TLS certificates.
+     */
     private static Set<String> readByOurs() throws IOException {
         Set<String> names = new TreeSet<>();
         for (String file : List.of("dashboard.json", "alerts.yaml")) {

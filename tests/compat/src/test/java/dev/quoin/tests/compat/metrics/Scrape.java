@@ -60,7 +60,7 @@ final class Scrape {
         return types.keySet();
     }
 
-    /** Type, labels and help, to be compared. */
+    /** Returns the type, label names and help text of a metric as one string, for comparison. */
     String shape(String name) {
         return types.get(name) + " " + labels.getOrDefault(name, Set.of()) + " " + help.get(name);
     }

@@ -73,7 +73,7 @@ record Members(Map<String, Node> nodes) {
         }
     }
 
-    /** Writes entries, so that the start of the log is truncated. */
+    /** Writes the given number of entries, to make the members compact the start of their logs. */
     void fill(int entries) {
         try (ApiClient client = client(nodes.keySet().iterator().next())) {
             for (int i = 0; i < entries; i += AT_ONCE) {

@@ -36,7 +36,7 @@ final class MixedCluster implements AutoCloseable {
     private boolean encrypted;
     private boolean sharedClientUrl;
     private int directories;
-    /** The etcd version, in the format of {@code quoinutl export}. */
+    /** The etcd version, in the form that {@code quoinutl export --etcd-version} accepts. */
     private String version = "3.7";
 
     MixedCluster(Path folder, ServerProgram etcd) {
@@ -55,8 +55,8 @@ final class MixedCluster implements AutoCloseable {
     }
 
     /**
-     * Bootstraps a cluster. Names that start with q run Quoin, and names that start with n run the newest available
-     * etcd.
+     * Bootstraps a cluster. A member whose name starts with {@code q} runs Quoin, and one whose name starts with
+     * {@code n} runs the newest available etcd.
      */
     void bootstrap(String... names) {
         for (String name : names) {
@@ -150,7 +150,7 @@ final class MixedCluster implements AutoCloseable {
         migrate(name, toQuoin, () -> {});
     }
 
-    /** Migrates a member, and runs {@code meanwhile} before the other program starts. */
+    /** Migrates a member to the other program. Runs {@code meanwhile} while the member is stopped. */
     void migrate(String name, boolean toQuoin, Runnable meanwhile) {
         nodes.get(name).terminate();
         Path from = data.get(name);
@@ -198,7 +198,7 @@ final class MixedCluster implements AutoCloseable {
         return words;
     }
 
-    /** Runs a command on all members, and returns what it has printed. */
+    /** Runs a quoinctl command with all members as its endpoints, and returns its output. */
     String quoinctl(String... arguments) {
         return new Command(words(endpoints(), arguments))
                 .run("", TIMEOUT)

@@ -52,7 +52,7 @@ class MixedClusterIT {
         cluster.members().putThroughAll("before");
         assertThat(cluster.quoinctl("migrate-cluster", "--check")).contains("quoinutl import --from-etcd");
         cluster.members().lead("e3");
-        // The migrate-cluster command must keep running while its endpoint's member is replaced.
+        // The migrate-cluster command is connected to e1, and must keep running while e1 itself is replaced.
         try (BackgroundCommand guide = cluster.quoinctlAt("e1", "migrate-cluster", "--command-timeout=30s")) {
             for (String member : List.of("e1", "e2", "e3")) {
                 awaitLine(guide, "On the machine of " + member);
@@ -67,7 +67,8 @@ class MixedClusterIT {
         // The members now use Quoin's own peer protocol, with the same data.
         cluster.restart("e1");
         cluster.members().putThroughAll("started again");
-        // An older etcd does not support the current cluster version, and catches up from a snapshot.
+        // Roll e2 back under difficult conditions. The cluster version is now 3.7, which an older etcd does not
+        // support. The others also compact their logs while e2 is stopped, so it must catch up from a snapshot.
         Members.until(
                 "they agree on 3.7",
                 () -> cluster.members().status("e1").getStorageVersion().startsWith("3.7"));
@@ -88,7 +89,10 @@ class MixedClusterIT {
         cluster.members().putThroughAll("without an etcd");
     }
 
-    /** As in etcd, a member cannot join a cluster with a higher version. An all-Quoin cluster has version 3.7. */
+    /**
+     * As in etcd, a member cannot join a cluster whose version is higher than its own. An all-Quoin cluster has version
+     * 3.7.
+     */
     @Test
     void etcdMemberJoinsAndLeadsQuoinCluster() {
         cluster.encrypt();

@@ -24,7 +24,10 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Members of an etcd cluster that was restored with etcdutl, or forced to one member, can be imported. */
+/**
+ * Checks that Quoin can import the members of a recovered etcd cluster. The cluster was either restored with etcdutl or
+ * forcibly reduced to one member.
+ */
 class RestoredClusterIT {
     private static final List<String> ALL = List.of("m1", "m2", "m3");
     private static final String TOKEN = "tests";
@@ -138,7 +141,7 @@ class RestoredClusterIT {
         assertThat(result.errors()).contains("the members disagree on the membership");
     }
 
-    /** Saves a snapshot of a one-member etcd cluster. Its member ID follows from the ports. */
+    /** Saves a snapshot of a one-member etcd cluster. The member's ID is derived from the given ports. */
     private void backUp(Ports at) {
         try (Node single = NodeSpec.on(at, peer.server(), newDirectory()).start()) {
             Members source = new Members(Map.of("source", single));

@@ -30,9 +30,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Tests a large snapshot with a 256 MB heap; use {@code -Dquoin.move.megabytes=2048} for 2 GB. While the snapshot is
- * sent under write load, the member's memory must grow by less than 128 MB. The snapshot is restored with the same heap
- * and must have the server's hash.
+ * Tests saving and restoring a large snapshot on a member that has a 256 MB heap. The member sends the snapshot under
+ * write load, and its memory use must grow by less than 128 MB during the transfer. The test then restores the snapshot
+ * with the same heap size. The restored data must have the same hash as the original.
+ * {@code -Dquoin.move.megabytes=2048} raises the data size to 2 GB.
  */
 class BigMoveIT {
     private static final int MEGABYTES = Integer.getInteger("quoin.move.megabytes", 32);
@@ -60,7 +61,7 @@ class BigMoveIT {
                 ApiClient client = node.client()) {
             put(client, MEGABYTES * ((1 << 20) / VALUE), "filling");
             revision = hash(client, 0).getHashRevision();
-            // Reset the peak memory from the initial writes.
+            // Reset the process's peak memory counter, so that it excludes the initial writes.
             Files.writeString(Path.of("/proc/" + node.pid() + "/clear_refs"), "5");
             long before = megabytes(node, "VmRSS:");
             CompletableFuture<CommandResult> saving = CompletableFuture.supplyAsync(() -> save(peer.get(), node, file));

@@ -136,7 +136,7 @@ class EtcdMoveIT {
         same(goesOn(etcd(to).flag("--force-new-cluster", "true")), before);
     }
 
-    /** Versions of etcd before 3.7 read more files at startup. */
+    /** Versions of etcd before 3.7 read additional files at startup, so the export must create those files too. */
     @Test
     void exportsDataDirectoryToOlderEtcd() {
         assumeTrue(Peer.find().isPresent(), Peer.missing());
@@ -223,7 +223,10 @@ class EtcdMoveIT {
         return run(ServerProgram.underTest().executable().resolveSibling("quoinutl"), restoring(arguments));
     }
 
-    /** Adds flags to a restore command, so that the restored member matches the one that the test starts. */
+    /**
+     * Adds the member name, peer URL and cluster token to a restore command. The values are the same as those with
+     * which the test later starts the member.
+     */
     private List<String> restoring(String... arguments) {
         List<String> words = new ArrayList<>(List.of(arguments));
         if (words.contains("restore")) {

@@ -106,8 +106,8 @@ final class History {
     }
 
     /**
-     * Returns a transaction with several changes in one revision: a nested put, a nested delete and another put. The
-     * delete targets the first key if the server allows that.
+     * Returns a transaction with several changes in one revision: a nested put, a nested delete and another put. If the
+     * server allows it, the delete removes the key that the nested put wrote.
      */
     private TxnRequest txn() {
         PutRequest put = put(0);

@@ -37,8 +37,8 @@ final class Observed {
         lines.add("revision " + last + " compacted " + now.getCompactRevision());
         for (long revision = Math.max(1, now.getCompactRevision()); revision <= last; revision++) {
             keys(client, revision, lines);
-            // Skip the compacted revision: until it restarts, etcd caches a hash for it that includes the removed
-            // versions.
+            // Skip the compacted revision. Until etcd restarts, it returns a cached hash for that revision. The cached
+            // hash still includes the versions that the compaction removed.
             if (revision > now.getCompactRevision() && (revision % HASHED_EVERY == 0 || revision == last)) {
                 lines.add("hash at " + revision + ": "
                         + Integer.toUnsignedString(hash(client, revision).getHash()));

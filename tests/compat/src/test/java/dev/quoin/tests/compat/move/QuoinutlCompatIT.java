@@ -21,13 +21,16 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Runs the same commands on an etcd snapshot with etcd's etcdutl and with quoinutl invoked as etcdutl. Standard output
- * and exit codes must match. Standard error is ignored.
+ * Runs the same commands on an etcd snapshot with two tools: etcd's etcdutl, and quoinutl under the name etcdutl.
+ * Standard output and exit codes must match. Standard error is ignored.
  */
 class QuoinutlCompatIT {
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
-    /** SNAPSHOT, TEXT and NONE are files. DIR is the tool's own data directory, and NEW is one that does not exist. */
+    /**
+     * The commands to compare. SNAPSHOT, TEXT and NONE are placeholders for file paths. DIR stands for a data directory
+     * of the tool being run, and NEW for a directory that does not exist.
+     */
     private static final List<String> COMMANDS = List.of(
             "version",
             "version more words",

@@ -29,7 +29,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Checks that members rejoin their cluster after an export to etcd's format and an import back. */
+/** Checks that members rejoin their cluster after their data is exported to etcd's format and then imported again. */
 class RoundTripIT {
     private static final Duration TIMEOUT = Duration.ofMinutes(2);
     private static final int MEMBERS = 3;
@@ -177,7 +177,7 @@ class RoundTripIT {
         }
     }
 
-    /** Kills each member while the others keep running, so that its log is ahead of its store. */
+    /** Kills one member at a time while the others keep running. A kill leaves the member's log ahead of its store. */
     @Test
     void exportsAndImportsOneMemberAtATime() {
         launch("first");

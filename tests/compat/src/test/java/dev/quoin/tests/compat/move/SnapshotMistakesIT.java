@@ -20,8 +20,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Tests the errors for invalid snapshot files. Invoked as etcdutl, the tool uses etcd's messages. Otherwise it names
- * the file and the cause.
+ * Tests the errors for invalid snapshot files. When quoinutl is invoked as etcdutl, it prints etcd's messages. When it
+ * is invoked as quoinutl, its message names the file and the cause.
  */
 class SnapshotMistakesIT {
     private static final Duration TIMEOUT = Duration.ofSeconds(60);

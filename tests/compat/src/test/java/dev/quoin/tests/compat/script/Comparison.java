@@ -59,7 +59,7 @@ public final class Comparison {
                 + " the same, " + differences.size() + " different");
     }
 
-    /** Each difference with both sides. */
+    /** Returns a description of each difference, with the output of both servers. */
     public List<String> differences() {
         return List.copyOf(differences);
     }

@@ -52,8 +52,8 @@ final class Normalizer {
     }
 
     /**
-     * Replaces this ID with a name in later output. The ID is hexadecimal if it has at most 16 digits, otherwise
-     * decimal.
+     * Registers a name for an ID. In later output, the ID is replaced by that name. The ID is parsed as hexadecimal if
+     * it has at most 16 digits, and as decimal otherwise.
      */
     void name(String id, String name) {
         long number = Long.parseUnsignedLong(id, id.length() > 16 ? 10 : 16);

@@ -7,15 +7,17 @@ import java.util.List;
  * Reads a script. The first character of a line gives its type:
  *
  * <pre>
- * #  a remark
- * &gt; put a b          runs a command to its end
- * |  a line           its standard input; {@code |*129 x} is the line 129 times with {@code %} numbering it, {@code |@900} 900 letters
- * =  lease ([0-9a-f]+) captures the match from its output as $lease
- * ~2 watch a          runs a command until it has printed two lines
- * &amp;w watch -i         starts a command and calls it w
- * &lt;w watch a          types a line into w
- * ?w 3                waits until w has printed three lines
- * .w                  ends w
+ * #  text              a comment
+ * &gt; put a b            runs a command to completion
+ * |  text              adds a line to that command's standard input
+ * |*129 text           adds the line 129 times, replacing % with a counter
+ * |@900                adds a line of 900 letters
+ * =  lease ([0-9a-f]+) captures the match from that command's output as $lease
+ * ~2 watch a           runs a command until it has printed two lines
+ * &amp;w watch -i          starts a background command and names it w
+ * &lt;w watch a           types a line into w
+ * ?w 3                 waits until w has printed three lines
+ * .w                   stops w
  * </pre>
  */
 final class ScriptReader {

@@ -65,7 +65,10 @@ final class ScriptRun {
         note(step.title(), output(step, result), errors);
     }
 
-    /** Compares only the requested number of lines, because later output depends on when the command is stopped. */
+    /**
+     * Runs a command until it has printed the requested number of lines. Only those lines are compared, because any
+     * later output depends on when the command is stopped.
+     */
     private void runUntil(Step.RunUntil step) {
         try (BackgroundCommand command = etcdctl.background(filled(step.words()))) {
             command.output().awaitCount(step.lines(), TIMEOUT);

@@ -7,8 +7,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /**
- * A screen capture in docs/quoinctl.md, between {@code <!-- capture: name -->} and {@code <!-- end of name -->}.
- * {@code -Dquoin.page.write=true} rewrites it. Otherwise it must match the actual screen, ignoring numbers.
+ * A screen capture in docs/quoinctl.md, between {@code <!-- capture: name -->} and {@code <!-- end of name -->}. The
+ * capture must match the actual screen, except for numbers. With {@code -Dquoin.page.write=true}, the test rewrites the
+ * capture instead of comparing it.
  */
 record Capture(String name) {
     private static final boolean WRITE = Boolean.getBoolean("quoin.page.write");

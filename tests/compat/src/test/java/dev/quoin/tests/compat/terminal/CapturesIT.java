@@ -25,7 +25,10 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Tests quoinctl's terminal output on a three-member cluster against the captures in docs/quoinctl.md. */
+/**
+ * Runs quoinctl in a terminal against a three-member cluster, and compares the output with the captures in
+ * docs/quoinctl.md.
+ */
 class CapturesIT {
     private static final int COLUMNS = 118;
     private static final int ROWS = 24;
@@ -109,7 +112,8 @@ class CapturesIT {
     }
 
     /**
-     * The previous screen content is hidden while the command runs, and restored with the prompt below it afterwards.
+     * The previous screen content is hidden while the command runs. Afterwards, the content is restored and the prompt
+     * appears below it.
      */
     @Test
     void topRestoresScreenOnExit() throws Exception {

@@ -22,8 +22,8 @@ final class TerminalSession implements AutoCloseable {
     private static final long TIMEOUT_SECONDS = 30;
 
     /**
-     * The query for a terminal's keyboard protocol. It is filtered out, because the emulator would treat it as a cursor
-     * movement.
+     * The escape sequence that asks a terminal which keyboard protocol it uses. It is removed from the output, because
+     * the emulator would treat it as a cursor movement.
      */
     private static final String KEYBOARD_QUERY = "\u001b[?u";
 

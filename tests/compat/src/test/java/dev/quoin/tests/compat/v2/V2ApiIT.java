@@ -33,7 +33,7 @@ class V2ApiIT {
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
     private static final String PEER = System.getenv().getOrDefault("QUOIN_PEER_V2_BIN", "");
 
-    /** Method, path, and form. */
+    /** The requests to send. Each consists of a method, a path and an optional form body. */
     private static final List<String> REQUESTS = List.of(
             "GET /v2/keys",
             "GET /v2/keys/none",

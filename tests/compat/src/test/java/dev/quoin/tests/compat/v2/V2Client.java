@@ -42,7 +42,7 @@ final class V2Client {
         return JsonParser.parseString(answer.body()).getAsJsonObject();
     }
 
-    /** Status and body without indexes and times. */
+    /** Returns the status and body of a response, with indexes and times removed. */
     static String comparable(HttpResponse<String> answer) {
         String body = answer.body().startsWith("{") ? strip(json(answer)).toString() : answer.body();
         return answer.statusCode() + " "

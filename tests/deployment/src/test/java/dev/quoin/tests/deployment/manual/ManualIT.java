@@ -82,8 +82,9 @@ class ManualIT {
     }
 
     /**
-     * Starts three etcd members from the same settings, with other variable and directory names. EtcdExchangeIT covers
-     * the kubeadm section.
+     * Runs the migration page on three etcd members. To bootstrap those members, the test takes the commands from the
+     * cluster page and substitutes etcd's variable and directory names. The test skips the kubeadm section of the
+     * migration page, because EtcdExchangeIT covers that section.
      */
     @Test
     void migration() throws IOException {

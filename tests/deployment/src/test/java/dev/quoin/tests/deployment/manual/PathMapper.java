@@ -8,8 +8,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Maps the manual's addresses to free loopback ports, and each machine's root to a test directory. Mapping an already
- * mapped text does not change it.
+ * Maps the manual's addresses to free loopback ports, and each machine's root to a test directory. The mapping is
+ * idempotent: applying it to a text a second time changes nothing.
  */
 final class PathMapper {
     /** Matches only the manual's ports, which have four digits. Test ports have five. */

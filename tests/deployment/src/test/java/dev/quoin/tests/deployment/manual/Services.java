@@ -111,7 +111,8 @@ final class Services implements AutoCloseable {
             if (optional && !Files.exists(file)) {
                 continue;
             }
-            // Map the values that came from shell variables too, so that commands and the service agree.
+            // The file may contain values that were expanded from shell variables and are not mapped yet. Map them, so
+            // that the service uses the same addresses and paths as the commands.
             Files.writeString(file, pathMapper.on(machine, Files.readString(file)));
             for (String line : Files.readAllLines(file)) {
                 String[] variable = line.split("=", 2);

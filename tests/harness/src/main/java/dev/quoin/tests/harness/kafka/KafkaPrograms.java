@@ -5,8 +5,9 @@ import java.nio.file.Path;
 import java.util.Optional;
 
 /**
- * The Kafka server jars. They come from the directory in {@code -Dquoin.kafka}, such as a release's {@code libs}, or
- * from the test class path with the Maven profile {@code full}.
+ * The Kafka server jars. {@code -Dquoin.kafka} names their directory, such as the {@code libs} directory of a Kafka
+ * release. If that property is not set, the jars come from the test class path. They are on that class path only with
+ * the Maven profile {@code full}.
  *
  * @param classPath the Java class path for the server
  */

@@ -91,7 +91,7 @@ public final class ApiserverStorage {
                 .getCount();
     }
 
-    /** Returns one page of a list at a revision, or at the latest revision if it is 0. */
+    /** Returns one page of a list, read at {@code revision}. If {@code revision} is 0, reads at the latest revision. */
     public Page page(String prefix, ByteString from, long revision, int limit) {
         RangeResponse response = range(
                 from, prefix, RangeRequest.newBuilder().setRevision(revision).setLimit(limit));
@@ -122,7 +122,10 @@ public final class ApiserverStorage {
                 RangeResponse.class);
     }
 
-    /** Claims the next compaction. Among competing apiservers, the one that knows the key's current version wins. */
+    /**
+     * Claims the next compaction by updating {@code compact_rev_key}. The update succeeds only if {@code version} is
+     * that key's current version. If several apiservers compete, only one of them therefore succeeds.
+     */
     public TxnResponse takeCompaction(long version, long revision) {
         return client.call(
                 EtcdMethods.KV_TXN,

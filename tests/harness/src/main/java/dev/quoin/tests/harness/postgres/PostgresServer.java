@@ -8,8 +8,8 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A PostgreSQL primary or standby, by default on the loopback interface, with the database {@code postgres} and the
- * user {@link #USER}. Not thread-safe.
+ * A PostgreSQL primary or standby. By default, the server listens on the loopback interface. It has the database
+ * {@code postgres} and the user {@link #USER}. Not thread-safe.
  */
 public final class PostgresServer implements AutoCloseable {
     /** The superuser's name. */
@@ -79,9 +79,13 @@ public final class PostgresServer implements AutoCloseable {
         return standby.closeOnFailure(() -> standby.follow(this, name));
     }
 
-    /** Discards this server's data and starts it as a standby of another server. This server must be stopped. */
+    /**
+     * Discards this server's data, and starts this server as a standby of {@code primary}. This server must not be
+     * running.
+     */
     public void follow(PostgresServer primary, String name) {
-        // Copy under another name, or the primary would count the backup connection as its synchronous standby.
+        // Use a different application name for the copy. Otherwise the primary would count the backup connection as its
+        // synchronous standby.
         directory.copy(primary.connection("copy"));
         configure(Map.of("primary_conninfo", primary.connection(name)));
         start();
@@ -120,7 +124,8 @@ public final class PostgresServer implements AutoCloseable {
         BackgroundCommand running = process;
         if (running != null) {
             ProcessHandle.of(running.pid()).ifPresent(server -> {
-                // Child processes keep stderr open, and one that waits for a standby can outlive the server.
+                // Kill the child processes too. They keep stderr open, and a child that is waiting for a standby can
+                // outlive the server.
                 List<ProcessHandle> children = server.descendants().toList();
                 server.destroyForcibly();
                 children.forEach(ProcessHandle::destroyForcibly);

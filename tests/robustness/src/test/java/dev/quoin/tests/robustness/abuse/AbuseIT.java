@@ -32,9 +32,9 @@ import org.junit.jupiter.api.io.TempDir;
  * all attacks run together for a few seconds.
  *
  * <p>To measure each attack separately on an idle machine, prefix the command with {@code taskset -c 0} and add
- * {@code -Dquoin.abuse.seconds=10 -Dquoin.abuse.bar=2 -Dquoin.abuse.core=1}, which gives the attacker its own core.
- * Client p99 latency must then stay within twice the baseline, both during the attack and within 10 s after it. If an
- * attack exceeds the limit, the test repeats it twice and uses the median.
+ * {@code -Dquoin.abuse.seconds=10 -Dquoin.abuse.bar=2 -Dquoin.abuse.core=1}. The last option gives the attacker its own
+ * core. The clients' p99 latency must then stay within twice the baseline, both during the attack and within 10 s after
+ * it. If the latency exceeds that limit, the test runs the attack two more times and uses the median.
  *
  * <p>{@code -Dquoin.abuse.only=PING} selects a single attack.
  */
@@ -126,7 +126,9 @@ class AbuseIT {
                 .isLessThanOrEqualTo(BAR);
     }
 
-    /** Runs the attacks and returns the ratio of p99 latency during them to p99 latency before them. */
+    /**
+     * Runs the attacks, and returns the p99 latency during the attacks divided by the p99 latency before the attacks.
+     */
     private double attack(Node node, NormalClients neighbours, List<Attack> attacks, List<Target> targets)
             throws IOException {
         ProcessMemory memory = new ProcessMemory(node);

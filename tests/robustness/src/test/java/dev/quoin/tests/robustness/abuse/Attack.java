@@ -116,14 +116,14 @@ enum Attack {
             });
         }
     },
-    /** Floods SETTINGS frames, each of which requires an acknowledgment. */
+    /** Floods the server with SETTINGS frames, each of which it must acknowledge. */
     SETTINGS(4, 0) {
         @Override
         void once(Target target) throws IOException {
             always(target, new Frames().add(Frames.SETTINGS, 0, 0, new byte[] {0, 4, 0, 1, 0, 0}));
         }
     },
-    /** Floods PING frames, each of which requires an acknowledgment. */
+    /** Floods the server with PING frames, each of which it must acknowledge. */
     PING(4, 0) {
         @Override
         void once(Target target) throws IOException {

@@ -18,8 +18,8 @@ final class Attacker {
     private Attacker() {}
 
     /**
-     * Returns the command line that runs the attacks concurrently. The process has the lowest priority, because real
-     * attackers do not share the server's CPUs.
+     * Returns the command line of a process that runs the attacks concurrently. Real attackers do not use the server's
+     * CPUs. To approximate that, the process runs at the lowest priority.
      */
     static List<String> command(List<Attack> attacks, List<Target> targets) {
         List<String> words = new ArrayList<>();

@@ -29,8 +29,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Tests that a full audit log volume does not block requests. Dropped records are counted, and the count is logged when
- * space is available again.
+ * Tests that requests are still served if the volume that holds the audit log is full. The member counts the audit
+ * records that it drops, and logs the count when space is available again.
  */
 class FullAuditDiskIT {
     private static final Duration TIMEOUT = Duration.ofSeconds(60);

@@ -55,8 +55,9 @@ class FullDiskIT {
     }
 
     /**
-     * The second word selects the data on the small volume: {@code both}, {@code store}, {@code log}, or {@code sealed}
-     * for both with encryption.
+     * The parameter is a backend name followed by a layout. The layout selects which data is on the small volume:
+     * {@code store}, {@code log} or {@code both}. A fourth layout, {@code sealed}, is the same as {@code both} but
+     * enables encryption.
      */
     @ParameterizedTest
     @MethodSource("cases")
@@ -128,7 +129,8 @@ class FullDiskIT {
     }
 
     /**
-     * Writes through the log. Puts cannot fill its volume, because the log is trimmed once the store has the entries.
+     * Puts keys for the layout in which only the log is on the small volume. The puts cannot fill that volume, because
+     * the log is trimmed once the store has the entries.
      */
     private void fillLog(NodeSpec spec) {
         try (Node node = spec.start();

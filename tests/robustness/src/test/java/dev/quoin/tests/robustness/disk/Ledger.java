@@ -22,8 +22,8 @@ import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Puts distinct keys concurrently and deletes them again. Tracks which keys must exist, and which may exist because
- * their request failed. Values are incompressible and derived from the key.
+ * Puts distinct keys concurrently and deletes them again. Tracks which keys must exist. If a request fails, its key is
+ * tracked as one that may or may not exist. Each value is incompressible and is derived from its key.
  */
 final class Ledger {
     private static final int IN_FLIGHT = 8;

@@ -18,7 +18,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Tests that a node on a read-only volume fails to start with a one-line error that names the path, and keeps its data.
+ * Tests that a node on a read-only volume fails to start. The node must print a one-line error that names the path, and
+ * must keep its data.
  */
 class ReadOnlyDiskIT {
     private static final Duration TIMEOUT = Duration.ofSeconds(60);

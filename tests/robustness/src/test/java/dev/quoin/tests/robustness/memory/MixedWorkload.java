@@ -175,7 +175,10 @@ final class MixedWorkload {
         return streams;
     }
 
-    /** Completes with false when the node refused the request or failed. */
+    /**
+     * Sends a request and counts its outcome. The future completes with true on success, and with false if the request
+     * was refused or failed.
+     */
     private CompletableFuture<Boolean> send(ApiClient client, String what, EtcdMethods method, Message request) {
         return client.callAsync(method, request).handle((response, error) -> {
             if (error == null) {

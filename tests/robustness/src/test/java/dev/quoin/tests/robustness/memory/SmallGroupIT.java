@@ -19,9 +19,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Runs a node with 100,000 keys in a 256 MB cgroup under put bursts, full lists, watches, leases and compactions. The
- * node must reject requests that do not fit in memory, avoid the OOM killer, and lose no key. Only root can create the
- * cgroup.
+ * Runs a node with 100,000 keys in a 256 MB cgroup. The workload consists of put bursts, full lists, watches, leases
+ * and compactions. The node must reject the requests that do not fit in memory. It must not trigger the OOM killer or
+ * lose a key. Only root can create the cgroup.
  *
  * <p>{@code -Dquoin.memory.seconds=600} sets the duration. {@code -Dquoin.memory.group=512} sets the limit in MB.
  */

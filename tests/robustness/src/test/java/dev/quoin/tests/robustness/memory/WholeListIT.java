@@ -17,8 +17,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Tests that a list arrives complete even if it exceeds the node's response memory budget. Prints the node's memory use
- * before, during and after the list.
+ * Tests that a client receives a complete list even if the list exceeds the node's memory budget for responses. Prints
+ * the node's memory use before, during and after the list.
  *
  * <p>{@code -Dquoin.whole.keys=1000000 -Dquoin.whole.rest=30 -Dquoin.whole.answers=284MiB
  * -Dquoin.jvm.args=-XX:MaxDirectMemorySize=2g} lists 1 million keys with the default budget, and lets the node idle for

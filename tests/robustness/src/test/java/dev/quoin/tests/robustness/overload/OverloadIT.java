@@ -27,11 +27,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Sends four times a node's capacity from 1,000 clients. The node must respond to every request, keep every lease, keep
- * every acknowledged put even after a kill, and use bounded memory.
+ * Overloads a node with 1,000 clients that together send four times as many requests as it can serve. The node must
+ * respond to every request, keep every lease, keep every acknowledged put even after a kill, and use bounded memory.
  *
- * <p>On an idle machine, {@code -Dquoin.overload.seconds=60 -Dquoin.overload.bar=0.8} also requires 80% of peak
- * throughput and health checks within 1 s.
+ * <p>On an idle machine, add {@code -Dquoin.overload.seconds=60 -Dquoin.overload.bar=0.8}. The node must then also
+ * sustain 80% of its peak throughput and answer health checks within 1 s.
  */
 class OverloadIT {
 

@@ -35,7 +35,10 @@ final class Content {
     private static final Metadata.Key<String> TOKEN = Metadata.Key.of("token", Metadata.ASCII_STRING_MARSHALLER);
     private static final int PUTS = 60;
     private static final int KEYS = 20;
-    /** Large enough for engines that store large values separately. */
+    /**
+     * The size of a large value. Some storage engines store large values separately, and this size is enough to trigger
+     * that.
+     */
     private static final int BIG = 20_000;
 
     private static final long COMPACTED = 20;

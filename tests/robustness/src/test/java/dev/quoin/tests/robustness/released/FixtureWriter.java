@@ -17,8 +17,14 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
- * Creates a release's test fixtures: a plain and an encrypted data directory for each backend, one member of a
- * three-member cluster, a plain and an encrypted backup, and a recording.
+ * Creates a release's test fixtures.
+ *
+ * <ul>
+ *   <li>A plain data directory and an encrypted data directory for each backend.
+ *   <li>The data of one member of a three-member cluster.
+ *   <li>A plain backup and an encrypted backup.
+ *   <li>A recording.
+ * </ul>
  */
 final class FixtureWriter {
     static final String KEYS = "keys";

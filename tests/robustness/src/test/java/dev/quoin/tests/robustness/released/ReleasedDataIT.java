@@ -93,7 +93,7 @@ class ReleasedDataIT {
     private NodeSpec spec(Path release, Path data, String name) {
         NodeSpec spec = NodeSpec.of(today, data).without("--initial-cluster");
         if (name.equals(FixtureWriter.MEMBER)) {
-            // The other members of its cluster are not running.
+            // The archived member belongs to a cluster whose other members are not running, so force a new cluster.
             return spec.flag("--name", name).flag("--force-new-cluster", "true");
         }
         spec.flag("--backend", name.replace(FixtureWriter.ENCRYPTED, ""));

@@ -40,9 +40,12 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Tests that every API method writes an audit record with the caller and the request, and without secrets. */
+/**
+ * Tests that every API method writes an audit record. The record must identify the caller and the request, and must
+ * contain no secrets.
+ */
 class AuditLogIT {
-    /** The deadline that ends streams that would otherwise run forever. */
+    /** The deadline for each call. It also ends streams that would otherwise run forever. */
     private static final Duration TIMEOUT = Duration.ofSeconds(5);
 
     @TempDir

@@ -20,8 +20,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Tests each authentication method with each type of client against the built distribution, and prints a table.
- * {@code alice} has a role, {@code bob} has none, and {@code mallory} does not exist.
+ * Tests every combination of authentication method and client type against the built distribution, and prints a table
+ * of the results. The user {@code alice} has a role, {@code bob} has none, and {@code mallory} does not exist.
  */
 class AuthProvidersIT {
     private static final String SERVED = Putters.SERVED;

@@ -15,15 +15,16 @@ import javax.tools.JavaCompiler;
 import javax.tools.ToolProvider;
 
 /**
- * A distribution with a third-party authentication plugin, compiled against only the published API jar. The
- * {@code badge} provider accepts tokens of the form {@code badge.USER.SECOND}, which expire at that epoch second.
+ * A distribution with a third-party authentication plugin. The plugin is compiled against only the published API jar.
+ * Its {@code badge} provider accepts tokens of the form {@code badge.USER.SECOND}, where {@code SECOND} is the token's
+ * expiry time in epoch seconds.
  */
 final class BadgeTree {
     private static final String SERVICE = "META-INF/services/dev.quoin.api.auth.AuthProvider";
 
     private BadgeTree() {}
 
-    /** Links the built distribution into a directory and installs the plugin. */
+    /** Creates a copy of the built distribution in a directory, using symbolic links, and installs the plugin in it. */
     static ServerProgram in(Path directory) throws IOException {
         Path built = ServerProgram.underTest().executable().getParent().getParent();
         Path home = Files.createDirectories(directory);

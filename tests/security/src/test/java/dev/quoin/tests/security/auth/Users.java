@@ -20,8 +20,8 @@ import io.grpc.Metadata;
 import java.time.Duration;
 
 /**
- * The test users: root, alice with a role for one key, and bob and carol without roles. Each password is the first
- * letter of the name.
+ * The test users: root, alice, bob and carol. alice has a role that grants access to one key, and bob and carol have no
+ * roles. Each password is the first letter of the user's name.
  */
 record Users(Ports ports, Authority authority) {
     private static final Duration TIMEOUT = Duration.ofSeconds(60);

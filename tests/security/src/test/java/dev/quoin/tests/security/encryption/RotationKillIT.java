@@ -48,7 +48,7 @@ class RotationKillIT {
                         .flag("--encryption-key-file", keys.toString());
                 hashes[at] = runAndHash(members[at], null, PUTS);
             }
-            // Every third change of a member disables encryption, and the next one enables it again.
+            // For each member, one round in three disables encryption, and the following round enables it again.
             boolean on = round / BACKENDS.length % 3 != 2;
             members[at].flag("--encryption", Boolean.toString(on));
             MarkedData.keys(keys, "k" + round, "k" + (round - 1), "k" + (round - 2), "k" + (round - 3));

@@ -31,8 +31,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Tests three members with different certificate key types on both ports, and clients with every key type that Go
- * supports.
+ * Tests a cluster of three members. Each member has a different key type, which its certificates use on both the client
+ * port and the peer port. Clients connect with every key type that Go supports.
  */
 class KeyKindsIT {
     private static final List<String> KINDS = List.of("P-256", "P-521", "Ed25519");

@@ -12,8 +12,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Tests two members that address each other by host name. Each name has two addresses, and only the second accepts
- * connections. That address has several names, and the certificates cover only the last two.
+ * Tests two members that address each other by host name. Each name resolves to two addresses, and only the second
+ * address accepts connections. A reverse lookup of that address returns several names. The certificates cover only the
+ * last two of those names.
  */
 class MemberNamesIT {
     private static final Duration START = Duration.ofMinutes(2);

@@ -28,8 +28,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Tests three members that require certificates on both ports: which connections they accept, which reasons they log
- * for rejections, and certificate rotation under load.
+ * Tests three members that require certificates on both ports. The tests check which connections the members accept,
+ * and which reasons they log for rejections. The tests also rotate the certificates under load.
  *
  * <p>{@code -Dquoin.tls.writers=100} sets the number of writers during the rotation.
  */
@@ -202,7 +202,10 @@ class SecureClusterIT {
         assertThat(accepted).as("a valid peer certificate is accepted").isTrue();
     }
 
-    /** Retries until the reason is logged, because a handshake that times out does not log it. */
+    /**
+     * Retries the connection until the member logs its reason for refusing the connection. One attempt may not be
+     * enough, because the member does not log that reason if the handshake times out.
+     */
     private void awaitRefusedMember(int port, String reason, IssuedCertificate shown) {
         awaitRefusal(
                 "refused a peer",

@@ -65,14 +65,14 @@ final class SecureWriters implements AutoCloseable {
         }
     }
 
-    /** Uses another certificate for new connections. */
+    /** Sets the client certificate that new connections use. */
     void show(SslContext next) {
         tls = next;
     }
 
     /**
-     * Waits until a writer fails or every writer completes two more puts. The second put is certain to have started
-     * after this call.
+     * Waits until every writer has completed two more puts, or until a writer fails. One put would not be enough,
+     * because that put may have started before this call.
      */
     synchronized void awaitMore() {
         List<Long> enough = done.stream().map(count -> count.get() + 2).toList();

@@ -7,8 +7,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Creates members with a planted bug, by reloading the core, the consensus engine and the member factory with some
- * classes replaced.
+ * Creates members with a planted bug. To do so, this class reloads the core, the consensus engine and the member
+ * factory, and replaces some of their classes with modified copies.
  */
 final class BuggyMembers {
     private static final List<String> RELOADED_PACKAGES =

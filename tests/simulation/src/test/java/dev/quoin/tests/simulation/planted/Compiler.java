@@ -21,7 +21,10 @@ final class Compiler {
         return compiler.compile(sources);
     }
 
-    /** Returns the full class path. A test runner may start from a jar that only refers to it in its manifest. */
+    /**
+     * Returns the full class path. {@code java.class.path} may not be enough, because a test runner can start from a
+     * single jar whose manifest lists the real class path.
+     */
     private static String classPath() {
         String own = System.getProperty("java.class.path");
         String tested = System.getProperty("surefire.test.class.path", own);

@@ -12,8 +12,9 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * Plants bugs into copies of the real classes. The simulator must find each one within 500 seeds of the scenario that
- * is meant for it, and nothing in a clean copy.
+ * Plants bugs in copies of the real classes. Each bug has a scenario that targets it. The simulator must find a
+ * violation within 500 runs of that scenario, each with a different seed. In an unmodified copy, the simulator must
+ * find no violation.
  */
 @Tag("full")
 class PlantedBugsTest {
@@ -105,8 +106,9 @@ class PlantedBugsTest {
     }
 
     /**
-     * Three safeguards prevent this bug, and each is sufficient, so all are removed. It also needs a snapshot file,
-     * because a member acknowledges a staged snapshot only after it has installed it.
+     * Each of three safeguards is enough to prevent this bug, so the test removes all three. The test also uses only
+     * seeds that start with snapshot files. A staged snapshot cannot trigger the bug, because a member acknowledges a
+     * staged snapshot only after installing it.
      */
     @Test
     void leasesNotTakenOverAfterSnapshot() {

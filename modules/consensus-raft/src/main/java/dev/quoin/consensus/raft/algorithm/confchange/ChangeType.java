@@ -6,7 +6,7 @@ public enum ChangeType {
     ADD_NODE(0, 'v'),
     /** Removes the member. */
     REMOVE_NODE(1, 'r'),
-    /** Keeps the member's role; only the context carries new information. */
+    /** Updates a member without changing its role. The new information is in the context of the {@link ConfChange}. */
     UPDATE_NODE(2, 'u'),
     /** Adds a learner or demotes a voter. */
     ADD_LEARNER_NODE(3, 'l');
@@ -38,7 +38,7 @@ public enum ChangeType {
         throw new ConfChangeException("unknown membership change type " + code);
     }
 
-    /** Returns the letter before the id in etcd's short form, such as {@code v1 l2}. */
+    /** Returns the letter that precedes the member ID in etcd's short form, such as {@code v} in {@code v1 l2}. */
     public char letter() {
         return letter;
     }

@@ -27,9 +27,7 @@ public final class Changer {
      */
     public record Result(ConfState config, ProgressMap progress) {}
 
-    /**
-     * Computes the result of a simple change, or of entering or leaving a joint configuration, as the change specifies.
-     */
+    /** Computes the result of any kind of change: a simple one, or one that enters or leaves a joint configuration. */
     public Result change(ConfChange change) {
         if (change.leavesJoint()) {
             return leaveJoint();
@@ -56,8 +54,8 @@ public final class Changer {
     }
 
     /**
-     * Applies changes that affect at most one voter, so that every old majority overlaps every new one (Raft thesis,
-     * section 4.1).
+     * Computes the result of a simple change, which may affect at most one voter. This limit ensures that every old
+     * majority overlaps every new majority (Raft thesis, section 4.1).
      */
     public Result simple(List<SingleChange> changes) {
         ConfigDraft draft = draft();

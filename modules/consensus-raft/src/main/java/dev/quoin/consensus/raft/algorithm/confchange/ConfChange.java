@@ -5,21 +5,20 @@ import java.util.List;
 import java.util.stream.Collectors;
 
 /**
- * A change of the membership. It takes effect when it is applied, not when it is proposed or appended.
+ * A membership change. It takes effect when it is applied, not when it is proposed or appended.
  *
- * @param transition whether it goes through a joint configuration
+ * @param transition whether the change goes through a joint configuration
  * @param changes the changes to individual members; empty to leave a joint configuration
- * @param context opaque; handed to the state machine with the change
+ * @param context opaque data that is passed to the state machine with the change
  */
 public record ConfChange(Transition transition, List<SingleChange> changes, byte[] context) {
     private static final byte[] NO_CONTEXT = new byte[0];
 
-    /** Copies the list. */
     public ConfChange {
         changes = List.copyOf(changes);
     }
 
-    /** Creates a change, which uses a joint configuration if it has more than one element. */
+    /** Creates a membership change. It uses a joint configuration if more than one single change is given. */
     public static ConfChange of(SingleChange... changes) {
         return new ConfChange(Transition.AUTO, List.of(changes), NO_CONTEXT);
     }

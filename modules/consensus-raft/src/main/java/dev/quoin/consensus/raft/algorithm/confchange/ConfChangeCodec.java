@@ -9,13 +9,15 @@ import java.util.List;
 
 /**
  * Encodes and decodes membership change entries, byte for byte as etcd writes them, so that a log can be read by etcd's
- * users and tools. The older form ({@link EntryType#CONF_CHANGE}) holds one change; the newer one any number.
+ * users and tools. There are two forms: the older form ({@link EntryType#CONF_CHANGE}) holds one change, and the newer
+ * form holds any number of changes.
  */
 public final class ConfChangeCodec {
     private ConfChangeCodec() {}
 
     /**
-     * Creates a proposal in the newer form. Leaving a joint configuration needs no data, so no size limit can block it.
+     * Creates a proposal in the newer form. A proposal to leave a joint configuration is encoded with empty data, so
+     * that no size limit can block it.
      */
     public static Entry proposal(ConfChange change) {
         byte[] data = change.leavesJoint() && change.context().length == 0 ? Entry.NO_DATA : encode(change);
@@ -29,7 +31,7 @@ public final class ConfChangeCodec {
      */
     public static Entry singleProposal(long id, SingleChange change, byte[] context) {
         WireWriter out = new WireWriter();
-        // etcd writes the fields in the order of their numbers, zero values included, except an empty context.
+        // etcd writes the fields in field number order. It writes zero values too, but omits an empty context.
         out.varintField(1, id);
         out.varintField(2, change.type().code());
         out.varintField(3, change.nodeId());
@@ -127,8 +129,9 @@ public final class ConfChangeCodec {
     }
 
     /**
-     * Advances to the next field. A membership change has no fixed-width fields, so one indicates corruption. Other
-     * unknown fields are skipped whatever their number, because a stored log may contain them.
+     * Advances to the next field. A membership change has no fixed-width fields, so a fixed-width field indicates
+     * corruption. Any other unknown field is skipped, regardless of its field number, because a stored log may contain
+     * such fields.
      */
     private static boolean nextField(WireReader in) {
         boolean found = in.nextFieldWithAnyNumber();

@@ -13,7 +13,7 @@ public final class ConfChangeException extends IllegalArgumentException {
     public enum Kind {
         /** The change enters a joint configuration while one is active. */
         ALREADY_JOINT,
-        /** The change leaves a joint configuration while none is active. */
+        /** The change tries to exit a joint configuration, but none is active. */
         NOT_JOINT,
         /** The change is a simple one, but a joint configuration is active. */
         SIMPLE_WHILE_JOINT,
@@ -21,7 +21,7 @@ public final class ConfChangeException extends IllegalArgumentException {
         NO_OUTGOING_VOTERS,
         /** The change is a simple one, but affects several voters. */
         SEVERAL_VOTERS,
-        /** The change leaves no voter. */
+        /** The change would result in a configuration without voters. */
         NO_VOTERS_LEFT,
         /** The change cannot be decoded, or the configuration is inconsistent. */
         MALFORMED

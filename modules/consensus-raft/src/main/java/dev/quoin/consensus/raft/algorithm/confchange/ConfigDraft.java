@@ -7,7 +7,10 @@ import dev.quoin.consensus.raft.algorithm.tracker.Progress;
 import dev.quoin.consensus.raft.algorithm.tracker.ProgressMap;
 import dev.quoin.consensus.raft.algorithm.tracker.ProgressTracker;
 
-/** A configuration under construction. It modifies copies, so an invalid change has no effect. */
+/**
+ * A configuration under construction. The draft works on copies of the active configuration and progress, so an invalid
+ * change has no effect.
+ */
 final class ConfigDraft {
     private final ProgressTracker tracker;
     private final long lastIndex;
@@ -101,8 +104,8 @@ final class ConfigDraft {
         remove(id);
         progress.put(id, known);
         if (outgoing.contains(id)) {
-            // A member is never both voter and learner: an outgoing voter is demoted when the joint configuration is
-            // left.
+            // A member is never both a voter and a learner, so an outgoing voter becomes a learner only when the joint
+            // configuration ends.
             learnersNext = learnersNext.with(id);
         } else {
             known.setLearner(true);
@@ -120,8 +123,8 @@ final class ConfigDraft {
     }
 
     /**
-     * Creates progress that probes from the end of the log. The new member's log is probably empty, which its first
-     * response reveals.
+     * Creates the progress of a new member. Probing starts at the end of the leader's log. The member's log is probably
+     * empty, but the leader learns that from the first response.
      */
     private Progress newMember(boolean learner) {
         return tracker.newMember(Math.max(lastIndex, 1), learner);

@@ -6,7 +6,10 @@ import dev.quoin.consensus.raft.algorithm.tracker.ProgressTracker;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Rebuilds a stored configuration by replaying changes that produce it, so that it passes the usual validation. */
+/**
+ * Rebuilds a stored configuration by applying a sequence of changes to an empty configuration. Because the changes are
+ * validated as usual, the stored configuration is validated too.
+ */
 public final class Restore {
     private Restore() {}
 
@@ -31,8 +34,9 @@ public final class Restore {
     }
 
     /**
-     * Returns changes that remove all outgoing voters and add the new members. Next learners stay pending because they
-     * are outgoing voters.
+     * Returns changes that remove all outgoing voters and add the members of the incoming configuration. The changes
+     * also add the members in {@code learnersNext} as learners. Those members are still outgoing voters, so they become
+     * learners only when the joint configuration ends.
      */
     private static List<SingleChange> incoming(ConfState config) {
         List<SingleChange> changes = new ArrayList<>();

@@ -1,12 +1,12 @@
 package dev.quoin.consensus.raft.algorithm.confchange;
 
-/** Specifies whether a change uses a joint configuration and how that is left. The codes match etcd's. */
+/** Specifies whether a change uses a joint configuration, and how that configuration ends. The codes match etcd's. */
 public enum Transition {
     /** Applies a single change directly, and several changes as {@link #JOINT_IMPLICIT}. */
     AUTO(0),
     /** Uses a joint configuration that the leader leaves automatically. */
     JOINT_IMPLICIT(1),
-    /** Uses a joint configuration that a later empty change leaves. */
+    /** Uses a joint configuration, which stays active until an empty change is proposed and applied. */
     JOINT_EXPLICIT(2);
 
     private final int code;

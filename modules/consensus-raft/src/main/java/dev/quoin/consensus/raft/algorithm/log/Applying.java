@@ -5,8 +5,8 @@ import dev.quoin.consensus.raft.algorithm.trace.Trace;
 import java.util.List;
 
 /**
- * Tracks which entries were delivered to the state machine and which it has applied. Limits the size of the entries in
- * between, so that a slow state machine cannot exhaust memory.
+ * Tracks which entries were delivered to the state machine, and which of them it has applied. Limits the total size of
+ * the entries that are delivered but not yet applied, so that a slow state machine cannot exhaust memory.
  */
 public final class Applying {
     private final RaftLog log;
@@ -43,7 +43,7 @@ public final class Applying {
     /**
      * Returns true if entries are ready to be applied.
      *
-     * @param unstableToo whether entries may be applied that storage does not hold yet
+     * @param unstableToo whether to include entries that are not in storage yet
      */
     public boolean hasNext(boolean unstableToo) {
         // A pending snapshot must be installed before any entry is applied.
@@ -63,7 +63,10 @@ public final class Applying {
         return entries;
     }
 
-    /** Ends the pause that began when {@link #next} found its entries not in memory. */
+    /**
+     * Resumes the delivery of committed entries. {@link #next} pauses delivery if the entries must first be loaded from
+     * disk.
+     */
     public void entriesLoaded() {
         paused = bytes >= maxBytes;
     }

@@ -31,9 +31,9 @@ public final class Conflicts {
     }
 
     /**
-     * Returns the highest index, at most {@code index}, at which this log can match another log that has {@code term}
-     * at that index. Terms never decrease within a log, so all entries with higher terms are skipped. The term at the
-     * result is unknown if that entry was compacted.
+     * Returns the highest index, up to {@code index}, at which this log can match another log. The other log's entry at
+     * {@code index} has the given {@code term}. Terms never decrease within a log, so this method skips local entries
+     * that have a higher term. The result may be the index of a compacted entry, whose term is unknown.
      */
     public long lastPossibleMatch(long index, long term) {
         long candidate = index;

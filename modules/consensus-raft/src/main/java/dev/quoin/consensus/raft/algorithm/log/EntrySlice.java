@@ -34,7 +34,10 @@ final class EntrySlice extends AbstractList<Entry> implements RandomAccess {
         return new EntrySlice(array, from + start, from + end);
     }
 
-    /** Returns the longest prefix within a limit on the encoded size, but at least one entry of a non-empty list. */
+    /**
+     * Returns the longest prefix whose encoded size is at most {@code maxBytes}. The first entry, if any, is included
+     * even if it exceeds the limit.
+     */
     static List<Entry> limit(List<Entry> entries, long maxBytes) {
         long size = 0;
         for (int i = 0; i < entries.size(); i++) {

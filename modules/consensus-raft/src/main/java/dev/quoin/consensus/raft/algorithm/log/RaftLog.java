@@ -17,7 +17,10 @@ public final class RaftLog {
     private final Applying applying;
     private long committed;
 
-    /** Creates a log over storage, with the commit and applied indexes at its last snapshot. */
+    /**
+     * Creates a log over the given storage. The commit and applied indexes start at the index of the storage's last
+     * snapshot.
+     */
     public RaftLog(Storage storage, Trace trace, long maxApplyingBytes) {
         this.storage = storage;
         this.trace = trace;
@@ -61,7 +64,10 @@ public final class RaftLog {
         return unstable.offset() - 1;
     }
 
-    /** Returns the term of an entry, or of the one before the first; {@link Storage#UNKNOWN_TERM} outside of that. */
+    /**
+     * Returns the term at an index from {@code firstIndex() - 1} to {@code lastIndex()}. Returns
+     * {@link Storage#UNKNOWN_TERM} for any other index.
+     */
     public long term(long index) {
         long term = unstable.term(index);
         if (term != Storage.UNKNOWN_TERM) {
@@ -71,7 +77,7 @@ public final class RaftLog {
         return inStorage ? storage.term(index) : Storage.UNKNOWN_TERM;
     }
 
-    /** Returns true if the entry at an index is known and of that term. */
+    /** Returns true if the entry at the given index is known to have the given term. */
     public boolean matches(long index, long term) {
         return term(index) == term;
     }
@@ -85,7 +91,7 @@ public final class RaftLog {
         return theirLastTerm > ours || (theirLastTerm == ours && theirLastIndex >= lastIndex());
     }
 
-    /** Appends entries, replacing any uncommitted ones at or after their indexes. */
+    /** Appends entries. Any uncommitted entries at or after the index of the first new entry are replaced. */
     public void append(List<Entry> entries) {
         if (entries.isEmpty()) {
             return;
@@ -139,7 +145,10 @@ public final class RaftLog {
         return unstable.snapshot() != null;
     }
 
-    /** Returns the snapshot that waits to be installed and has not been handed out, or null. */
+    /**
+     * Returns the snapshot that is waiting to be installed and has not been passed to storage yet, or null if there is
+     * none.
+     */
     public @Nullable Snapshot nextSnapshot() {
         return unstable.nextSnapshot();
     }
@@ -178,16 +187,17 @@ public final class RaftLog {
     }
 
     /**
-     * Returns the entries from an index on, up to a size limit. The result is empty if the index is past the end or the
-     * entries are being loaded, and null if the first entry was compacted.
+     * Returns the entries that start at {@code index}, up to a size limit. Returns an empty list if the index is past
+     * the end of the log or the entries are being loaded. Returns null if the entry at {@code index} was compacted.
      */
     public @Nullable List<Entry> entriesFrom(long index, long maxBytes) {
         return index > lastIndex() ? List.of() : slice(index, lastIndex() + 1, maxBytes);
     }
 
     /**
-     * Returns the entries in {@code [from, to)}, up to a size limit but at least one. The result is empty while they
-     * are being loaded, and null if the first entry was compacted.
+     * Returns the entries in {@code [from, to)}, up to a size limit. The first entry is included even if it exceeds the
+     * limit. Returns an empty list while the entries are being loaded, and null if the entry at {@code from} was
+     * compacted.
      */
     public @Nullable List<Entry> slice(long from, long to, long maxBytes) {
         if (from > to || to > lastIndex() + 1) {

@@ -8,23 +8,27 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The algorithm's read view of the durable log. The member's thread calls it while the log thread appends and compacts,
- * so implementations must be thread-safe. Calls must be cheap and must not wait for the disk.
+ * The algorithm's read-only view of the durable log. The member's thread reads through this interface while the log
+ * thread appends and compacts, so implementations must be thread-safe. Calls must be cheap and must not wait for the
+ * disk.
  *
- * <p>Recent entries are read back soon, to apply them and to send them to followers. Implementations therefore cache
- * the tail of the log and return the same entry objects that were appended.
+ * <p>Entries are read back soon after they are appended, to be applied and sent to followers. Implementations therefore
+ * cache the tail of the log and return the same entry objects that were appended.
  *
- * <p>A write must be visible here by the time its {@code StorageAppended} is delivered. Until then the member reads it
- * from memory.
+ * <p>A write must be visible through this interface by the time its {@code StorageAppended} is delivered. Until then,
+ * the member reads the written data from its own memory.
  */
 public interface Storage {
     /** The result of {@link #term} for an unknown index. */
     long UNKNOWN_TERM = -1;
 
-    /** Returns the hard state as of the last stop; {@link HardState#EMPTY} for a new member. Called once. */
+    /**
+     * Returns the hard state that was stored when the member last stopped, or {@link HardState#EMPTY} for a new member.
+     * Called once.
+     */
     HardState initialHardState();
 
-    /** Returns the configuration as of the applied index the member is started with. Called once. */
+    /** Returns the configuration that was active at the member's initial applied index. Called once. */
     ConfState initialConfState();
 
     /** Returns the lowest index that {@link #entries} can return: the last snapshot's index plus 1. */
@@ -34,18 +38,19 @@ public interface Storage {
     long lastIndex();
 
     /**
-     * Returns the term of an entry from {@code firstIndex() - 1} to {@code lastIndex()}, or {@link #UNKNOWN_TERM}
-     * outside. Never accesses the disk.
+     * Returns the term at an index from {@code firstIndex() - 1} to {@code lastIndex()}, or {@link #UNKNOWN_TERM} for
+     * any other index. Never accesses the disk.
      */
     long term(long index);
 
     /**
      * Returns the entries in {@code [from, to)}.
      *
-     * @param maxBytes limit on their total encoded size; the first one is returned in any case
-     * @return entries in order and without gaps; neither the list nor the entries change afterwards. Null if the first
-     *     one has been compacted. Empty if it must be read from disk first: the owner of the storage then calls
-     *     {@code RaftNode.entriesLoaded} when a second attempt will succeed
+     * @param maxBytes limit on the total encoded size of the entries; the first entry is returned even if it is larger
+     * @return the entries, in order and without gaps; neither the list nor the entries change afterwards. The result is
+     *     null if the entry at {@code from} has been compacted. The result is empty if that entry must first be read
+     *     from disk. In that case, the owner of the storage calls {@code RaftNode.entriesLoaded} once a retry will
+     *     succeed
      */
     @Nullable
     List<Entry> entries(long from, long to, long maxBytes);
@@ -57,8 +62,8 @@ public interface Storage {
     }
 
     /**
-     * Returns a snapshot for a follower with an index of at least {@code firstIndex() - 1}, or null if none is
-     * available now.
+     * Returns a snapshot to send to a follower, or null if none is available now. The snapshot's index is at least
+     * {@code firstIndex() - 1}.
      */
     @Nullable
     Snapshot snapshot();

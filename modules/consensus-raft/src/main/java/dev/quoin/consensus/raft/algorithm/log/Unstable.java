@@ -8,12 +8,12 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The tail of the log that is not yet known to be durable. An entry first waits to be passed to storage, and is then in
- * progress until it is reported stable. The tail may overlap the stored log, in which case the stored entries will be
- * overwritten.
+ * The tail of the log that is not yet known to be durable. An entry first waits to be passed to storage. It then counts
+ * as "in progress" until storage reports it as stable. The tail may overlap the stored log, in which case the stored
+ * entries will be overwritten.
  *
- * <p>Other threads hold views of the array, so each element is written only once. Replacing entries allocates a new
- * array.
+ * <p>Other threads hold views of the entry array, so each element is written only once. Replacing entries allocates a
+ * new array.
  */
 final class Unstable {
     private static final Entry[] NONE = new Entry[0];
@@ -38,7 +38,7 @@ final class Unstable {
         return offset;
     }
 
-    /** Returns the index of the first entry that has not been handed out yet. */
+    /** Returns the index of the first entry that has not been passed to storage yet. */
     long offsetInProgress() {
         return offsetInProgress;
     }
@@ -57,7 +57,10 @@ final class Unstable {
         return snapshot;
     }
 
-    /** Returns the term of an entry or of the snapshot, or {@link Storage#UNKNOWN_TERM}. */
+    /**
+     * Returns the term of the unstable entry or snapshot at the given index, or {@link Storage#UNKNOWN_TERM} if there
+     * is none.
+     */
     long term(long index) {
         if (index >= offset && index <= lastIndex()) {
             return array[start + (int) (index - offset)].term();
@@ -114,8 +117,8 @@ final class Unstable {
         offset = index + 1;
         offsetInProgress = Math.max(offsetInProgress, offset);
         if (size == 0) {
-            // Release the entries, which may be large. Clearing the elements instead would change views that are still
-            // in use.
+            // Drop the whole array to release the entries, which may be large. Clearing its elements instead would
+            // change views that are still in use.
             array = NONE;
             start = 0;
         }
@@ -140,7 +143,7 @@ final class Unstable {
         snapshotInProgress = false;
     }
 
-    /** Appends entries, replacing any at or after their indexes. */
+    /** Appends entries. Any existing entries at or after the index of the first new entry are replaced. */
     void truncateAndAppend(List<Entry> entries) {
         long first = entries.getFirst().index();
         if (first == offset + size) {

@@ -5,13 +5,13 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A configuration of the cluster. While a change is joint, decisions need a majority of the voters and another of the
- * outgoing voters.
+ * A configuration of the cluster. In a joint configuration, a decision needs both a majority of {@code voters} and a
+ * majority of {@code votersOutgoing}.
  *
- * @param voters the (incoming) voters
- * @param votersOutgoing the voters of the configuration being left; empty unless joint
+ * @param voters the voters; in a joint configuration, the incoming voters
+ * @param votersOutgoing the voters of the old configuration; empty unless this configuration is joint
  * @param learners the non-voting members; disjoint from both voter sets
- * @param learnersNext outgoing voters that become learners when the joint configuration is left
+ * @param learnersNext outgoing voters that become learners when the joint configuration ends
  * @param autoLeave whether the leader leaves the joint configuration automatically
  */
 public record ConfState(IdSet voters, IdSet votersOutgoing, IdSet learners, IdSet learnersNext, boolean autoLeave) {
@@ -33,14 +33,17 @@ public record ConfState(IdSet voters, IdSet votersOutgoing, IdSet learners, IdSe
         return voters.union(votersOutgoing);
     }
 
-    /** Returns true if the ID is a voter or learner. Next learners are included as outgoing voters. */
+    /**
+     * Returns true if the ID belongs to a voter or a learner. This covers {@code learnersNext}, because its members are
+     * outgoing voters.
+     */
     public boolean contains(long id) {
         return voters.contains(id) || learners.contains(id) || votersOutgoing.contains(id);
     }
 
     /**
-     * Compares all components. This and {@code hashCode} are explicit because bootstrapping the generated methods adds
-     * 15 ms to startup.
+     * Compares all components. This method and {@code hashCode} are written by hand, because bootstrapping the record's
+     * generated methods adds 15 ms to startup.
      */
     @Override
     public boolean equals(@Nullable Object other) {

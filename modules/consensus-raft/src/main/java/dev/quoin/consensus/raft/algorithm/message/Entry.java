@@ -24,7 +24,10 @@ public record Entry(long term, long index, EntryType type, byte[] data) {
         return new Entry(term, index, type, data);
     }
 
-    /** Returns the entry's size in etcd's encoding, which the message and apply limits use. */
+    /**
+     * Returns the entry's size in etcd's encoding. This size counts toward the size limit of a message, and toward the
+     * size limit of the entries that wait to be applied.
+     */
     public long encodedSize() {
         long fixed = 4L + varintSize(term) + varintSize(index);
         return data.length == 0 ? fixed : fixed + 1 + varintSize(data.length) + data.length;

@@ -6,7 +6,7 @@ public enum EntryType {
     NORMAL(0, "EntryNormal"),
     /** A change of one member, in etcd's older encoding. */
     CONF_CHANGE(1, "EntryConfChange"),
-    /** A change of any number of members; without data, the end of a joint change. */
+    /** A membership change for any number of members. An entry of this type without data ends a joint configuration. */
     CONF_CHANGE_V2(2, "EntryConfChangeV2");
 
     private final int code;
@@ -41,7 +41,7 @@ public enum EntryType {
         return this != NORMAL;
     }
 
-    /** Returns etcd's name for it. */
+    /** Returns etcd's name for this entry type. */
     @Override
     public String toString() {
         return label;

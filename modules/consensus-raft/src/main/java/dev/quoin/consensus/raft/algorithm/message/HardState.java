@@ -7,16 +7,16 @@ import org.jspecify.annotations.Nullable;
  *
  * @param term the latest term seen
  * @param vote the candidate voted for in that term, or 0
- * @param commit the highest index known to be committed. Losing an advance is harmless, so an advance alone needs no
- *     fsync
+ * @param commit the highest index known to be committed. Losing an update of this index in a crash is harmless, so no
+ *     fsync is needed if nothing else has changed
  */
 public record HardState(long term, long vote, long commit) {
     /** The state of a new member. */
     public static final HardState EMPTY = new HardState(0, 0, 0);
 
     /**
-     * Compares all components. This and {@code hashCode} are explicit because bootstrapping the generated methods adds
-     * 5 ms to startup.
+     * Compares all components. This method and {@code hashCode} are written by hand, because bootstrapping the record's
+     * generated methods adds 5 ms to startup.
      */
     @Override
     public boolean equals(@Nullable Object other) {

@@ -1,8 +1,8 @@
 package dev.quoin.consensus.raft.algorithm.message;
 
 /**
- * Replaces the state of a follower that needs entries the leader has compacted. The sender must report the result
- * through {@code RaftNode.reportSnapshot}.
+ * Replaces a follower's state with a snapshot. It is sent if the leader has already compacted entries that the follower
+ * needs. The sender must report the result through {@code RaftNode.reportSnapshot}.
  *
  * @param from the leader
  * @param to the follower

@@ -1,7 +1,8 @@
 package dev.quoin.consensus.raft.algorithm.message;
 
 /**
- * The kinds of messages, with etcd's codes and names. etcd's local messages that are method calls in Quoin are omitted.
+ * The kinds of messages, with etcd's codes and names. Some of etcd's local message types are omitted, because Quoin
+ * uses method calls instead.
  */
 public enum MessageType {
     /** {@link Propose}. */
@@ -28,9 +29,9 @@ public enum MessageType {
     READ_INDEX(15, "MsgReadIndex"),
     /** {@link ReadIndexResponse}. */
     READ_INDEX_RESPONSE(16, "MsgReadIndexResp"),
-    /** {@link VoteRequest} before the term is raised. */
+    /** A {@link VoteRequest} for a pre-vote. */
     PRE_VOTE(17, "MsgPreVote"),
-    /** {@link VoteResponse} to such a request. */
+    /** A {@link VoteResponse} for a pre-vote. */
     PRE_VOTE_RESPONSE(18, "MsgPreVoteResp"),
     /** {@link StorageAppend}. */
     STORAGE_APPEND(19, "MsgStorageAppend"),
@@ -54,7 +55,7 @@ public enum MessageType {
         return code;
     }
 
-    /** Returns etcd's name for it. */
+    /** Returns etcd's name for this message type. */
     @Override
     public String toString() {
         return label;

@@ -6,7 +6,8 @@ package dev.quoin.consensus.raft.algorithm.message;
  * @param index the last included index; 0 for no snapshot
  * @param term the term of that entry
  * @param confState the configuration as of that entry
- * @param data opaque; at most a reference to the state machine's data, which is transferred outside the algorithm
+ * @param data opaque bytes that may refer to the state machine's data, but do not contain it. That data is transferred
+ *     outside the algorithm
  */
 public record Snapshot(long index, long term, ConfState confState, byte[] data) {
     /** No snapshot. */

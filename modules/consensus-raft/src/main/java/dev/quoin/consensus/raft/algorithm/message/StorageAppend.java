@@ -4,16 +4,16 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Work for the log thread, to be done strictly in order: write the hard state, install the snapshot, append the entries
- * (truncating the log at the first one's index), make it durable, then deliver the responses. Several requests may
- * share one fsync.
+ * A request to the log thread. The thread must perform these steps strictly in order: write the hard state, install the
+ * snapshot, append the entries, make these writes durable, and deliver the responses. Before it appends, the thread
+ * truncates the log at the index of the first new entry. Several requests may share one fsync.
  *
  * @param hardState the state to persist, or null if it did not change
- * @param entries to append; may be empty
- * @param snapshot to install before later work, or null; if present, there are no entries
- * @param mustSync whether the responses have to wait for an fsync of this work. If not, they still wait for all earlier
- *     work
- * @param responses for this member and for others, in order
+ * @param entries the entries to append; may be empty
+ * @param snapshot the snapshot to install before any later request, or null. A request with a snapshot has no entries
+ * @param mustSync whether the responses must wait for an fsync of this request's writes. Even if false, the responses
+ *     wait for all earlier requests
+ * @param responses the messages to deliver, in order, to this member and to other members
  */
 public record StorageAppend(
         @Nullable HardState hardState,

@@ -6,9 +6,9 @@ import org.jspecify.annotations.Nullable;
  * Reports that a {@link StorageAppend} and all earlier ones are durable.
  *
  * @param to the member
- * @param term the member's term when it issued the request. Entries are marked stable only if the term is unchanged,
- *     because a later request may otherwise be about to overwrite them
- * @param index the last unstable index at that time, or 0 for none
+ * @param term the member's term when it issued the request. The member marks the entries as stable only if it is still
+ *     in this term. If the term has changed, a later request may be about to overwrite them
+ * @param index the index of the last unstable entry when the request was issued, or 0 if there was none
  * @param entryTerm the term of that entry
  * @param snapshot the snapshot that was installed, if any
  */

@@ -1,9 +1,9 @@
 package dev.quoin.consensus.raft.algorithm.message;
 
 /**
- * Asks the leader to transfer leadership. A follower forwards it to its leader.
+ * Asks the leader to transfer leadership. A follower forwards this request to its leader.
  *
- * @param from the transfer target, not the requester, as in etcd
+ * @param from the transfer target. As in etcd, this field does not identify the requester
  * @param to the leader
  * @param term the term of the forwarding member, or 0
  */

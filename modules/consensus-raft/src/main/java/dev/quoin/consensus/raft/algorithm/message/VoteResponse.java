@@ -1,8 +1,9 @@
 package dev.quoin.consensus.raft.algorithm.message;
 
 /**
- * A voter's response, which must not be sent until the vote is durable. A rejection carries the voter's commit index,
- * because the candidate may be blocked by a membership change that it does not know to be committed.
+ * A voter's response, which must not be sent until the vote is durable. A rejection carries the voter's commit index.
+ * The candidate may not know that a membership change is committed, and may be unable to win until it learns that from
+ * this index.
  *
  * @param from the voter
  * @param to the candidate
@@ -10,7 +11,7 @@ package dev.quoin.consensus.raft.algorithm.message;
  * @param preVote whether this responds to a pre-vote
  * @param reject whether the vote is refused
  * @param commit the voter's commit index if rejected; otherwise 0
- * @param commitTerm the term of the entry at that index if rejected and known; otherwise 0
+ * @param commitTerm the term of the entry at {@code commit}; 0 if the vote is granted or that term is unknown
  */
 public record VoteResponse(long from, long to, long term, boolean preVote, boolean reject, long commit, long commitTerm)
         implements PeerMessage {

@@ -1,11 +1,11 @@
 package dev.quoin.consensus.raft.algorithm.quorum;
 
 /**
- * Two majorities that must both agree. Outside a joint change, the outgoing one is empty and has no effect. Not
- * thread-safe.
+ * Two voter sets, each of which must reach a majority for a decision. Except during a joint change, the outgoing set is
+ * empty and has no effect. Not thread-safe.
  *
  * @param incoming the current or future configuration
- * @param outgoing the configuration being left
+ * @param outgoing the old configuration, which is being replaced
  */
 public record JointConfig(MajorityConfig incoming, MajorityConfig outgoing) {
     public static JointConfig of(IdSet incoming, IdSet outgoing) {

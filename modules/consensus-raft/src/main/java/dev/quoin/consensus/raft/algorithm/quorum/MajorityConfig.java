@@ -5,7 +5,10 @@ package dev.quoin.consensus.raft.algorithm.quorum;
  * buffer.
  */
 public final class MajorityConfig {
-    /** The committed index of an empty configuration. It is the maximum, so it never limits a joint configuration. */
+    /**
+     * The committed index of a configuration without voters. It is the highest possible index, so an empty half of a
+     * joint configuration never limits the result.
+     */
     public static final long EVERYTHING = Long.MAX_VALUE;
 
     private final IdSet voters;
@@ -22,7 +25,7 @@ public final class MajorityConfig {
         return voters;
     }
 
-    /** Returns the highest index that a majority has acknowledged; {@link #EVERYTHING} without voters. */
+    /** Returns the highest index that a majority has acknowledged, or {@link #EVERYTHING} if there are no voters. */
     public long committedIndex(AckedIndexer acks) {
         int count = sorted.length;
         if (count == 0) {
@@ -31,11 +34,11 @@ public final class MajorityConfig {
         for (int i = 0; i < count; i++) {
             insert(i, Math.max(acks.ackedIndex(voters.get(i)), 0));
         }
-        // In ascending order, this element and those after it form a majority.
+        // The indexes are in ascending order, so a majority of the voters has acknowledged at least this index.
         return sorted[count - majority()];
     }
 
-    /** Returns the result of a vote. A configuration without voters always wins. */
+    /** Returns the result of a vote. If there are no voters, the vote is always won. */
     public VoteResult voteResult(Ballots ballots) {
         if (voters.isEmpty()) {
             return VoteResult.WON;

@@ -15,7 +15,7 @@ public enum VoteResult {
         this.label = label;
     }
 
-    /** Returns etcd's name for it. */
+    /** Returns etcd's name for this result. */
     @Override
     public String toString() {
         return label;

@@ -7,10 +7,12 @@ import java.util.Queue;
 import java.util.function.Consumer;
 
 /**
- * A FIFO queue of reads that wait for a quorum to confirm the leader. Reads are numbered. A heartbeat carries the
- * latest number and its response confirms all reads up to that number, so any number of reads can share a round.
- * Numbers are never reused, even across terms; otherwise a delayed response could confirm a read that began after it
- * was sent.
+ * A FIFO queue of reads that wait for a quorum to confirm the leader. Each read gets a sequence number. A heartbeat
+ * carries the latest number as its context, and the response confirms all reads up to that number. Many reads can
+ * therefore share one heartbeat round.
+ *
+ * <p>Numbers are never reused, even across terms. If a number were reused, a delayed response could confirm a read that
+ * began after the response was sent.
  */
 public final class ReadQueue {
     /** The queue's capacity. Further reads are dropped, and their callers must retry. */
@@ -42,7 +44,7 @@ public final class ReadQueue {
         return waiting.isEmpty() ? 0 : confirmed + waiting.size();
     }
 
-    /** Records the context that a member echoed. */
+    /** Records the read context that a member returned in its heartbeat response. */
     public void ack(long member, long context) {
         acks.record(member, context);
     }

@@ -1,8 +1,8 @@
 package dev.quoin.consensus.raft.algorithm.trace;
 
 /**
- * Receives a member's log lines, which keeps the algorithm independent of logging frameworks. A line is formatted only
- * if its level is {@link #enabled}. Steady-state replication logs nothing.
+ * Receives a member's log lines. This interface keeps the algorithm independent of logging frameworks. A line is
+ * formatted only if its level is {@link #enabled}. Nothing is logged during steady-state replication.
  */
 public interface Tracer {
     /** A tracer that discards all lines. */

@@ -1,8 +1,9 @@
 package dev.quoin.consensus.raft.algorithm.tracker;
 
 /**
- * The indexes whose commit a follower's requests wait for, in ascending order. If the ring is full, new indexes are
- * dropped, which only delays their commit notification.
+ * A ring buffer of log indexes, in ascending order. For each index, a request on a follower is waiting until that index
+ * is committed. If the buffer is full, new indexes are dropped. Dropping an index is harmless: the follower only learns
+ * of the commit later.
  */
 final class AwaitedIndexes {
     private static final int CAPACITY = 64;

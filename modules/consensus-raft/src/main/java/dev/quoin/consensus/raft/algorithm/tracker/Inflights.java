@@ -3,8 +3,9 @@ package dev.quoin.consensus.raft.algorithm.tracker;
 import java.util.Arrays;
 
 /**
- * The unacknowledged appends to one follower, oldest first. A ring, which grows up to the message limit, holds the last
- * index and size of each. One message may exceed the byte limit; otherwise a large entry could never be sent.
+ * The window of unacknowledged appends to one follower, oldest first. A ring buffer holds the last index and the size
+ * of each append. The buffer grows as needed, until it reaches the message limit. One message may exceed the byte
+ * limit. Without this exception, a large entry could never be sent.
  */
 public final class Inflights {
     private final int maxMessages;
@@ -32,7 +33,7 @@ public final class Inflights {
     }
 
     /**
-     * Records a sent append. Last indexes must increase.
+     * Records a sent append. {@code lastIndex} must increase with each call.
      *
      * @throws IllegalStateException if the window is full
      */

@@ -34,7 +34,7 @@ public final class Progress {
         learner = other.learner;
     }
 
-    /** Returns a replacement that shares this object's in-flight window. */
+    /** Returns a copy that is meant to replace this object. The two share the same in-flight window. */
     public Progress successor() {
         return new Progress(this, inflights);
     }
@@ -94,7 +94,10 @@ public final class Progress {
         match = lastIndex;
     }
 
-    /** Switches to one append at a time, starting after a successfully sent snapshot or else after the match index. */
+    /**
+     * Switches to probing, which sends one append at a time. If a snapshot was just sent successfully, probing starts
+     * after the snapshot's index. Otherwise, it starts after the match index.
+     */
     public void becomeProbe() {
         long afterSnapshot = state == ProgressState.SNAPSHOT ? pendingSnapshot + 1 : 0;
         reset(ProgressState.PROBE);
@@ -116,7 +119,10 @@ public final class Progress {
         sentCommit = index;
     }
 
-    /** Clears the pending snapshot after a failed transfer, so that probing does not start after its index. */
+    /**
+     * Clears the pending snapshot after a failed transfer, so that probing does not assume that the member has the
+     * snapshot.
+     */
     public void snapshotFailed() {
         pendingSnapshot = 0;
     }
@@ -136,7 +142,8 @@ public final class Progress {
     }
 
     /**
-     * Returns true if sending this commit index could advance the follower's, and no in-flight message already does so.
+     * Returns true if sending the given commit index could advance the follower's commit index. Assumes that the
+     * follower receives all messages that were already sent.
      */
     public boolean canBumpCommit(long commit) {
         return commit > sentCommit && sentCommit < next - 1;
@@ -160,7 +167,10 @@ public final class Progress {
         awaited.add(index);
     }
 
-    /** Returns true when a request at this member waits for an index between the last commit sent and this one. */
+    /**
+     * Returns true if sending {@code commit} to this member would release a waiting request. The request's index must
+     * be above the commit index that was last sent, and at most {@code commit}.
+     */
     public boolean isAwaited(long commit) {
         return awaited.firstAfter(sentCommit) <= commit;
     }
@@ -196,7 +206,8 @@ public final class Progress {
             regressSentCommit();
             return true;
         }
-        // Outside the replicate state only one append is outstanding, so a rejection of any other is stale.
+        // In the probe and snapshot states, only one append is outstanding, so a rejection of any other append is
+        // stale.
         if (next - 1 != rejected) {
             return false;
         }

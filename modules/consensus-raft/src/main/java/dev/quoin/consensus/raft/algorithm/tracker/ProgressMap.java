@@ -6,8 +6,8 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The progress of each member, in ascending ID order. Uses arrays because there are few members, and every message
- * looks one up and every append iterates over them.
+ * The progress of each member, in ascending ID order. It is stored in arrays, which are fastest for so few members.
+ * Speed matters because every message looks up a member, and every append iterates over all members.
  */
 public final class ProgressMap {
     private IdSet ids = IdSet.EMPTY;
@@ -58,7 +58,7 @@ public final class ProgressMap {
         values = rest;
     }
 
-    /** Returns a map that replaces this one if a configuration change succeeds. */
+    /** Returns a copy for a configuration change to modify. The copy replaces this map if the change succeeds. */
     public ProgressMap successor() {
         return map(Progress::successor);
     }

@@ -55,8 +55,8 @@ public final class ProgressTracker implements AckedIndexer {
     }
 
     /**
-     * Creates a new member's progress. It starts as recently active, so that the leader does not step down before the
-     * member can respond.
+     * Creates a new member's progress. The member is marked as recently active, so that the quorum check does not make
+     * the leader step down before the member can respond.
      */
     public Progress newMember(long next, boolean learner) {
         Progress created = new Progress(next, new Inflights(maxInflightMessages, maxInflightBytes), learner);

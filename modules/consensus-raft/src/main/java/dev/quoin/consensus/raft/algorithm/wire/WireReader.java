@@ -26,7 +26,7 @@ public final class WireReader {
     /**
      * Creates a reader over the range {@code [start, end)} of an array.
      *
-     * @param errors creates the exception for a description of the damage
+     * @param errors creates the exception to throw for a malformed message, given a description of the problem
      */
     public WireReader(byte[] message, int start, int end, Function<String, IllegalArgumentException> errors) {
         this.message = message;

@@ -5,11 +5,12 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * Assembles a message from the plain values of Quoin's peer format or from protobuf fields. Small values are copied,
- * and large payloads are referenced.
+ * Assembles a message from the plain values of Quoin's peer format or from protobuf fields. The result is a list of
+ * byte arrays, called parts. Small values are copied into a shared part, and each large payload becomes a part of its
+ * own without being copied.
  */
 public final class WireWriter {
-    /** Below this, copying is cheaper than one more part. */
+    /** A payload below this size is copied, because that is cheaper than sending it as a separate part. */
     private static final int COPY_BYTES = 1024;
 
     private final List<byte[]> parts = new ArrayList<>(1);

@@ -1,4 +1,4 @@
-/** The reader and writer that membership changes and both peer protocols are encoded with. */
+/** Low-level encoding and decoding, used for membership changes and for both peer protocols (Quoin's and etcd's). */
 @NullMarked
 package dev.quoin.consensus.raft.algorithm.wire;
 

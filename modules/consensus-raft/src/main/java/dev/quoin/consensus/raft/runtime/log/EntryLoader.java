@@ -12,11 +12,14 @@ import org.jspecify.annotations.Nullable;
 /**
  * Reads old entries on a separate thread, so that the raft thread never waits for the disk. Owned by the raft thread.
  *
- * <p>The result of a read is visible only while {@code onLoaded} runs. Every follower or apply batch that needs it
- * takes it then, so no entries are retained here.
+ * <p>Loaded entries are available only while {@code onLoaded} runs. During that call, the algorithm fetches all loaded
+ * entries that it needs to replicate or apply. This class therefore retains no entries afterwards.
  */
 public final class EntryLoader {
-    /** Further reads are not queued. Their callers try again whenever a read ends. */
+    /**
+     * The maximum number of pending reads. A read beyond this limit is not queued; its caller retries whenever a
+     * pending read ends.
+     */
     public static final int MAX_READS = 16;
 
     private final LogStore log;
@@ -40,9 +43,9 @@ public final class EntryLoader {
     /**
      * Creates a loader.
      *
-     * @param reader runs the reads; its inbox holds {@link #MAX_READS} tasks
+     * @param reader the agent that runs the reads; its inbox holds {@link #MAX_READS} tasks
      * @param toRaft runs a task on the raft thread, and never drops it
-     * @param onLoaded repeats the calls of {@link #entries} that returned nothing
+     * @param onLoaded called after each read, to retry the calls to {@link #entries} that returned an empty list
      */
     public EntryLoader(LogStore log, Agent reader, Consumer<Runnable> toRaft, Runnable onLoaded) {
         this.log = log;
@@ -51,7 +54,10 @@ public final class EntryLoader {
         this.onLoaded = onLoaded;
     }
 
-    /** Returns entries from memory, or starts a read and returns none. Returns null if the first one is compacted. */
+    /**
+     * Returns the entries if they are in memory. If they are not, starts reading them from disk and returns an empty
+     * list. Returns null if the entry at {@code from} was compacted.
+     */
     @Nullable
     List<Entry> entries(long from, long to, long maxBytes) {
         List<Entry> found = log.cachedEntries(from, to, maxBytes);
@@ -94,7 +100,10 @@ public final class EntryLoader {
         return found;
     }
 
-    /** Runs on the reader thread. Only the raft thread knows whether a failure means damage or an overwritten range. */
+    /**
+     * Reads entries on the reader thread. A failure is passed to the raft thread, because only that thread knows
+     * whether the log is damaged or the range was overwritten during the read.
+     */
     private void read(Read read, long maxBytes) {
         try {
             List<Entry> entries = log.entries(read.from, read.to, maxBytes);

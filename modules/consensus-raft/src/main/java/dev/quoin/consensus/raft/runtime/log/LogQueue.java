@@ -10,11 +10,14 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Queues requests for the log thread. A request that needs no disk write completes here without waking that thread, and
- * a commit index advance is deferred until the next write. Owned by the raft thread.
+ * Queues requests for the log thread. A request that needs no disk write completes here without waking that thread. If
+ * only the commit index has advanced, storing it is deferred until the next write. Owned by the raft thread.
  */
 public final class LogQueue {
-    /** Several times the appends that a leader has in flight to one follower. */
+    /**
+     * The number of unfinished requests at which the queue counts as full. It is several times the number of appends
+     * that a leader can have in flight to one follower.
+     */
     private static final int MAX_IN_FLIGHT = 4096;
 
     private final OverflowQueue toLog;
@@ -52,8 +55,8 @@ public final class LogQueue {
     }
 
     /**
-     * Returns true if the responses are empty or repeat the last queued one. The algorithm requests a durability report
-     * with every write, even if it has already requested the same report.
+     * Returns true if the list is empty or only repeats the last queued response. Repeats occur because the algorithm
+     * requests a durability report with every write, even if it has already requested the same report.
      */
     private boolean isAlreadyQueued(List<Message> responses) {
         return responses.isEmpty()
@@ -70,7 +73,10 @@ public final class LogQueue {
         return inFlight > 0;
     }
 
-    /** Returns true if a follower must ignore appends, because each would queue a response behind a hung disk. */
+    /**
+     * Returns true if too many requests are unfinished. A follower must then ignore appends. Each append adds a
+     * response to the queue, so without this limit the queue would keep growing while the disk hangs.
+     */
     public boolean isFull() {
         return inFlight >= MAX_IN_FLIGHT;
     }
@@ -95,7 +101,7 @@ public final class LogQueue {
         toLog.add(() -> writer.compact(upTo, members));
     }
 
-    /** Sets whether further work is kept from the log thread. */
+    /** Sets whether new requests are held in this queue instead of being passed to the log thread. */
     public void hold(boolean on) {
         toLog.hold(on);
     }

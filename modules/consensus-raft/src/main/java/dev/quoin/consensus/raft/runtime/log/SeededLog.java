@@ -64,7 +64,8 @@ public final class SeededLog {
                         Reason.CORRUPT, "entry " + entry.index() + " is out of sequence; expected index " + expected);
             }
             if (entry.index() < expected && !batch.isEmpty()) {
-                // This entry overwrites earlier ones, which only the first entry of a batch may do.
+                // This entry overwrites earlier entries. Only the first entry of a batch may do that, so start a new
+                // batch.
                 log.append(batch, null);
                 batch.clear();
             }

@@ -19,7 +19,7 @@ public final class ConfHistory {
         return entry == null ? null : entry.getValue();
     }
 
-    /** Discards the history that only earlier indexes need. */
+    /** Discards the configurations that were active only before the given index. */
     public void forgetBefore(long index) {
         Long floor = since.floorKey(index);
         if (floor != null) {

@@ -19,9 +19,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Forces a single-member cluster after the other members are permanently lost: appends their removals and marks the
- * whole log committed. Entries not known to be committed are kept, because some may have been acknowledged and no
- * member is left to tell which. Runs before any thread starts.
+ * Forces a single-member cluster after the other members are permanently lost. This class appends entries that remove
+ * those members, and marks the whole log as committed. Runs before any thread starts.
+ *
+ * <p>Entries are kept even if they are not known to be committed. Some of them may have been acknowledged to clients,
+ * and no other member is left to tell which ones.
  */
 public final class ForcedCluster {
     private static final Logger LOG = LoggerFactory.getLogger(ForcedCluster.class);
@@ -38,9 +40,10 @@ public final class ForcedCluster {
     }
 
     /**
-     * Writes and syncs the changes.
+     * Appends the membership changes to the log and syncs it.
      *
-     * @param self the change that adds this member if it is not a voter; a learner is promoted
+     * @param self the change that makes this member a voter, by adding it or by promoting it from a learner; not used
+     *     if this member is already a voter
      */
     public static void begin(LogStore log, ConsensusContext context, MemberChange self) {
         new ForcedCluster(log, context).begin(self);

@@ -78,7 +78,10 @@ public final class Memberships {
         }
     }
 
-    /** Converts an entry's command or change context to the form that etcd reads. */
+    /**
+     * Converts an entry to the form that etcd reads. For a normal entry, this converts the command. For a membership
+     * change, it converts the context data.
+     */
     public static Entry forEtcd(Entry entry, long member, StateMachine machine) {
         if (entry.type() == EntryType.NORMAL && entry.data().length > 0) {
             byte[] command = machine.commandForEtcd(entry.data(), member);

@@ -21,14 +21,15 @@ public final class PendingChanges {
     /**
      * A proposed change.
      *
-     * @param atLeader whether it was proposed on the leader, where it must be appended in the same round
+     * @param atLeader whether the change was proposed on the leader. If so, the change fails unless the leader appends
+     *     it in the same round
      */
     private record Pending(Completion<Membership> done, long begun, boolean atLeader) {}
 
     /**
      * Creates the tracker.
      *
-     * @param firstId the first proposal ID; random, so that other members do not use it
+     * @param firstId the first proposal ID; random, so that the IDs do not collide with those of other members
      */
     public PendingChanges(long firstId, long limitNanos) {
         this.nextId = firstId;
@@ -46,8 +47,8 @@ public final class PendingChanges {
     }
 
     /**
-     * Checks the entries appended in this round. A change proposed on the leader that is missing from them fails: it
-     * was replaced because another change is pending.
+     * Fails every change that was proposed on the leader but is not among the entries appended in this round. The
+     * leader has replaced such a change with an empty entry, because another change is pending.
      */
     public void appended(List<Entry> entries) {
         if (byId.isEmpty() || byId.values().stream().noneMatch(Pending::atLeader)) {

@@ -10,12 +10,13 @@ import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 
 /**
- * Admits proposals to the log. Proposals that cannot proceed wait here: while the leader has too many bytes in flight,
- * during a leadership transfer, and while the link to the leader is full. Owned by the raft thread.
+ * Admits proposals to the log. Proposals wait here in three cases: the leader has too many bytes in flight, a
+ * leadership transfer is in progress, or the link to the leader is full. Owned by the raft thread.
  *
- * <p>A linearizable read waits until all earlier entries are applied. So while any member reads, the leader keeps only
- * a small window of writes in flight. Without reads there is no window, because larger batches cost less CPU. The
- * leader enforces it, because a follower does not know about reads on other members.
+ * <p>A linearizable read waits until all earlier entries are applied. To keep that wait short, the leader allows only a
+ * small amount of in-flight writes while any member is serving reads. This limit is called the write window. If there
+ * are no reads, the window does not apply, because larger batches cost less CPU. The leader enforces the window,
+ * because a follower does not know about reads on other members.
  */
 public final class Admission {
     private static final long READS_REMEMBERED = TimeUnit.SECONDS.toNanos(1);
@@ -35,16 +36,17 @@ public final class Admission {
     /**
      * The limits of admission.
      *
-     * @param inFlightBytes the payload that a leader has appended and not applied
-     * @param windowBytes replaces that limit while any member reads; 0 for none
-     * @param waitNanos the time after which the client of a waiting proposal has received a timeout
+     * @param inFlightBytes the limit on the payload bytes that a leader has appended but not yet applied
+     * @param windowBytes the limit that replaces {@code inFlightBytes} while any member is serving reads; 0 to disable
+     *     it
+     * @param waitNanos the maximum time that a proposal may wait; by then, its client has already received a timeout
      */
     public record Limits(long inFlightBytes, long windowBytes, long waitNanos) {}
 
     /**
-     * Creates an admission over two empty queues.
+     * Creates an instance that admits proposals from the two given queues, which must be empty.
      *
-     * @param link sends a message, or returns false if it was certainly not sent
+     * @param link sends a message, and returns false if it was definitely not sent
      * @param logBacklog returns the payload size of the entries that are not durable yet
      */
     public Admission(
@@ -83,10 +85,11 @@ public final class Admission {
     }
 
     /**
-     * Expires old proposals.
+     * Expires old proposals, and records whether this member is stalled.
      *
-     * @param isStalled whether this member has stopped applying. The others can still commit and apply, so only the
-     *     memory of the entries that are not durable here limits admission then
+     * @param isStalled whether this member has stopped applying entries. During a stall, the other members can still
+     *     commit and apply entries. The in-flight limit then ignores whether entries are applied. It counts only the
+     *     entries that are not yet durable on this member, because those entries must stay in memory
      */
     public void tick(boolean isStalled, long now) {
         stalled = isStalled;
@@ -103,7 +106,10 @@ public final class Admission {
         }
     }
 
-    /** Returns this member's waiting proposals to their proposers, who decide whether the next leader gets them. */
+    /**
+     * Drops this member's waiting proposals and notifies their proposers, who decide whether to retry with the next
+     * leader.
+     */
     public void leaderLost() {
         own.dropAll(Reason.NO_LEADER);
     }
@@ -128,7 +134,7 @@ public final class Admission {
 
     private void append(RaftNode node, long now) {
         long ceiling = ceiling(node.uncommittedBytes(), now);
-        // The first queue may use the whole budget, so the two alternate.
+        // The queue that goes first may use up the whole budget, so the two queues take turns going first.
         ownFirst = !ownFirst;
         if (ownFirst) {
             appendOwn(node, ceiling, now);
@@ -148,13 +154,14 @@ public final class Admission {
         }
     }
 
-    /** Returns how far the leader's unapplied bytes may rise in this round. */
+    /** Returns the limit on the leader's unapplied bytes for this round. */
     private long ceiling(long unapplied, long now) {
         if (stalled) {
             return unapplied + limits.inFlightBytes - logBacklog.getAsLong();
         }
         boolean reading = limits.windowBytes != 0 && now - limitedUntil < 0;
-        // Entries in the log can leave the heap, and waiting proposals cannot.
+        // Ignore the write window if the backlog is large, to save memory. A proposal occupies the heap while it waits
+        // here, but can be evicted from memory once it is in the log.
         boolean backlogTooLarge = own.bytes() + forwarded.bytes() + unapplied > limits.inFlightBytes;
         return reading && !backlogTooLarge ? limits.windowBytes : limits.inFlightBytes;
     }

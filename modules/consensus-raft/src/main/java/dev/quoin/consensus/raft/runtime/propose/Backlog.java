@@ -3,11 +3,11 @@ package dev.quoin.consensus.raft.runtime.propose;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * Bounds the memory of proposals from their arrival until they enter the log or are sent to the leader. Any thread
- * adds; the raft thread removes.
+ * Limits the memory that proposals use from their arrival until they enter the log or are sent to the leader. Any
+ * thread may add proposals, but only the raft thread removes them.
  */
 public final class Backlog {
-    /** The heap that a proposal takes beside its command. */
+    /** The heap bytes that a proposal uses in addition to its command. */
     private static final int OVERHEAD = 64;
 
     private final long maxBytes;
@@ -17,7 +17,10 @@ public final class Backlog {
         this.maxBytes = maxBytes;
     }
 
-    /** Returns false if the backlog is full. The last addition may exceed the limit, so that any size can pass. */
+    /**
+     * Adds proposals to the backlog, or returns false if it is already full. An addition may take the backlog over its
+     * limit, so that a proposal of any size can be accepted.
+     */
     public boolean tryAdd(int count, long payloadBytes) {
         long cost = cost(count, payloadBytes);
         if (bytes.getAndAdd(cost) < maxBytes) {

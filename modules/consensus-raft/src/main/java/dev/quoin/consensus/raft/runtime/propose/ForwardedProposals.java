@@ -19,7 +19,7 @@ public final class ForwardedProposals {
     /**
      * Creates an empty queue.
      *
-     * @param backlog already counts each message that is added
+     * @param backlog the backlog in which the caller must count each message before adding it to this queue
      */
     public ForwardedProposals(Backlog backlog) {
         this.backlog = backlog;
@@ -48,7 +48,7 @@ public final class ForwardedProposals {
         return bytes;
     }
 
-    /** Proposes entries until {@code room} bytes are used. The last entry may exceed the budget. */
+    /** Proposes entries until {@code budget} bytes are used. The last entry may exceed the budget. */
     void propose(RaftNode node, long budget) {
         for (long left = budget; left > 0 && !waiting.isEmpty(); ) {
             Propose next = takeFitting(left);
@@ -57,7 +57,10 @@ public final class ForwardedProposals {
         }
     }
 
-    /** Discards the proposals that arrived before a time. Their members have already reported a timeout. */
+    /**
+     * Discards the proposals that arrived before the given time. The members that forwarded them have already reported
+     * a timeout to their clients.
+     */
     void expire(long before) {
         while (!waiting.isEmpty() && waiting.element().arrived - before < 0) {
             release(waiting.remove().message);
@@ -71,7 +74,10 @@ public final class ForwardedProposals {
         return size;
     }
 
-    /** Removes the first message, or the part of it that fits. The remainder stays at the head of the queue. */
+    /**
+     * Removes and returns the first message. If only some of its entries fit in the budget, the others stay at the head
+     * of the queue.
+     */
     private Propose takeFitting(long budget) {
         Waiting head = waiting.remove();
         Propose first = head.message;

@@ -14,7 +14,7 @@ import java.util.Queue;
 import java.util.function.Predicate;
 
 /**
- * Queues this member's commands and proposes them in batches, up to the size of one message. Owned by the raft thread.
+ * Queues this member's commands and proposes them in batches. Each batch fits in one message. Owned by the raft thread.
  */
 public final class ProposalQueue {
     /** The size limit of a message that holds more than one command. */
@@ -27,7 +27,7 @@ public final class ProposalQueue {
     /**
      * Creates an empty queue.
      *
-     * @param backlog already counts each proposal that is added
+     * @param backlog the backlog in which the caller must count each proposal before adding it to this queue
      */
     public ProposalQueue(Backlog backlog) {
         this.backlog = backlog;
@@ -61,7 +61,7 @@ public final class ProposalQueue {
     }
 
     /**
-     * Appends commands to the leader's log until {@code room} bytes are used. The last command may exceed the budget.
+     * Appends commands to the leader's log until {@code budget} bytes are used. The last command may exceed the budget.
      */
     void append(RaftNode node, long budget) {
         for (long left = budget; left > 0 && !waiting.isEmpty(); ) {
@@ -74,7 +74,10 @@ public final class ProposalQueue {
         }
     }
 
-    /** Sends commands to the leader. Returns false if the link refuses some; they stay first in the queue. */
+    /**
+     * Sends the queued commands to the leader. Returns false if the link refuses a message, in which case the unsent
+     * commands stay at the head of the queue.
+     */
     boolean forward(RaftNode node, Predicate<PeerMessage> link) {
         while (!waiting.isEmpty()) {
             List<Entry> group =

@@ -4,8 +4,8 @@ import dev.quoin.api.host.Label;
 import dev.quoin.api.host.Meters;
 
 /**
- * Measures how long proposal batches wait in the queue and, on the leader, for their commit. Records one observation
- * per batch to avoid a cost per proposal. Owned by the raft thread.
+ * Measures how long proposal batches wait in the queue. On the leader, also measures how long they take to commit.
+ * Records one observation per batch to avoid a cost per proposal. Owned by the raft thread.
  */
 public final class WriteStages {
     /** The number of in-flight batches tracked, a power of two. On overflow the oldest is dropped. */
@@ -55,7 +55,7 @@ public final class WriteStages {
         }
     }
 
-    /** Discards the tracked batches, which may now be committed at other indexes or never. */
+    /** Discards the tracked batches. After a leader change, they may be committed at other indexes, or not at all. */
     public void leaderChanged() {
         first = next;
     }

@@ -23,9 +23,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Sends snapshots to followers that need compacted entries. When the algorithm requests a snapshot, the apply thread
- * opens one, which is available at the next request. The log must not be compacted past a snapshot until its recipient
- * can resume replication; otherwise a follower would need snapshot after snapshot under load. Owned by the raft thread.
+ * Sends a snapshot to a follower if the entries that the follower needs have been compacted. When the algorithm
+ * requests a snapshot, the apply thread opens one in the background. The algorithm receives that snapshot on its next
+ * request. Owned by the raft thread.
+ *
+ * <p>The log must not be compacted past a snapshot's index until the recipient can resume replication. If the log were
+ * compacted earlier, the follower would need one snapshot after another while the cluster is under load.
  */
 public final class OutgoingSnapshots {
     private static final Logger LOG = LoggerFactory.getLogger(OutgoingSnapshots.class);
@@ -41,7 +44,13 @@ public final class OutgoingSnapshots {
     /** The snapshot in flight or recently delivered, by follower ID. */
     private final Map<Long, Sent> recipients = new HashMap<>();
 
-    /** A snapshot's index, and the time until which the entries after it are retained; null while it is in flight. */
+    /**
+     * A snapshot that was sent to a follower.
+     *
+     * @param index the snapshot's index
+     * @param until the time until which the entries after that index are retained, or null while the snapshot is in
+     *     flight
+     */
     private record Sent(long index, @Nullable Long until) {}
 
     /** Receives the result of a transfer, on any thread. */
@@ -53,7 +62,8 @@ public final class OutgoingSnapshots {
      * Creates the sender.
      *
      * @param open opens a snapshot asynchronously and then calls {@link #opened}
-     * @param keepNanos how long to keep an unused snapshot open, and to retain the entries after a delivered one
+     * @param keepNanos how long an unused snapshot stays open; also how long the log retains the entries that follow a
+     *     delivered snapshot
      */
     public OutgoingSnapshots(PeerTransport peers, Runnable open, Outcome outcome, long keepNanos) {
         this.peers = peers;
@@ -79,7 +89,10 @@ public final class OutgoingSnapshots {
         return null;
     }
 
-    /** Responds to a {@link SnapshotRequest} if a snapshot is open, and opens one for the next request otherwise. */
+    /**
+     * Handles a {@link SnapshotRequest}. If a suitable snapshot is already open, sends it. If not, starts opening one,
+     * which will be sent in response to the next request.
+     */
     public void requested(PeerMessage request) {
         Sent earlier = recipients.get(request.from());
         Snapshot snapshot = earlier != null && earlier.until == null ? null : offer(SnapshotRequest.minIndex(request));
@@ -99,7 +112,8 @@ public final class OutgoingSnapshots {
         SnapshotSource source = prepared;
         long peer = message.to();
         if (source == null || source.meta().index() != message.snapshot().index()) {
-            // Another follower took the open snapshot; this one gets the next.
+            // The open snapshot was already sent to another follower. Report a failure, so that this follower gets the
+            // next snapshot.
             outcome.sent(peer, false);
             return;
         }

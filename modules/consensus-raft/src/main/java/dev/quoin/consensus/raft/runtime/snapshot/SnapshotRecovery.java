@@ -14,19 +14,24 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Repairs a member whose log was truncated to a snapshot file that is damaged or does not fit beside the store. It asks
- * the other members for a snapshot that is at least as new. Any member's state is valid, because it is committed.
+ * Repairs a member that has truncated its log for a received snapshot, but then cannot install the snapshot file. The
+ * installation fails if the file is damaged, or if the disk is too small for both the file and the store. This class
+ * asks the other members for a snapshot that is at least as new as the failed one. A snapshot from any member will do,
+ * because a snapshot contains only committed state.
  *
- * <p>The member takes no part in Raft meanwhile, and keeps its vote and all entries that it has acknowledged. Owned by
- * the apply thread, except for {@link #isActive} and {@link #receive}.
+ * <p>During the repair, the member takes no part in Raft. It keeps its vote and all entries that it has acknowledged.
+ * Owned by the apply thread, except for {@link #isActive} and {@link #receive}.
  */
 public final class SnapshotRecovery {
     private static final Logger LOG = LoggerFactory.getLogger(SnapshotRecovery.class);
 
-    /** A member opens a snapshot at the first request and sends it at the next. */
+    /**
+     * The number of consecutive requests to send to one member before trying another. At least two are needed, because
+     * a member opens a snapshot on the first request and sends it on a later one.
+     */
     private static final int REQUESTS_PER_MEMBER = 3;
 
-    /** The file is retried after this many requests, in case space was freed. */
+    /** After this many requests, the member tries again to install its local snapshot file, in case space was freed. */
     private static final int REQUESTS_PER_RETRY = 30;
 
     private final StateMachine machine;
@@ -44,8 +49,8 @@ public final class SnapshotRecovery {
      *
      * @param retryNanos the time between two requests
      * @param send sends a request
-     * @param trouble takes the text for the health pages
-     * @param recovered runs once, on the apply thread, when the state machine has reached the log
+     * @param trouble receives a description of the problem, for the health pages
+     * @param recovered runs once, on the apply thread, when the state machine has caught up with the start of the log
      */
     public record Member(
             long id, long retryNanos, Consumer<PeerMessage> send, Consumer<String> trouble, Runnable recovered) {}
@@ -61,7 +66,10 @@ public final class SnapshotRecovery {
         this.neededIndex = log.firstIndex() - 1;
     }
 
-    /** Installs the snapshot file if the log needs it, or else replaces it. Frees the stage. */
+    /**
+     * Installs the snapshot file if the state machine is behind the start of the log. If the installation fails, starts
+     * requesting a replacement from the other members. In all cases, releases the {@link SnapshotStage}.
+     */
     public void start() {
         active = machine.appliedIndex() < neededIndex && !installFile();
         stage.release();
@@ -76,7 +84,7 @@ public final class SnapshotRecovery {
         return active;
     }
 
-    /** Begins to receive a replacement. Called by the transport's thread. */
+    /** Starts to receive a replacement snapshot. Called by the transport's thread. */
     public SnapshotReceiver receive(InstallSnapshot message, byte[] encoded) throws IOException {
         if (message.snapshot().index() < neededIndex) {
             throw new IOException("this member needs a snapshot at index " + neededIndex + " or later");
@@ -87,7 +95,7 @@ public final class SnapshotRecovery {
             }
         });
         try {
-            // The stage is ours now, so this flag cannot change until we release it.
+            // This thread now holds the SnapshotStage, so "active" cannot change until the stage is released.
             if (!active) {
                 throw new IOException("this member has recovered meanwhile");
             }

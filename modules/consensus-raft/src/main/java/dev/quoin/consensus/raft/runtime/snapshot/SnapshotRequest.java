@@ -6,8 +6,9 @@ import dev.quoin.consensus.raft.algorithm.message.PeerMessage;
 import dev.quoin.consensus.raft.algorithm.message.Snapshot;
 
 /**
- * Encodes the request for a snapshot outside of Raft, and its response. Both have term 0, which these message types
- * never have in Raft. The request is a rejection of index 0, which earlier releases ignore as stale.
+ * Encodes snapshot requests and their responses, which members exchange outside the Raft protocol. Both messages reuse
+ * Raft message types. They carry term 0 to distinguish them from real Raft messages of those types, which never have
+ * term 0. The request is an {@code AppendResponse} that rejects index 0, so earlier Quoin releases ignore it as stale.
  */
 public final class SnapshotRequest {
     private SnapshotRequest() {}
@@ -16,7 +17,7 @@ public final class SnapshotRequest {
         return new AppendResponse(from, to, 0, 0, true, minIndex, 0);
     }
 
-    /** Returns the minimum index that a request accepts, or 0 if the message is not a request. */
+    /** Returns the lowest snapshot index that the requester accepts, or 0 if the message is not a snapshot request. */
     public static long minIndex(PeerMessage message) {
         return message.term() == 0 && message instanceof AppendResponse request ? request.hintIndex() : 0;
     }

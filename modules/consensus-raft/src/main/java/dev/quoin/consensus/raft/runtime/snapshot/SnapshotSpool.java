@@ -21,9 +21,9 @@ import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Spools incoming snapshots to files, unless the state machine stages them ({@link SnapshotStage}). The file is durable
- * before the log is truncated, so a crash between the two steps never leaves a member with neither entries nor state.
- * docs/internals/formats.md specifies the file format.
+ * Writes incoming snapshots to files, unless the state machine stages them ({@link SnapshotStage}). A snapshot's file
+ * is made durable before the log is truncated, so a crash cannot lose both the log entries and the snapshot. The file
+ * format is specified in docs/internals/formats.md.
  */
 public final class SnapshotSpool {
     private static final String UNFINISHED = ".tmp";
@@ -72,13 +72,17 @@ public final class SnapshotSpool {
     }
 
     /**
-     * Begins the file that names a staged snapshot. It holds no state, and is durable before the arrival is reported.
+     * Starts writing the announcement file, which records which snapshot is being staged. The file contains none of the
+     * state machine's data. The {@code arrival} callback is called only after the file is durable.
      */
     SnapshotReceiver announce(InstallSnapshot message, byte[] encoded, Arrival arrival) throws IOException {
         return new Receiver(message, encoded, arrival, directory.resolve(ANNOUNCEMENT));
     }
 
-    /** Returns the snapshot that was staged last, or null if the log has caught up with it. */
+    /**
+     * Returns the staged snapshot that the announcement file describes, or null if there is no such file. The file is
+     * removed once the log has been truncated to that snapshot.
+     */
     @Nullable
     Snapshot announced() throws IOException {
         Path path = directory.resolve(ANNOUNCEMENT);
@@ -95,7 +99,10 @@ public final class SnapshotSpool {
         disk.delete(directory.resolve(ANNOUNCEMENT));
     }
 
-    /** Frees the space of a snapshot file. The empty file tells the next start why the state lags behind the log. */
+    /**
+     * Truncates a snapshot file to free its space. The empty file is kept as a marker for the next startup. It explains
+     * why the state machine's applied index is lower than the start of the log.
+     */
     void truncate(long index) throws IOException {
         try (DiskFile file = disk.open(fileOf(index))) {
             file.setSize(0);
@@ -109,8 +116,8 @@ public final class SnapshotSpool {
     }
 
     /**
-     * Installs a received snapshot and deletes its file. The log is already truncated by then, so the installation is
-     * retried if the volume is full.
+     * Installs a received snapshot and deletes its file. If the volume is full, the installation is retried. Giving up
+     * is not an option, because the log has already been truncated.
      */
     public Snapshot install(long index, StateMachine machine) throws IOException {
         while (true) {
@@ -124,7 +131,10 @@ public final class SnapshotSpool {
         }
     }
 
-    /** Waits for free space, longer than after a single write because repeating an installation is expensive. */
+    /**
+     * Waits for free space. The wait is longer than the wait after a single failed write, because repeating an
+     * installation is expensive.
+     */
     private boolean awaitRoom(IOException failure) {
         boolean waited = disk.awaitRoom(directory, failure);
         for (int i = 1; i < PAUSES && waited; i++) {

@@ -19,14 +19,21 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Streams an incoming snapshot into a new state beside the current one. The snapshot is complete and verified before
- * Raft sees it, so damage or a full volume only makes the sender try again.
+ * Stages an incoming snapshot: streams it into a new copy of the state, while the current state stays in use. The
+ * snapshot is complete and verified before Raft sees it. If the snapshot is damaged or the volume is full, the sender
+ * therefore only has to try again.
  *
- * <p>The steps, each durable before the next: the transport's thread stages the state and writes an announcement file;
- * the apply thread switches to the new state; the log thread cuts the log; the announcement is removed. After a crash
- * between the switch and the cut, {@link #alignLog} makes the cut.
+ * <p>An installation has these steps, each of which is durable before the next begins:
  *
- * <p>The stage holds one snapshot at a time. Only the thread that performs the current step uses it.
+ * <ol>
+ *   <li>The transport's thread stages the state and writes an announcement file, which identifies the snapshot.
+ *   <li>The apply thread switches to the new state.
+ *   <li>The log thread truncates the log. If the member crashes just before this step, {@link #alignLog} truncates the
+ *       log instead.
+ *   <li>The announcement file is removed.
+ * </ol>
+ *
+ * <p>The stage holds one snapshot at a time. Only the thread that performs the current step uses the stage.
  */
 public final class SnapshotStage {
     private static final Logger LOG = LoggerFactory.getLogger(SnapshotStage.class);
@@ -34,7 +41,9 @@ public final class SnapshotStage {
     private final StateMachine machine;
     private final SnapshotSpool spool;
 
-    /** Initially set, because the member may first have to install a snapshot file. */
+    /**
+     * True while the stage is in use. It starts as true, because the member may first have to install a snapshot file.
+     */
     private final AtomicBoolean occupied = new AtomicBoolean(true);
 
     private volatile @Nullable SnapshotSink sink;
@@ -46,8 +55,8 @@ public final class SnapshotStage {
     }
 
     /**
-     * Truncates the log if the state machine has switched to a snapshot that the log lacks. No other thread may be
-     * writing the log.
+     * Truncates the log to the staged snapshot, if the state machine has switched to that snapshot but the log does not
+     * reflect it yet. No other thread may be writing the log.
      */
     public static void alignLog(SnapshotSpool spool, LogStore log, long applied) throws IOException {
         Snapshot snapshot = spool.announced();
@@ -64,7 +73,10 @@ public final class SnapshotStage {
         spool.removeAnnouncement();
     }
 
-    /** Begins to receive a snapshot. Once it has arrived, the caller must {@link #release} the stage. */
+    /**
+     * Starts to receive a snapshot. After the {@code arrival} callback has been called, the caller of this method must
+     * {@link #release} the stage.
+     */
     public SnapshotReceiver receive(InstallSnapshot message, byte[] encoded, SnapshotSpool.Arrival arrival)
             throws IOException {
         if (!occupy()) {
@@ -82,7 +94,7 @@ public final class SnapshotStage {
         }
     }
 
-    /** Returns false if the stage is in use. */
+    /** Claims the stage. Returns false if it is already in use. */
     boolean occupy() {
         return occupied.compareAndSet(false, true);
     }

@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 final class SpoolReader implements AutoCloseable {
     private static final int MAX_HEADER_BYTES = 1 << 20;
 
-    /** The maximum part size, including encryption overhead. */
+    /** The maximum size of one encrypted block of the file, including the encryption overhead. */
     private static final int MAX_SEALED_BYTES = Math.max(PART_BYTES, MAX_HEADER_BYTES) + 1024;
 
     private final Path path;
@@ -61,7 +61,8 @@ final class SpoolReader implements AutoCloseable {
     /**
      * Copies the state to a sink.
      *
-     * @throws IOException if the file is corrupt, which may be detected only after the last part
+     * @throws IOException if the file is corrupt. The corruption may be detected only after all data has been written
+     *     to the sink
      */
     void copy(SnapshotSink sink) throws IOException {
         while (position < end) {

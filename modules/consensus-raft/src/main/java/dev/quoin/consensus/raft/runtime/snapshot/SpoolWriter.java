@@ -12,8 +12,9 @@ import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes an incoming snapshot to a file, in the format of docs/internals/formats.md. Unencrypted parts are written
- * immediately to bound memory use; encrypted data is buffered until it fills a part. Not thread-safe.
+ * Writes an incoming snapshot to a file, in the format of docs/internals/formats.md. Without encryption, data is
+ * written immediately, to limit memory use. With encryption, data is buffered until it fills a block of
+ * {@link #PART_BYTES}. Not thread-safe.
  */
 final class SpoolWriter implements AutoCloseable {
     static final long MAGIC = 0x504e534e494f5551L; // "QUOINSNP"
@@ -90,7 +91,7 @@ final class SpoolWriter implements AutoCloseable {
         position += length;
     }
 
-    /** Writes the end of the file; it is durable after {@link #sync}. */
+    /** Writes the file's footer. The file is not durable until {@link #sync} is called. */
     void end() throws IOException {
         if (seal != null && waiting.position() > 0) {
             appendWaiting(seal);

@@ -10,7 +10,8 @@ import java.util.Random;
 import org.junit.jupiter.api.Test;
 
 /**
- * Tests random changes: each accepted change keeps the invariants and yields the expected, restorable configuration.
+ * Tests random configuration changes. Each accepted change must keep the invariants and yield the expected
+ * configuration. That configuration must also be restorable.
  */
 class ChangerTest {
     private static List<SingleChange> someChanges(Random random) {
@@ -53,7 +54,7 @@ class ChangerTest {
                     all &= tryTo(plain, ConfChange.of(change));
                 }
                 if (!all) {
-                    // Applying the changes one by one passed through a configuration without voters.
+                    // One of the changes was rejected, because applying it on its own would have left no voters.
                     break;
                 }
                 compared++;

@@ -7,8 +7,8 @@ import dev.quoin.consensus.raft.algorithm.tracker.ProgressTracker;
 import java.util.List;
 
 /**
- * The commands of the confchange corpus. The log grows by one entry per command, which shows in the progress of new
- * members.
+ * The commands of the confchange corpus. Each command advances the last log index by one. That index is visible in the
+ * replication progress of newly added members.
  */
 final class ConfChangeCommands {
     private final ProgressTracker tracker = new ProgressTracker(10, Long.MAX_VALUE);

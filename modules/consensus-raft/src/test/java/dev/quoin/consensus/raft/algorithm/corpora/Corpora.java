@@ -13,7 +13,9 @@ import java.util.stream.Stream;
 
 /** Finds the corpora and runs their files. */
 public final class Corpora {
-    /** System property and environment variable that name their directory. */
+    /**
+     * The name of the system property, and of the environment variable, that specifies the directory of the corpora.
+     */
     public static final String LOCATION = "QUOIN_RAFT_CORPORA";
 
     private Corpora() {}

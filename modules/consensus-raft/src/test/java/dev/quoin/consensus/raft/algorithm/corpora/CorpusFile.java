@@ -14,9 +14,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * A file of cases: {@code command args}, input lines, {@code ----}, output up to a blank line. Output that contains
- * blank lines is enclosed in doubled separators. Lines that begin with {@code #} are comments; a command line that ends
- * with a backslash continues on the next line.
+ * A file of test cases. Each case consists of a {@code command args} line, input lines, the separator {@code ----}, and
+ * the expected output, which ends at a blank line. Output that contains blank lines is enclosed in doubled separators.
+ * Lines that begin with {@code #} are comments. A command line that ends with a backslash continues on the next line.
  */
 public final class CorpusFile {
     private static final String SEPARATOR = "----";

@@ -21,7 +21,7 @@ record Directive(int line, String command, List<Argument> arguments, String inpu
         return Integer.parseInt(arguments.getFirst().key());
     }
 
-    /** Returns all arguments without a value, as numbers. */
+    /** Parses the arguments that are plain words, not key-value pairs, as numbers. */
     int[] numbers() {
         return arguments.stream()
                 .filter(Argument::isWord)

@@ -8,8 +8,9 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * Removes the wording of etcd-io/raft from a case's expected output: drops log lines, and replaces each error text with
- * its kind. {@link LoggedState} checks the state changes that the log lines report.
+ * Rewrites a case's expected output so that it contains no wording that is specific to etcd-io/raft. Drops the log
+ * lines, and replaces each error message with the kind of error. {@link LoggedState} checks the state changes that the
+ * log lines report.
  */
 final class Expectations {
     private static final Pattern LOG_LINE = Pattern.compile(" *(DEBUG|INFO|WARN|ERROR|FATAL) .*");
@@ -25,7 +26,7 @@ final class Expectations {
 
     private Expectations() {}
 
-    /** Formats an error as both sides of the comparison print it. */
+    /** Formats an error in the form that both the expected and the actual output use. */
     static String error(Enum<?> kind) {
         return "error: " + kind.name();
     }
@@ -43,7 +44,10 @@ final class Expectations {
         return expected.startsWith("voters=") ? expected : classify(expected, CHANGE_ERRORS) + "\n";
     }
 
-    /** Replaces an error text with the only kind whose keyword it contains, and keeps its indentation. */
+    /**
+     * Replaces an error message with the kind of error, and keeps the indentation. The message must contain exactly one
+     * of the keywords in {@code kindsByKeyword}.
+     */
     private static String classify(String text, Map<String, ? extends Enum<?>> kindsByKeyword) {
         var matches = kindsByKeyword.keySet().stream().filter(text::contains).toList();
         if (matches.size() != 1) {

@@ -29,7 +29,8 @@ final class InteractionCommands {
     }
 
     String handle(Directive directive) {
-        // The absence of a log line proves that nothing changed only if the case was recorded with INFO lines.
+        // If the case was recorded with INFO lines, a missing log line proves that nothing changed. Without INFO lines,
+        // it proves nothing.
         boolean fullyLogged = out.includesInfo()
                 && directive.arguments().stream()
                         .noneMatch(argument -> argument.key().equals("log-level"));

@@ -9,8 +9,8 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The role, term and configuration that a member must have after a case, according to the case's log lines. They are
- * compared with the member's state, never with its log output.
+ * The role, term and configuration that a member must have after a case. These values come from the log lines in the
+ * case's expected output. They are compared with the member's state, never with the member's log output.
  */
 final class LoggedState {
     private static final Pattern ROLE = Pattern.compile(" *INFO (\\d+) became (\\S+) at term (\\d+)");
@@ -25,14 +25,16 @@ final class LoggedState {
     /** Creates a state that requires nothing until a log line reports a change. */
     LoggedState() {}
 
-    /** Creates a state that requires the member to stay as it is unless a log line reports a change. */
+    /**
+     * Creates a state that expects the member to be unchanged from {@code before}, unless a log line reports a change.
+     */
     LoggedState(RaftNode before) {
         role = before.role();
         term = before.term();
         config = before.config().toString();
     }
 
-    /** Applies the changes that the case logs for a member, and compares the result with that member. */
+    /** Updates the expected state from the case's log lines about a member, and compares it with the member's state. */
     void check(Directive directive, RaftNode node) {
         List<String> lines = directive.expected().lines().toList();
         lines.forEach(line -> read(line, Long.toString(node.id())));

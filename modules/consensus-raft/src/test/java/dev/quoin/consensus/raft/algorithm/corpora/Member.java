@@ -18,7 +18,8 @@ import java.util.Queue;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A member under test, with its storage, its threads' work queues, and a state machine that concatenates its entries.
+ * A member under test. It has storage, work queues for its threads, and a state machine that concatenates the applied
+ * entries.
  */
 final class Member {
     final RaftConfig config;

@@ -27,7 +27,10 @@ final class Network {
         return inFlight.stream().anyMatch(message -> message.to() == id);
     }
 
-    /** Delivers or drops the messages in flight to a member, optionally of one type only. Returns their number. */
+    /**
+     * Delivers or drops the in-flight messages that are addressed to a member. If {@code type} is not null, handles
+     * only messages of that type. Returns the number of messages handled.
+     */
     int handle(long to, @Nullable String type, boolean drop) {
         List<Message> taken = take(to, type, drop);
         for (Message message : taken) {

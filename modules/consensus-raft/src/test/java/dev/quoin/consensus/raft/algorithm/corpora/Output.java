@@ -4,7 +4,10 @@ import dev.quoin.consensus.raft.algorithm.trace.Tracer;
 import java.util.List;
 import java.util.Locale;
 
-/** Collects the output of a case. Log lines are formatted, which checks their format strings, and then discarded. */
+/**
+ * Collects the output of a case. Log lines are not part of the output. They are formatted only to check their format
+ * strings.
+ */
 final class Output implements Tracer {
     private static final List<String> LEVELS = List.of("DEBUG", "INFO", "WARN", "ERROR", "FATAL", "NONE");
 
@@ -19,7 +22,7 @@ final class Output implements Tracer {
     @Override
     public void trace(Level severity, String line) {}
 
-    /** Returns true if the corpus has INFO lines at the current level. */
+    /** Returns true if the corpus's current log level includes INFO lines. */
     boolean includesInfo() {
         return level <= LEVELS.indexOf("INFO");
     }

@@ -5,7 +5,7 @@ import dev.quoin.consensus.raft.algorithm.quorum.IdSet;
 import dev.quoin.consensus.raft.algorithm.quorum.MajorityConfig;
 import java.util.Arrays;
 
-/** Draws a bar per voter, whose length is the number of voters with a lower index. */
+/** Draws one bar per voter. A bar's length is the number of voters whose acknowledged index is lower. */
 final class QuorumChart {
     private QuorumChart() {}
 

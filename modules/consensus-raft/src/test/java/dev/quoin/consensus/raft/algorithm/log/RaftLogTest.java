@@ -30,7 +30,10 @@ class RaftLogTest {
         return entries;
     }
 
-    /** Returns a log with entries 1 to 10 of term 1. Entries up to 3 are compacted, and those up to 6 are stable. */
+    /**
+     * Returns a log with entries 1 to 10 of term 1. Entries up to index 3 are compacted, and entries up to index 6 are
+     * stable.
+     */
     private static RaftLog log() {
         MemoryStorage storage = new MemoryStorage();
         storage.append(range(1, 1, 6));

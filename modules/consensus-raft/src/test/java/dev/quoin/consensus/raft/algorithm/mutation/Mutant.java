@@ -3,7 +3,10 @@ package dev.quoin.consensus.raft.algorithm.mutation;
 import java.util.ArrayList;
 import java.util.List;
 
-/** A mutation that breaks one of 15 error-prone rules of the algorithm by replacing fragments of source text. */
+/**
+ * A mutation that replaces fragments of the algorithm's source text. Each mutation breaks one of 15 rules that are easy
+ * to get wrong.
+ */
 final class Mutant {
     final int rule;
     final String description;

@@ -40,7 +40,7 @@ public final class Chaos {
     /**
      * Creates a group from a seed.
      *
-     * @param changes whether memberships change too
+     * @param changes whether the random steps include membership changes
      */
     public Chaos(long seed, boolean changes) {
         this.random = new Random(seed);
@@ -89,9 +89,9 @@ public final class Chaos {
     }
 
     /**
-     * Stops all faults and ticks until all members have applied the same entries.
+     * Stops all faults, and then runs ticks until all members have applied the same entries.
      *
-     * @throws AssertionError if that never happens
+     * @throws AssertionError if the members never converge
      */
     public void calmDown() {
         for (boolean[] row : broken) {
@@ -150,7 +150,7 @@ public final class Chaos {
         if (wire.isEmpty()) {
             return;
         }
-        // Usually pick one of the oldest, so that the group makes progress.
+        // Usually pick one of the oldest messages, so that the group makes progress.
         int at = random.nextInt(random.nextBoolean() ? Math.min(wire.size(), 4) : wire.size());
         PeerMessage message = random.nextInt(12) == 0 ? wire.get(at) : wire.remove(at);
         boolean lost = random.nextInt(15) == 0 || broken[(int) message.from()][(int) message.to()];

@@ -53,7 +53,10 @@ public final class Group {
         return of(voters, builder -> builder.asyncStorageWrites(true).stepDownOnRemoval(true));
     }
 
-    /** Adds a member that starts from the group's initial log and configuration, which does not include it. */
+    /**
+     * Adds a member that starts from the group's initial log and configuration. That configuration does not include the
+     * new member.
+     */
     public Peer join(long id) {
         Peer peer = Peer.create(id, beginning, settings);
         peers.put(id, peer);

@@ -43,10 +43,10 @@ public final class Peer {
     /** The confirmed reads. */
     public final List<ReadState> reads = new ArrayList<>();
 
-    /** Work for its log thread; only with asynchronous storage writes. */
+    /** Pending work for the member's log thread. Used only with asynchronous storage writes. */
     public final Queue<StorageAppend> appends = new ArrayDeque<>();
 
-    /** Work for its apply thread; only with asynchronous storage writes. */
+    /** Pending work for the member's apply thread. Used only with asynchronous storage writes. */
     public final Queue<StorageApply> applies = new ArrayDeque<>();
 
     /** Selects the membership changes that the state machine vetoes. */
@@ -76,7 +76,7 @@ public final class Peer {
         return restart(id, logOf(members), settings);
     }
 
-    /** Creates a log that starts with a snapshot at index 1 and term 1, which carries only the configuration. */
+    /** Creates a log that starts with a snapshot at index 1 and term 1. The snapshot carries only the configuration. */
     public static MemoryStorage logOf(ConfState members) {
         MemoryStorage storage = new MemoryStorage();
         storage.applySnapshot(new Snapshot(1, 1, members, Entry.NO_DATA));
@@ -89,7 +89,9 @@ public final class Peer {
         return create(1, ConfState.ofVoters(1, 2, 3), settings);
     }
 
-    /** Elects this member with another member's votes, and discards the messages that it sends meanwhile. */
+    /**
+     * Makes this member the leader with the vote of {@code voter}, and discards the messages sent during the election.
+     */
     public Peer lead(long voter) {
         node.campaign();
         work();
@@ -107,7 +109,7 @@ public final class Peer {
         return this;
     }
 
-    /** Processes ready batches and the work of both threads until the member is idle. */
+    /** Processes {@code Ready} batches until the member is idle. Also does the work of the log and apply threads. */
     public void work() {
         boolean busy = true;
         while (busy) {
@@ -251,7 +253,7 @@ public final class Peer {
         work();
     }
 
-    /** Returns the commands it has applied. */
+    /** Returns the commands that this member has applied. */
     public List<String> commands() {
         return applied.stream()
                 .filter(entry -> !entry.type().changesMembership() && entry.data().length > 0)

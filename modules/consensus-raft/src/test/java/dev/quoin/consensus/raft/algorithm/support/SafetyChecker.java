@@ -15,7 +15,7 @@ final class SafetyChecker {
     private final Map<Long, Long> asked = new HashMap<>();
     private long highest = 1;
 
-    /** Checks that each term has at most one leader, which does not lead it again after a restart. */
+    /** Checks that each term has at most one leader, and that a restarted member does not lead the same term again. */
     void role(RaftNode node) {
         if (node.role() == Role.LEADER) {
             RaftNode other = leaders.putIfAbsent(node.term(), node);

@@ -26,7 +26,7 @@ final class AcceptedStream extends StreamEnd {
     interface Purpose {
         void message(byte[] message);
 
-        /** Called after the available input has been delivered, which may not have completed a message. */
+        /** Called after the available input has been processed, even if that input did not complete a message. */
         default void pause() {}
 
         /** Called when the peer has finished sending. */
@@ -35,7 +35,7 @@ final class AcceptedStream extends StreamEnd {
         void broken();
     }
 
-    /** A callback for whether the remote end completed the peer handshake. */
+    /** A callback that reports whether the remote end completed the peer handshake. */
     interface Greeting {
         void accepted();
 
@@ -105,7 +105,7 @@ final class AcceptedStream extends StreamEnd {
         return String.valueOf(stream.parent().remoteAddress());
     }
 
-    /** Returns the remote host without the port, which differs for each connection. */
+    /** Returns the remote host. The port is omitted because it differs for each connection. */
     static String host(SocketAddress remote) {
         return remote instanceof InetSocketAddress inet ? inet.getAddress().getHostAddress() : String.valueOf(remote);
     }

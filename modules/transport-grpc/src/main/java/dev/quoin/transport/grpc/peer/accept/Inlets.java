@@ -8,8 +8,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.LongAdder;
 
 /**
- * The inbound message streams. A new stream from a member replaces its previous stream on that lane, so that messages
- * never arrive from two streams at once.
+ * The inbound message streams. If a member opens a new stream on a lane, the new stream replaces the member's previous
+ * stream on that lane. The messages of a lane therefore never arrive from two streams at once.
  */
 final class Inlets {
     private final PeerHandler handler;

@@ -11,13 +11,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Decides which peers may talk to this member. Logs a refusal once, until its reason changes or the caller is admitted.
- * Thread-safe.
+ * Decides which peers may talk to this member. The first refusal of a caller is logged. A later refusal is logged only
+ * if the reason has changed, or if the caller was admitted in between. Thread-safe.
  */
 public final class PeerGate {
     private static final Logger LOG = LoggerFactory.getLogger(PeerGate.class);
     private static final String MEMBER_MISMATCH = "member ID mismatch";
-    /** The limit on tracked callers. Further ones are refused without a log message. */
+    /** The maximum number of refused callers to remember. Further callers are refused without a log message. */
     private static final int MAX_REMEMBERED = 1024;
 
     private final MemberIdentity identity;

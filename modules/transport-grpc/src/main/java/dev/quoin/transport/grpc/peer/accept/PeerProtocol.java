@@ -17,7 +17,7 @@ import io.netty.handler.codec.http2.Http2Exception;
 import java.util.List;
 import java.util.function.UnaryOperator;
 
-/** The protocol for inbound peer connections. Logs connections from non-members through the gate. */
+/** The protocol for inbound peer connections. Connections from non-members are logged by {@link PeerGate}. */
 public final class PeerProtocol implements ConnectionProtocol, Refusals {
     private final PeerSettings settings;
     private final Reception reception;
@@ -88,8 +88,8 @@ public final class PeerProtocol implements ConnectionProtocol, Refusals {
     }
 
     /**
-     * Logs protocol errors, but not broken connections, which are routine. The received bytes are omitted because they
-     * differ each time.
+     * Logs protocol errors. Broken connections are routine and are not logged. The log message omits the received
+     * bytes. Those bytes differ each time, so repeated messages could not be recognized and suppressed.
      */
     @Override
     public void failed(Channel channel, Throwable failure) {

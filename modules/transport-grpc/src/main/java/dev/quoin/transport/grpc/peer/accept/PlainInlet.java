@@ -60,7 +60,9 @@ final class PlainInlet extends PlainEnd {
         context.fireChannelWritabilityChanged();
     }
 
-    /** Sends one acknowledgment for all pings of a read, and none while the channel is unwritable. */
+    /**
+     * Sends a single acknowledgment for all pings received in one read. Sends nothing while the channel is unwritable.
+     */
     private void acknowledgePings(ChannelHandlerContext context) {
         if (pinged && context.channel().isWritable()) {
             pinged = false;

@@ -75,7 +75,7 @@ public final class Reception {
         return path.startsWith(Grpc.CALL) ? new PeerRpc(path.substring(Grpc.CALL.length()), stream) : null;
     }
 
-    /** Returns true if the stream switches its whole connection to plain framing once it is admitted. */
+    /** Returns true if admitting this stream switches the whole connection from HTTP/2 to plain framing. */
     boolean leavesHttp2(Hello hello) {
         return hello.plain() && hello.lane() != null && settings.plain();
     }

@@ -1,8 +1,8 @@
 package dev.quoin.transport.grpc.peer.dial;
 
 /**
- * The alternative peer protocol (etcd's) by which a member may be reached. The native links are idle while the member
- * uses it.
+ * The alternative peer protocol (etcd's) by which a member may be reached. While the member uses this protocol, the
+ * links for Quoin's native protocol are idle.
  */
 public interface AlternativeProtocol {
     /** Returns true if the member is known to use this protocol. May be called on any thread. */

@@ -54,7 +54,10 @@ public final class Dialler implements AutoCloseable {
     private final TlsContexts tls;
     private final PeerSettings settings;
     private final ThreadPoolExecutor resolvers;
-    /** The open channels. They are closed explicitly first, because a stopping event loop can miss one. */
+    /**
+     * The open channels. They are closed explicitly before the event loops stop, because a stopping event loop can
+     * leave a channel open.
+     */
     private final Set<Channel> dialled = ConcurrentHashMap.newKeySet();
 
     private volatile boolean closed;
@@ -142,7 +145,8 @@ public final class Dialler implements AutoCloseable {
     }
 
     /**
-     * Fails the promise after a close. A stopping event loop still runs tasks, and channels that they open would leak.
+     * Checks whether the dialer is closed. If it is, fails the promise and returns true. An event loop still runs tasks
+     * while it stops. Without this check, such a task could open a channel, and that channel would leak.
      */
     private boolean isClosed(Promise<Channel> done) {
         if (closed) {
@@ -168,8 +172,9 @@ public final class Dialler implements AutoCloseable {
     }
 
     /**
-     * Detects a TCP self-connection, which occurs if the target port has no listener and the kernel picks it as the
-     * source port. Such a connection would receive its own output and keep the member from binding the port.
+     * Detects a TCP self-connection. A self-connection occurs if the target port has no listener and the kernel happens
+     * to choose that port as the source port. Such a connection would receive its own output, and would keep the target
+     * member from binding the port.
      */
     private static boolean isItself(Channel channel) {
         return channel.localAddress() instanceof InetSocketAddress own && own.equals(channel.remoteAddress());

@@ -8,7 +8,10 @@ import io.netty.handler.codec.http2.Http2Headers;
 import java.net.URI;
 import java.time.Duration;
 
-/** The HTTP/2 stream of a link, until it ends or its connection switches to plain framing. */
+/**
+ * The HTTP/2 stream of a link. The link uses the stream until the stream ends or the connection switches to plain
+ * framing.
+ */
 final class LinkStream extends ClientStream {
     private final PeerLink link;
 

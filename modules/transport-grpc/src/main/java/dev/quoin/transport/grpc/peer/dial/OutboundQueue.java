@@ -13,7 +13,10 @@ import org.jspecify.annotations.Nullable;
 final class OutboundQueue {
     /** The target size of one write. A single message may be larger. */
     private static final int BATCH_BYTES = 64 << 10;
-    /** The size of the reused buffer. Most batches are smaller, and are sent before the next one is built. */
+    /**
+     * The size of the buffer that is reused for batches. One small buffer is usually enough, because most batches fit
+     * into it and are sent before the next batch is built.
+     */
     private static final int KEPT_BYTES = 4 << 10;
 
     private final MpscArrayQueue<Outbound> messages;
@@ -43,8 +46,9 @@ final class OutboundQueue {
     }
 
     /**
-     * Returns the next batch in wire format, copied once into direct memory. Wrapped arrays would be copied too, and
-     * large ones have been seen to fail between the HTTP/2 queues and epoll.
+     * Returns the next batch in wire format, copied into one direct buffer. Wrapping the messages' byte arrays would
+     * only postpone the copy. In addition, writes of large wrapped arrays have been seen to fail between Netty's HTTP/2
+     * queues and epoll.
      */
     @Nullable
     ByteBuf poll(ByteBufAllocator memory) {

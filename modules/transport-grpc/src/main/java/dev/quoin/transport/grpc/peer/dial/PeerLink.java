@@ -16,13 +16,16 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The outbound link for one lane to one member: dials, performs the handshake, sends and reconnects. {@link #send} may
- * be called on any thread; everything else runs on one event loop.
+ * The outbound link that carries one lane to one member. The link dials, performs the handshake, sends messages and
+ * reconnects. {@link #send} may be called on any thread; everything else runs on one event loop.
  */
 final class PeerLink {
     private static final long FIRST_PAUSE = TimeUnit.MILLISECONDS.toNanos(50);
     private static final long LONGEST_PAUSE = TimeUnit.SECONDS.toNanos(1);
-    /** The interval at which an idle link checks whether the member uses the native protocol again. */
+    /**
+     * A link is idle while its member uses etcd's protocol. At this interval, the link checks whether the member has
+     * returned to the native protocol.
+     */
     private static final long REST = TimeUnit.MILLISECONDS.toNanos(100);
 
     private final LinkContext shared;
@@ -161,8 +164,8 @@ final class PeerLink {
     }
 
     /**
-     * Keeps HTTP/2 for the next attempt, because the peer did not complete the switch. An HTTP/2-only proxy may be in
-     * between.
+     * Makes the next connection stay on HTTP/2. Called if the peer did not complete the switch to plain framing. The
+     * cause may be a proxy that supports only HTTP/2.
      */
     void stayWithHttp2() {
         plain = false;
@@ -207,7 +210,7 @@ final class PeerLink {
         if (mayBeOther) {
             peer.other().suspected();
         }
-        // Do not report the first failure if the peer may run etcd: that is detected before the next attempt.
+        // Do not report the first failure if the peer may run etcd. A probe checks for etcd before the next attempt.
         if (!mayBeOther || attempts > 0) {
             peer.failed(lane, url, mayBeOther ? shared.dialler().tls().explain(why, shared.ownUrls()) : why);
         }

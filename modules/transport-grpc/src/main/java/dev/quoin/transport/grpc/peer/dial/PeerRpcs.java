@@ -154,7 +154,10 @@ public final class PeerRpcs {
         }
     }
 
-    /** Maps a status to a reason. A Quoin member always sends a reason with a refusal; etcd's gRPC server does not. */
+    /**
+     * Maps a final gRPC status to a failure reason. A Quoin member always includes a reason when it refuses a call.
+     * etcd's gRPC server never includes one.
+     */
     private static Reason reason(Grpc.Ending ending) {
         if (ending.code() == Grpc.Ending.UNIMPLEMENTED && ending.reason().isEmpty()) {
             return Reason.UNSUPPORTED;

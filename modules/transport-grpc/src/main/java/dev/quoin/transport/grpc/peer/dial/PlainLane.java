@@ -40,7 +40,7 @@ final class PlainLane extends PlainEnd {
         begun.write(Marker.bytes());
     }
 
-    /** Sends a ping unless one is outstanding. Its acknowledgment is the only inbound traffic. */
+    /** Sends a ping unless one is outstanding. Ping acknowledgments are the only inbound traffic on this connection. */
     @Override
     protected void tick(ChannelHandlerContext lane) {
         if (!pingPending) {

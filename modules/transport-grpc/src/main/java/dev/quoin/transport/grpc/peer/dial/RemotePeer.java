@@ -15,7 +15,10 @@ import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The outbound state for another member. Logs each state change and reports it to the handler once. Thread-safe. */
+/**
+ * The state of the outbound links to another member. Each state change is logged once and reported to the handler once.
+ * Thread-safe.
+ */
 public final class RemotePeer {
     private static final Logger LOG = LoggerFactory.getLogger(RemotePeer.class);
 

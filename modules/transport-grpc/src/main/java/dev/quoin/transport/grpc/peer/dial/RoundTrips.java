@@ -23,7 +23,10 @@ final class RoundTrips extends ChannelInboundHandlerAdapter {
         this.times = times;
     }
 
-    /** Starts measuring an outbound connection. Does nothing if it has already closed and lost its handlers. */
+    /**
+     * Starts measuring an outbound connection. Does nothing if the connection is already closed and its handlers have
+     * been removed.
+     */
     static void measure(Channel connection, Meters.Histogram times) {
         ChannelHandlerContext streams = connection.pipeline().context(Http2MultiplexHandler.class);
         if (streams != null) {

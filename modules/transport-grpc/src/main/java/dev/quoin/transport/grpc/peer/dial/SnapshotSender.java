@@ -128,7 +128,7 @@ public final class SnapshotSender implements Runnable {
         if (!permits.tryAcquire(STALL_SECONDS, TimeUnit.SECONDS)) {
             throw new TimeoutException();
         }
-        // The end of the stream also releases a permit.
+        // A permit is also released when the stream ends, so check for that case.
         if (ended.isDone()) {
             throw new IOException(
                     "the other member ended the snapshot: " + ended.join().message());

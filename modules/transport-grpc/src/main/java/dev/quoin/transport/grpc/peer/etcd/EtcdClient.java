@@ -45,8 +45,9 @@ public final class EtcdClient {
     private int underWay;
 
     /**
-     * The key of a connection pool. A Quoin member that has replaced an etcd member serves either Raft or other
-     * endpoints on a connection, depending on its first request.
+     * The key of a connection pool. Raft requests and other requests use separate connections, because a Quoin member
+     * may have replaced the etcd member. Quoin serves only one kind of request on each connection, and the connection's
+     * first request determines the kind.
      */
     private record Pool(URI url, boolean consensus) {
         Pool(URI url, PeerRequest request) {
@@ -55,7 +56,7 @@ public final class EtcdClient {
     }
 
     /**
-     * Creates a client for a member, which may not have an ID yet.
+     * Creates a client for the local member, which may not have an ID yet.
      *
      * @param maxBytes the maximum response size
      * @param limitNanos the request timeout

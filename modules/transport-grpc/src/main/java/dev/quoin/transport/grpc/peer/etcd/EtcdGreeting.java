@@ -78,8 +78,8 @@ final class EtcdGreeting {
     }
 
     /**
-     * Returns true if Quoin knows which log entries this etcd version writes, and which entries would crash it. A later
-     * version may write unknown entries.
+     * Returns true if Quoin knows this etcd version. For a known version, Quoin knows which log entries it writes and
+     * which entries would crash it. A later etcd version may write entries that Quoin does not know.
      */
     static boolean isKnown(@Nullable String version) {
         Matcher parts = MINOR.matcher(version == null ? "" : version);

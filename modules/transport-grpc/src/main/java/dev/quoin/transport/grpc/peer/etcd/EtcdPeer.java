@@ -22,9 +22,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The connection to a member while it runs etcd. A member is recognized as etcd if it dials with etcd's protocol, or if
- * its URLs fail the Quoin handshake and serve etcd's probing endpoint. This is checked again whenever a stream ends,
- * because the member may restart as Quoin. Thread-safe.
+ * The connection to a member while that member runs etcd. A member is recognized as etcd in two cases. In the first,
+ * the member dials with etcd's protocol. In the second, the server at the member's URLs fails the Quoin handshake but
+ * serves etcd's probing endpoint. The check is repeated whenever a stream ends, because the member may restart as
+ * Quoin. Thread-safe.
  */
 public final class EtcdPeer implements AlternativeProtocol, Outlet.Owner, Inlet.Owner {
     private static final Logger LOG = LoggerFactory.getLogger(EtcdPeer.class);
@@ -184,8 +185,8 @@ public final class EtcdPeer implements AlternativeProtocol, Outlet.Owner, Inlet.
     }
 
     /**
-     * Sends a message: appends on the append stream, and all others on the message stream. Falls back to a POST request
-     * if no stream is open. Returns false if the message was dropped.
+     * Sends a Raft message. Append messages use the append stream, and all other messages use the message stream. If no
+     * suitable stream is open, sends the message in a POST request. Returns false if the message was dropped.
      */
     public boolean send(List<byte[]> message) {
         if (!inUse) {
@@ -303,7 +304,10 @@ public final class EtcdPeer implements AlternativeProtocol, Outlet.Owner, Inlet.
         }
     }
 
-    /** Logs an error once, until it changes. Numbers, which vary between attempts, do not count as a change. */
+    /**
+     * Logs an error unless it repeats the previous one. The comparison ignores numbers, because they vary between
+     * attempts.
+     */
     private synchronized void logOnce(String why) {
         String news = why.replaceAll("[0-9]+", "#");
         if (!news.equals(lastLogged)) {

@@ -12,9 +12,10 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /**
- * The protocol for inbound Raft connections from etcd members: HTTP/1.1 with paths under {@code /raft}. Their other
- * requests use separate connections, which the HTTP protocol serves, so this protocol must come first in detection
- * order.
+ * The protocol for inbound Raft connections from etcd members. These connections use HTTP/1.1 with paths under
+ * {@code /raft}. etcd members send their other requests on separate connections, which the general HTTP protocol
+ * serves. The general HTTP protocol would also match Raft connections, so {@code EtcdProtocol} must come before it in
+ * the detection order.
  */
 public final class EtcdProtocol implements ConnectionProtocol {
     private static final List<String> BEGINNINGS = List.of("GET /raft", "POST /raft");

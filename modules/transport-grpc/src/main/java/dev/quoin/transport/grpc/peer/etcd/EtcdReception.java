@@ -17,9 +17,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Decides which etcd members may talk to this member, and connects them to the handler. Refusals use etcd's status
- * codes and texts, because some of them make etcd shut down. A refusal is logged once, until its reason changes.
- * Thread-safe.
+ * Decides which etcd members may talk to this member, and connects the admitted members to the handler. Refusals use
+ * etcd's exact status codes and texts, because an etcd member recognizes certain refusals and shuts down when it
+ * receives them. A repeated refusal is logged again only if its reason has changed. Thread-safe.
  */
 public final class EtcdReception {
     private static final Logger LOG = LoggerFactory.getLogger(EtcdReception.class);
@@ -35,7 +35,10 @@ public final class EtcdReception {
 
     /** This member's view of the cluster membership. */
     public interface Members {
-        /** Returns the member with this ID. An unknown member is dialed from now on if it advertises URLs. */
+        /**
+         * Returns the member with this ID. If the member is unknown but advertises URLs, the transport starts dialing
+         * it.
+         */
         @Nullable
         EtcdPeer find(long id, List<URI> urls);
 
@@ -58,7 +61,10 @@ public final class EtcdReception {
 
         static final Refusal REMOVED = new Refusal(403, "cannot process message from removed member");
         static final Refusal UNKNOWN = new Refusal(404, "error sender not found");
-        /** Sent to a Quoin member that still treats this member as etcd. It then probes again. */
+        /**
+         * The refusal for a Quoin member that still treats this member as etcd. The refused member then checks again
+         * which protocol this member uses.
+         */
         static final Refusal NO_ETCD = new Refusal(404, "this member is no etcd");
     }
 

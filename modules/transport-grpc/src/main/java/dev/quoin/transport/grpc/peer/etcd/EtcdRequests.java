@@ -103,7 +103,8 @@ final class EtcdRequests extends ChannelInboundHandlerAdapter {
         } else if (path.startsWith(MESSAGE)) {
             response(channel, 404, "404 page not found", false);
         } else {
-            // Other endpoints need their own connection. Do not send 404, which etcd would take for an expired lease.
+            // Requests for other endpoints must use a separate connection. Do not respond with 404, because etcd would
+            // take that status to mean that a lease has expired.
             response(channel, 421, "Misdirected Request", true);
         }
     }

@@ -152,7 +152,7 @@ public final class EtcdSnapshotSender implements Runnable {
             part.release();
             throw new TimeoutException();
         }
-        // The end of the request also releases a permit.
+        // A permit is also released when the request ends, so check for that case.
         if (response.isDone()) {
             part.release();
             throw new IOException("the other member ended the snapshot: " + response.join());

@@ -3,7 +3,7 @@ package dev.quoin.transport.grpc.peer.etcd;
 import io.netty.buffer.ByteBuf;
 import io.netty.handler.codec.CorruptedFrameException;
 
-/** The subset of protobuf that the compact encoding of appends needs. */
+/** Protobuf helpers, limited to what etcd's compact encoding of append messages needs. */
 final class Fields {
     static final int VARINT = 0;
     static final int LENGTH = 2;

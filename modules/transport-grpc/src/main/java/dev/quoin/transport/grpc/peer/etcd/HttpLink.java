@@ -24,8 +24,8 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A connection for sequential HTTP requests. Owned by its event loop. While the addresses of a host are tried, it is
- * installed on one channel after another, and the last one is used.
+ * A connection for sequential HTTP requests. Owned by its event loop. The dialer may try several addresses of a host,
+ * and installs this handler on the channel of each attempt. Only the last channel is used.
  */
 @Sharable
 final class HttpLink extends SimpleChannelInboundHandler<FullHttpResponse> {

@@ -27,8 +27,8 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One of the two streams that this member dials and reads from an etcd member. Each attempt ends by reporting the
- * reason to the owner, which decides whether to retry. Owned by one event loop.
+ * One of the two inbound streams from an etcd member. The local member dials the stream and reads it. When an attempt
+ * ends, the reason is reported to the {@link Owner}, which decides whether to retry. Owned by one event loop.
  */
 final class Inlet {
     private static final String MESSAGES = "/raft/stream/message/";

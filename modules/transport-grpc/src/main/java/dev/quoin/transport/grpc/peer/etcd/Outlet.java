@@ -15,8 +15,9 @@ import org.jctools.queues.MpscArrayQueue;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One of the two outbound streams to an etcd member, which dials it and reads the response body. A new stream replaces
- * the previous one. Any thread may send; everything else runs on the stream's event loop.
+ * One of the two outbound streams to an etcd member. The etcd member dials the stream and reads the messages from the
+ * response body. If the etcd member dials again, the new stream replaces the previous one. Any thread may send;
+ * everything else runs on the stream's event loop.
  */
 final class Outlet {
     /** The link heartbeat interval. The reader times out after 5 seconds without input. */
@@ -81,7 +82,10 @@ final class Outlet {
         return size;
     }
 
-    /** Writes the queued messages. Runs on the event loop of a stream that may have been replaced in the meantime. */
+    /**
+     * Writes the queued messages. Runs on the event loop of the stream that was current when this task was scheduled. A
+     * newer stream may have replaced that stream since then.
+     */
     private void drain() {
         scheduled.set(false);
         Stream open = current;

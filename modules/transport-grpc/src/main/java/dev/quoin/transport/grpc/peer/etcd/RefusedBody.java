@@ -3,8 +3,8 @@ package dev.quoin.transport.grpc.peer.etcd;
 import io.netty.buffer.ByteBuf;
 
 /**
- * The body of a refused request. It is read up to a limit, because a client that is still sending may not receive the
- * response.
+ * The body of a refused request. A client that is still sending might miss the response. The server therefore reads the
+ * body, up to a limit, before it sends the refusal.
  */
 final class RefusedBody implements RequestBody {
     private static final long MAX_BYTES = 256 << 10;

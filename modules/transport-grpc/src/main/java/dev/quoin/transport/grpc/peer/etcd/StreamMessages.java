@@ -8,9 +8,9 @@ import io.netty.handler.codec.CorruptedFrameException;
 import java.util.List;
 
 /**
- * Decodes one of the two streams from an etcd member into serialized messages, and drops link heartbeats. On the append
- * stream, an append that continues the previous one in the same term arrives as bare entries, and the enclosing message
- * is rebuilt. Lengths are 8 bytes, big-endian.
+ * Decodes one of the two streams from an etcd member into serialized messages, and drops link heartbeats. The append
+ * stream has a short form: if an append message continues the previous one in the same term, etcd sends only its
+ * entries. The decoder rebuilds the complete message from those entries. Each length field is 8 bytes, big-endian.
  */
 final class StreamMessages extends ByteToMessageDecoder {
     private static final int ALIVE = 0;

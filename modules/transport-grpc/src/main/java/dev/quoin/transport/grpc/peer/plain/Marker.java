@@ -6,8 +6,9 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 
 /**
- * The marker that ends HTTP/2 on a connection. The dialing member may still acknowledge settings and pings after its
- * peer has agreed to plain framing, so all bytes before the marker are skipped. Not thread-safe.
+ * The marker that ends HTTP/2 on a connection. After the accepting member has agreed to plain framing, the dialing
+ * member may still send HTTP/2 acknowledgments for settings and pings. The accepting member therefore skips all bytes
+ * before the marker. Not thread-safe.
  */
 public final class Marker {
     /** The first byte occurs only once in the marker, so a search never has to backtrack. */

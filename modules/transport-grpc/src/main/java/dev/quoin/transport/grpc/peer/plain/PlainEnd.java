@@ -51,15 +51,15 @@ public abstract class PlainEnd extends ChannelDuplexHandler implements MessageAs
     /** Called after the HTTP/2 handlers are removed. From then on, writes are sent unframed. */
     protected abstract void begun(ChannelHandlerContext context);
 
-    /** Called right after {@link #begun}, and a few times per idle timeout. */
+    /** Called right after {@link #begun}, and then periodically, a few times within each idle timeout. */
     protected abstract void tick(ChannelHandlerContext context);
 
     /** Called once, when the connection has ended. */
     protected abstract void lost(String why);
 
     /**
-     * Takes over a connection from HTTP/2. From now on, writes of the HTTP/2 handlers are dropped and input no longer
-     * reaches them. Their earlier writes are still sent.
+     * Takes over a connection from HTTP/2. From now on, the HTTP/2 handlers receive no input, and anything that they
+     * write is dropped. Their earlier writes are still sent.
      */
     public final void takeOver(Channel connection) {
         ChannelPipeline pipeline = connection.pipeline();
@@ -80,7 +80,8 @@ public abstract class PlainEnd extends ChannelDuplexHandler implements MessageAs
         if (over || context.isRemoved()) {
             return;
         }
-        // Signal a closed connection to the HTTP/2 handlers, which also ends any other streams on it.
+        // Tell the HTTP/2 handlers that the connection has closed, although it stays open. This also ends any other
+        // HTTP/2 streams on the connection.
         context.fireChannelInactive();
         ChannelPipeline pipeline = context.pipeline();
         while (pipeline.last() != this) {
@@ -95,7 +96,7 @@ public abstract class PlainEnd extends ChannelDuplexHandler implements MessageAs
         long silent = System.nanoTime() - heard;
         if (silent >= idleNanos) {
             end("no data received for " + TimeUnit.NANOSECONDS.toMillis(idleNanos) + " ms");
-            // Bypass TLS, whose close would wait for the peer.
+            // Close the socket directly, because the TLS handler's close would wait for the peer.
             context.channel().unsafe().close(context.newPromise());
             return;
         }

@@ -24,7 +24,10 @@ public final class Grpc {
     public static final AsciiString TRAILERS = AsciiString.cached("trailers");
     private static final AsciiString STATUS = AsciiString.cached("grpc-status");
     private static final AsciiString MESSAGE = AsciiString.cached("grpc-message");
-    /** The failure reason, as named in the consensus contract, or the notice that the caller was removed. */
+    /**
+     * The header that says why a call failed. Its value is either a failure reason that the consensus contract defines,
+     * or a notice that the caller was removed from the cluster.
+     */
     private static final AsciiString REASON = AsciiString.cached("quoin-reason");
 
     /** In a request, offers plain framing. In a response, accepts it. */
@@ -69,7 +72,9 @@ public final class Grpc {
         return headers.contains(FRAMING, PLAIN);
     }
 
-    /** Returns the trailers of a response, combined with the initial headers if those have not been sent. */
+    /**
+     * Returns the trailers of a response. If the initial headers have not been sent yet, the result includes them too.
+     */
     public static Http2Headers ending(Ending ending, boolean begun) {
         Http2Headers headers = begun ? new DefaultHttp2Headers() : accepted();
         headers.set(STATUS, Integer.toString(ending.code));

@@ -32,7 +32,10 @@ public record Hello(
         @Nullable Lane lane,
         List<URI> urls,
         boolean plain) {
-    /** The protocol version of this build. Members with a later version use this one to talk to it. */
+    /**
+     * The peer protocol version of this build. A member that supports a later version must fall back to this version
+     * when it talks to a member that runs this build.
+     */
     public static final int VERSION = 1;
 
     private static final AsciiString VERSION_HEADER = AsciiString.cached("quoin-peer-version");

@@ -83,7 +83,10 @@ public final class Http2Setup {
 
     /** Enlarges the connection window, sends keepalive pings, and closes a silent connection. */
     private static final class Liveness extends ChannelDuplexHandler {
-        /** Handles an accepted connection, which is already active. A dialed connection becomes active later. */
+        /**
+         * Enlarges the window of an inbound connection, which is already active when this handler is added. An outbound
+         * connection becomes active later, so {@code channelActive} enlarges its window.
+         */
         @Override
         public void handlerAdded(ChannelHandlerContext context) {
             if (context.channel().isActive()) {
@@ -115,7 +118,10 @@ public final class Http2Setup {
         }
     }
 
-    /** Discards unhandled connection frames, and closes the connection on failure. Its streams report the failure. */
+    /**
+     * Discards unhandled connection frames, and closes the connection on failure. The connection's streams report the
+     * failure.
+     */
     private static final class Tail extends ChannelInboundHandlerAdapter {
         private final Consumer<Throwable> failed;
         private long second;

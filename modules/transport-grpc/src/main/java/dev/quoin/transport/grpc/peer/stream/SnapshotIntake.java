@@ -20,7 +20,8 @@ import org.jspecify.annotations.Nullable;
 public final class SnapshotIntake implements AutoCloseable {
     private static final int MAX_AT_ONCE = 2;
     /**
-     * The queue capacity. One frame can end one message and hold several more, but only one frame is read at a time.
+     * The capacity of the queue of snapshot parts. Each part is one message. Only one frame is read at a time, but a
+     * single frame can contain many messages.
      */
     private static final int MAX_PARTS = 1 << 16;
 
@@ -63,7 +64,8 @@ public final class SnapshotIntake implements AutoCloseable {
     }
 
     /**
-     * Starts receiving a snapshot from a channel, which is then read only on demand.
+     * Starts receiving a snapshot from a channel. From then on, the channel is read only when the writer thread needs
+     * more data.
      *
      * @throws IOException if too many snapshots are being received
      */
@@ -101,13 +103,16 @@ public final class SnapshotIntake implements AutoCloseable {
 
         /** Queues a part. The first part is the message, and the others are snapshot data. */
         public void part(byte[] part) {
-            // Skip empty parts: they carry no data, and the sentinels are empty too.
+            // Skip empty parts: they carry no data, and the END and BROKEN sentinels are also empty arrays.
             if (part.length > 0) {
                 parts.add(part);
             }
         }
 
-        /** Reads again if the writer is still waiting, because one network read rarely completes a part. */
+        /**
+         * Called after the available input has been delivered. If the writer thread is still waiting for a part of the
+         * snapshot, requests another read. A part usually takes several network reads to arrive.
+         */
         public void pause() {
             if (hungry && parts.isEmpty()) {
                 stream.read();

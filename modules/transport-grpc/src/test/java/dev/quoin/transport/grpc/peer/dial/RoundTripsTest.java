@@ -8,7 +8,10 @@ import io.netty.channel.embedded.EmbeddedChannel;
 import org.junit.jupiter.api.Test;
 
 class RoundTripsTest {
-    /** The dialer must be notified that such a connection has closed, so that it dials again. */
+    /**
+     * Measuring a closed connection must not throw, because the dialer must still learn that the connection has closed
+     * and dial again.
+     */
     @Test
     void ignoresClosedConnection() {
         EmbeddedChannel connection = new EmbeddedChannel();
