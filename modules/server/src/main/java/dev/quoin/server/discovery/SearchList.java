@@ -11,7 +11,7 @@ import java.util.List;
  * The DNS search list from {@code /etc/resolv.conf}. Kubernetes pods need it to find services.
  *
  * @param domains the search domains, in order
- * @param dots the {@code ndots} option; if a name has fewer dots than this, the search domains are tried first
+ * @param dots the "ndots" option; if a name has fewer dots than this, the search domains are tried first
  */
 record SearchList(List<String> domains, int dots) {
     private static final Path SYSTEM = Path.of("/etc/resolv.conf");
