@@ -19,13 +19,20 @@ class FlagsTest {
     private static final Pattern FLAG = Pattern.compile("(?<![\\w-])--[a-z][a-z0-9-]+");
     private static final Pattern COMMENT = Pattern.compile("(?m)^ *(/?\\*|//|#(?!!)).*$");
 
-    /** Flags of java, curl, helm and kube-apiserver. */
+    /** Flags of java, curl, podman, helm and the Kubernetes programs. */
     private static final Set<String> THIRD_PARTY_FLAGS = Set.of(
             "--add-opens",
             "--enable-native-access",
             "--sun-misc-unsafe-memory-access",
             "--http2",
             "--set",
+            "--reuse-values",
+            "--build-arg",
+            "--upload-certs",
+            "--etcd-upgrade",
+            "--image",
+            "--wait",
+            "--replicas",
             "--etcd-servers",
             "--etcd-servers-overrides");
 
