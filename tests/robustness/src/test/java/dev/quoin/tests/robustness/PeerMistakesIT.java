@@ -160,7 +160,7 @@ class PeerMistakesIT {
     }
 
     private void sendGarbage(Node node, String mistake, byte[] bytes) throws IOException {
-        long before = lines(node, REFUSED, "127.0.0.1", "not a member");
+        long before = lines(node, REFUSED, "127.0.0.1", "not a peer");
         for (int i = 0; i < ATTEMPTS; i++) {
             try (Socket socket = new Socket("127.0.0.1", node.ports().peer())) {
                 socket.setSoTimeout((int) TIMEOUT.toMillis());
@@ -174,8 +174,8 @@ class PeerMistakesIT {
             }
         }
         // Invalid data from the same host is logged again only if the error differs.
-        await("a log line about " + mistake, () -> lines(node, REFUSED, "127.0.0.1", "not a member") > 0);
-        long logged = lines(node, REFUSED, "127.0.0.1", "not a member") - before;
+        await("a log line about " + mistake, () -> lines(node, REFUSED, "127.0.0.1", "not a peer") > 0);
+        long logged = lines(node, REFUSED, "127.0.0.1", "not a peer") - before;
         table.row(mistake, REFUSED, Long.toString(logged));
         assertThat(logged).as("lines about " + mistake).isLessThanOrEqualTo(1);
     }
