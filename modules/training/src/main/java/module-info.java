@@ -1,6 +1,6 @@
 /**
- * The program that {@code bin/make-cache} runs. The program runs on the class path with the distribution's libraries. It
- * must work even if the distribution has no quoinctl or no HTTP/2 support.
+ * The program that {@code bin/make-cache} runs. The program runs on the class path with the distribution's libraries.
+ * It must work even if the distribution has no quoinctl or no HTTP/2 support.
  */
 module dev.quoin.training {
     requires static org.jspecify;

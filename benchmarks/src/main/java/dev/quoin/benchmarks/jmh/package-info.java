@@ -1,4 +1,7 @@
-/** Micro-benchmarks that measure the individual steps of request processing in isolation. Run them with {@code benchmarks/jmh}. */
+/**
+ * Micro-benchmarks that measure the individual steps of request processing in isolation. Run them with
+ * {@code benchmarks/jmh}.
+ */
 @NullMarked
 package dev.quoin.benchmarks.jmh;
 

@@ -1,5 +1,6 @@
 /**
- * Checkers for the observations of clients and members. Each checker compares these observations with a single reference history, and reports any violated guarantee.
+ * Checkers for the observations of clients and members. Each checker compares these observations with a single
+ * reference history, and reports any violated guarantee.
  */
 @NullMarked
 package dev.quoin.testkit.history;

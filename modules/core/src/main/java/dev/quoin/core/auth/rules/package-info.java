@@ -1,4 +1,6 @@
-/** Holds an immutable snapshot of the permissions at each auth revision, and authorizes requests against that snapshot. */
+/**
+ * Holds an immutable snapshot of the permissions at each auth revision, and authorizes requests against that snapshot.
+ */
 @NullMarked
 package dev.quoin.core.auth.rules;
 
