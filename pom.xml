@@ -168,6 +168,7 @@
          serial                        our exceptions are never serialized
          try                           tests hold servers in try-with-resources without using them, and close them early -->
     <quoin.lint>-Xlint:all,-classfile,-exports,-missing-explicit-ctor,-options,-path,-processing,-requires-automatic,-requires-transitive-automatic,-serial,-try</quoin.lint>
+    <quoin.empty.jars.skip>true</quoin.empty.jars.skip>
     <quoin.warnings.fail>true</quoin.warnings.fail>
     <argLine>-Xmx1g -XX:+UseSerialGC ${quoin.test.compiler} ${quoin.jvm.args}</argLine>
   </properties>
@@ -616,7 +617,7 @@
           <artifactId>maven-jar-plugin</artifactId>
           <version>3.5.0</version>
           <configuration>
-            <skipIfEmpty>true</skipIfEmpty>
+            <skipIfEmpty>${quoin.empty.jars.skip}</skipIfEmpty>
             <archive>
               <manifestEntries>
                 <!-- quoin plugins shows it -->
@@ -974,6 +975,8 @@
       <id>quick</id>
       <properties>
         <maven.test.skip>true</maven.test.skip>
+        <!-- Test fixtures are not compiled, but Maven still needs their jars to resolve dependencies. -->
+        <quoin.empty.jars.skip>false</quoin.empty.jars.skip>
       </properties>
       <build>
         <plugins>
