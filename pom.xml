@@ -75,6 +75,7 @@
     <module>tests/architecture</module>
     <module>tests/console</module>
     <module>tests/distribution</module>
+    <module>tests/scale</module>
     <module>tests/metamorphic</module>
     <module>tests/simulation</module>
     <module>benchmarks</module>
