@@ -24,10 +24,21 @@
     <dependency>
       <groupId>dev.quoin</groupId>
       <artifactId>quoin-testkit</artifactId>
+      <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>dev.quoin</groupId>
-      <!-- only to be built before: the tests run what was assembled, and see nothing of its inside -->
+      <artifactId>quoin-protocol</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>com.google.code.gson</groupId>
+      <artifactId>gson</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>dev.quoin</groupId>
+      <!-- only for build order: the tests run the assembled distribution and use none of its classes -->
       <artifactId>quoin-distribution</artifactId>
       <type>pom</type>
       <scope>test</scope>
