@@ -15,6 +15,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.locks.LockSupport;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -23,6 +24,7 @@ import org.junit.jupiter.api.Timeout;
  * with {@code -Dquoin.embedded.clusters=50}. The timeouts only guard against hangs.
  */
 @Timeout(600)
+@Tag("full")
 class ClosedClustersTest {
     private static final int CLUSTERS = Integer.getInteger("quoin.embedded.clusters", 3);
     private static final Path OPEN_FILES = Path.of("/proc/self/fd");

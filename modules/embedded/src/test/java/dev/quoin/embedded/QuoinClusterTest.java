@@ -6,6 +6,7 @@ import java.net.URI;
 import java.net.http.HttpResponse;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -34,6 +35,7 @@ class QuoinClusterTest {
 
     /** Also checks that two clusters in one process do not interfere with each other. */
     @Test
+    @Tag("full")
     void isolatedLeaderIsReplacedAndRejoins() throws Exception {
         try (QuoinCluster other = QuoinCluster.builder().members(1).start();
                 QuoinCluster cluster = QuoinCluster.builder().start()) {

@@ -12,6 +12,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -27,6 +28,7 @@ class MapdbSpaceTest {
     Path directory;
 
     @Test
+    @Tag("full")
     void spaceUsageStaysFlatUnderChurn() {
         try (StorageBackend backend = open()) {
             for (int commit = 0; commit < COMMITS; commit++) {

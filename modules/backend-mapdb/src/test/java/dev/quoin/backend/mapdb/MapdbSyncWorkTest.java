@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -41,6 +42,7 @@ class MapdbSyncWorkTest {
     }
 
     @Test
+    @Tag("full")
     void copiesAndPacksInShortStepsWhileWritesGoOn() {
         try (StorageBackend backend = open()) {
             for (int key = 0; key < VALUES; key++) {

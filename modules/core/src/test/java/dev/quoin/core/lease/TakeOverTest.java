@@ -19,12 +19,14 @@ import java.util.Map;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * A new leader takes over 1 million leases in bounded steps, serves writes in between, and does not expire them all at
  * once.
  */
+@Tag("full")
 class TakeOverTest {
     private static final int MANY = 1_000_000;
     private static final long TTL = 60;

@@ -9,6 +9,7 @@ import java.util.EnumMap;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Assumptions;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests reloading files while the node runs. Skipped for a provider that reads no files. */
@@ -33,6 +34,7 @@ interface ReloadCases extends AuthCases {
     }
 
     @Test
+    @Tag("full")
     default void damagedFilesLeaveTheOldInForceUntilTheyAreGoodAgain() throws IOException {
         AuthSubject.FileChange renewal = renewal();
         Map<Listener, TlsMaterial> before = materials();

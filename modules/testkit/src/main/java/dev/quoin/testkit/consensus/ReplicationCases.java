@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.Consumer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests that all members apply the same commands, and that acknowledged commands and reads are consistent. */
@@ -107,6 +108,7 @@ public interface ReplicationCases extends EngineCases {
     }
 
     @Test
+    @Tag("full")
     default void nothingPromisedIsBrokenWhateverFails() {
         int reads = 0;
         int acknowledged = 0;

@@ -27,6 +27,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -176,6 +177,7 @@ public abstract class EtcdLanguageConformance {
     }
 
     @Test
+    @Tag("full")
     void aStreamThatIsCutOrDamagedOrFallsSilentIsDialledAgain() throws Exception {
         Running quoin = quoin();
         EtcdHttp cut = PeerHarness.next(etcd.messages, "the first stream");

@@ -14,6 +14,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests peer RPCs, including those from non-members. */
@@ -37,6 +38,7 @@ public interface PeerQuestionCases extends PeerCases {
     }
 
     @Test
+    @Tag("full")
     default void aQuestionToNobodyFails() {
         Running one = harness().start(CLUSTER, 1);
         Running gone = harness().start(CLUSTER, 2);

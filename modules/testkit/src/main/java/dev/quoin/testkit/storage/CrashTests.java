@@ -7,6 +7,7 @@ import dev.quoin.api.storage.StorageBackend;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -39,6 +40,7 @@ public interface CrashTests extends StorageFixture {
 
     /** Kills the process during commits and syncs, several times on the same store. */
     @Test
+    @Tag("full")
     default void killAtAnyMoment() throws Exception {
         long seed = 12;
         Random random = new Random(seed);
@@ -75,6 +77,7 @@ public interface CrashTests extends StorageFixture {
      * Makes so many commits without a sync that the engine may start flushing by itself. Commits must still be atomic.
      */
     @Test
+    @Tag("full")
     default void killAfterManyCommitsWithoutSync() throws Exception {
         long seed = 13;
         for (int round = 0; round < 2; round++) {
@@ -91,6 +94,7 @@ public interface CrashTests extends StorageFixture {
 
     /** Kills the process before anything was written to a new store. */
     @Test
+    @Tag("full")
     default void killWhileNew() throws Exception {
         for (int round = 0; round < 2; round++) {
             try (ChildJvm child = startChild(1)) {

@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Random;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -28,6 +29,7 @@ public interface DamageTests extends StorageFixture {
 
     /** Flips one bit anywhere in any file. */
     @Test
+    @Tag("full")
     default void flippedBits() throws IOException {
         DirectoryImage whole = prepare();
         Random random = new Random(5);
@@ -63,6 +65,7 @@ public interface DamageTests extends StorageFixture {
 
     /** Overwrites a page of a file with zeros or with another of its pages. */
     @Test
+    @Tag("full")
     default void lostPages() throws IOException {
         DirectoryImage whole = prepare();
         Random random = new Random(6);

@@ -12,6 +12,7 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.Random;
 import org.junit.jupiter.api.Assumptions;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -55,6 +56,7 @@ public interface FullVolumeTests extends StorageFixture {
 
     /** Deletions free space without operator action. */
     @Test
+    @Tag("full")
     default void emptiedAndFilledAgain() throws IOException {
         try (SmallVolume volume = mount();
                 StorageBackend backend = open(volume.folder().resolve("store"), ONE, TWO)) {

@@ -52,6 +52,7 @@ import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLSocket;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -276,6 +277,7 @@ final class TlsTest {
 
     @ParameterizedTest
     @CsvSource({"ed25519, secp256r1", "secp521r1, ed25519"})
+    @Tag("full")
     void supportsEveryKeyType(String own, String others) throws Exception {
         server = keyPair("served", own);
         client = keyPair("asking", others);

@@ -6,9 +6,9 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 
 /**
  * Kills the leader and other members under load. No write may be lost, and restarted members must catch up.
@@ -24,9 +24,18 @@ class LeaderLossIT {
     @TempDir
     Path directory;
 
-    @ParameterizedTest(name = "{1} of {0}")
-    @CsvSource({"3, 1", "5, 2"})
-    void losesNothing(int size, int killed) {
+    @Test
+    @Tag("smoke")
+    void oneOfThreeFailsWithoutLoss() {
+        losesNothing(3, 1);
+    }
+
+    @Test
+    void twoOfFiveFailWithoutLoss() {
+        losesNothing(5, 2);
+    }
+
+    private void losesNothing(int size, int killed) {
         try (Members members = Members.start(directory, size);
                 Load load = Load.on(members)) {
             for (int round = 0; round < ROUNDS; round++) {

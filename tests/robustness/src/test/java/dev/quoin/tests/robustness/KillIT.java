@@ -10,7 +10,6 @@ import dev.quoin.tests.harness.ServerProgram;
 import java.nio.file.Path;
 import java.util.Random;
 import java.util.concurrent.locks.LockSupport;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -21,7 +20,6 @@ import org.junit.jupiter.api.io.TempDir;
  * <p>{@code -Dquoin.kill.rounds=50} sets the number of rounds. {@code -Dquoin.kill.seed=…} repeats a run's random
  * choices.
  */
-@Tag("smoke")
 class KillIT {
 
     private static final int PUTS = 1000;

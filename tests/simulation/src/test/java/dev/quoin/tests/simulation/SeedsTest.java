@@ -3,12 +3,14 @@ package dev.quoin.tests.simulation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quoin.testkit.cluster.ClusterRun;
+import dev.quoin.testkit.cluster.SeedResult;
 import dev.quoin.testkit.cluster.SeedResult.Figures;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.charset.StandardCharsets;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -22,6 +24,7 @@ class SeedsTest {
     private final StringWriter errors = new StringWriter();
 
     @Test
+    @Tag("full")
     void seedsFindNothing() {
         int exit = run("--seeds", "" + SEEDS, "--first-seed", "" + FIRST_SEED);
         String output = bytes.toString(StandardCharsets.UTF_8);
@@ -84,7 +87,9 @@ class SeedsTest {
     void seedsCoverIntendedSituations() {
         Figures all = Figures.NONE;
         for (long seed = 1; seed <= 20; seed++) {
-            all = all.plus(ClusterRun.run(seed, new QuoinMembers(), 0).figures());
+            SeedResult result = ClusterRun.run(seed, new QuoinMembers(), 0);
+            assertThat(result.violation()).as("seed " + seed).isNull();
+            all = all.plus(result.figures());
         }
         System.out.println("simulator: 20 seeds: " + all);
         assertThat(all.answers()).isGreaterThan(2000);

@@ -3,6 +3,7 @@ package dev.quoin.consensus.raft.algorithm;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quoin.consensus.raft.algorithm.support.Chaos;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests that a group keeps its safety properties under random faults, and converges once the faults stop. */
@@ -30,6 +31,7 @@ class ChaosTest {
     }
 
     @Test
+    @Tag("full")
     void withChangingMembers() {
         run(10_001, true);
     }

@@ -12,6 +12,7 @@ import dev.quoin.testkit.host.SimDisk;
 import dev.quoin.testkit.host.SimSealing;
 import java.util.List;
 import java.util.SplittableRandom;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -22,6 +23,7 @@ class LogCrashTest {
     private static final ConfState MEMBERS = ConfState.ofVoters(1, 2, 3);
 
     @Test
+    @Tag("full")
     void syncedDataSurvivesCrashAtEveryOperation() {
         for (int operation = 1; operation <= 150; operation++) {
             for (int seed = 0; seed < 8; seed++) {
