@@ -22,10 +22,15 @@ import java.nio.ByteBuffer;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** The served methods by path. Filled before it is passed to a transport, and not modified afterwards. */
 public final class ApiMethods implements ApiHandler {
+    /** The hot methods. Their handlers have decoders of their own, and must not pay for a second pass. */
+    private static final Set<EtcdMethods> DECODED_BY_HANDLER =
+            Set.of(EtcdMethods.KV_RANGE, EtcdMethods.KV_PUT, EtcdMethods.KV_TXN);
+
     private final Map<String, ApiMethod> methods = new HashMap<>();
     private final CallAdmission eligibility;
     private final Authorizer authorizer;
@@ -70,7 +75,8 @@ public final class ApiMethods implements ApiHandler {
 
     /** Adds a unary method. An exception from its handler becomes the call's error. */
     public void unary(EtcdMethods method, UnaryMethod handler) {
-        UnaryHandler guarded = (call, request) -> serve(method, handler, call, request);
+        UnaryMethod checked = DECODED_BY_HANDLER.contains(method) ? handler : new WellFormedRequests(method, handler);
+        UnaryHandler guarded = (call, request) -> serve(method, checked, call, request);
         add(new ApiMethod.Unary(method.path(), meters.counted(method, guarded, observers.of(method))));
     }
 

@@ -1,11 +1,13 @@
 package dev.quoin.core.auth.change;
 
 import com.google.protobuf.InvalidProtocolBufferException;
+import dev.quoin.core.answer.RequestException;
 import dev.quoin.core.auth.rules.Access;
 import dev.quoin.core.auth.state.LiveRules;
 import dev.quoin.core.auth.token.Tokens;
 import dev.quoin.core.caller.Caller;
 import dev.quoin.core.store.StoreTxn;
+import dev.quoin.protocol.error.EtcdError;
 import dev.quoin.protocol.internal.InternalAuthenticateRequest;
 import dev.quoin.protocol.internal.InternalRaftRequest;
 import dev.quoin.protocol.rpc.AuthRoleAddRequest;
@@ -77,9 +79,19 @@ public final class AuthOperations {
      * @param caller the user who requested it
      * @param index the log index of the entry
      * @return the encoded response
-     * @throws dev.quoin.core.answer.RequestException if the operation fails; the state is then unchanged
+     * @throws RequestException if the operation fails; the state is then unchanged
      */
-    public byte[] run(StoreTxn txn, int operation, ByteBuffer request, Caller caller, long index)
+    public byte[] run(StoreTxn txn, int operation, ByteBuffer request, Caller caller, long index) {
+        try {
+            return decodeAndRun(txn, operation, request, caller, index);
+        } catch (InvalidProtocolBufferException e) {
+            // Earlier versions proposed these requests without decoding them, so a log may contain a malformed one.
+            // Every member must skip it, or none could ever start again.
+            throw new RequestException(EtcdError.INVALID_AUTH_MGMT);
+        }
+    }
+
+    private byte[] decodeAndRun(StoreTxn txn, int operation, ByteBuffer request, Caller caller, long index)
             throws InvalidProtocolBufferException {
         Access access = new Access(rules.now(), caller);
         if (needsAdmin(operation)) {

@@ -68,15 +68,18 @@ final class AuthFixture {
     /** Applies an operation, and returns its error, or null on success. */
     @Nullable
     EtcdError apply(int operation, MessageLite request, Caller caller) {
+        return apply(operation, request.toByteArray(), caller);
+    }
+
+    @Nullable
+    EtcdError apply(int operation, byte[] request, Caller caller) {
         StoreTxn txn = store.begin();
         index++;
         try {
-            response = operations.run(txn, operation, ByteBuffer.wrap(request.toByteArray()), caller, index);
+            response = operations.run(txn, operation, ByteBuffer.wrap(request), caller, index);
             return null;
         } catch (RequestException e) {
             return e.error();
-        } catch (InvalidProtocolBufferException e) {
-            throw new AssertionError(e);
         } finally {
             store.commit(txn, index);
         }
