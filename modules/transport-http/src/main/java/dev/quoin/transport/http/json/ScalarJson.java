@@ -76,10 +76,15 @@ final class ScalarJson {
     private static long integer(JsonToken token, String text, boolean unsigned) {
         require(token != JsonToken.BOOLEAN && text.length() <= LONGEST_NUMBER);
         BigDecimal number = new BigDecimal(text);
+        if (number.signum() == 0) {
+            return 0;
+        }
+        // Check the magnitude first: converting a number such as 1e-99999999 would block the event loop for minutes.
+        long digits = (long) number.precision() - number.scale();
+        require(digits >= 1 && digits <= 20);
         if (!unsigned) {
             return number.longValueExact();
         }
-        require(number.precision() - number.scale() <= 20);
         BigInteger whole = number.toBigIntegerExact();
         require(whole.signum() >= 0 && whole.compareTo(MAX_UNSIGNED) <= 0);
         return whole.longValue();
