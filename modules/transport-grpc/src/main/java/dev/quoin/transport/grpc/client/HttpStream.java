@@ -17,6 +17,7 @@ import io.netty.handler.codec.http.HttpMethod;
 import io.netty.handler.codec.http.HttpRequest;
 import io.netty.handler.codec.http.HttpResponse;
 import io.netty.handler.codec.http.HttpServerCodec;
+import io.netty.handler.codec.http.HttpUtil;
 import io.netty.handler.codec.http.HttpVersion;
 import io.netty.handler.codec.http.LastHttpContent;
 import io.netty.handler.codec.http2.Http2Error;
@@ -57,6 +58,14 @@ final class HttpStream extends Http2Stream {
 
     @Override
     protected void opened() {
+        HttpRequest request;
+        try {
+            request = request();
+        } catch (IllegalArgumentException e) {
+            // A malformed request is an error of its stream only (RFC 9113, section 8.1.1).
+            reset(Http2Error.PROTOCOL_ERROR);
+            return;
+        }
         EmbeddedChannel channel = new EmbeddedChannel() {
             @Override
             protected void handleOutboundMessage(Object message) {
@@ -72,25 +81,29 @@ final class HttpStream extends Http2Stream {
                 .eventLoop()
                 .scheduleWithFixedDelay(channel::runScheduledPendingTasks, 1, 1, TimeUnit.SECONDS);
         channel.closeFuture().addListener(closed -> gone());
-        channel.writeInbound(request());
+        channel.writeInbound(request);
         if (hasRemoteEnded()) {
             channel.writeInbound(LastHttpContent.EMPTY_LAST_CONTENT);
         }
     }
 
+    /** Converts the headers. Throws {@link IllegalArgumentException} if HTTP/1.1's decoder would reject them. */
     private HttpRequest request() {
         String method = String.valueOf(headers.method());
         CharSequence path = headers.path();
         HttpRequest request = new DefaultHttpRequest(
                 HttpVersion.HTTP_1_1, HttpMethod.valueOf(method), path == null ? "" : path.toString());
         headers.each((name, value) -> {
-            if (name.charAt(0) != ':') {
+            if (name.isEmpty() || name.charAt(0) != ':') {
                 request.headers().add(name, value);
             }
         });
         CharSequence authority = headers.authority();
         if (authority != null) {
             request.headers().set(HttpHeaderNames.HOST, authority);
+        }
+        if (HttpUtil.getContentLength(request, 0L) < 0) {
+            throw new IllegalArgumentException("negative content-length");
         }
         if (!hasRemoteEnded() && !request.headers().contains(HttpHeaderNames.CONTENT_LENGTH)) {
             request.headers().set(HttpHeaderNames.TRANSFER_ENCODING, "chunked");
