@@ -7,6 +7,7 @@ import dev.quoin.consensus.raft.algorithm.quorum.IdSet;
 import dev.quoin.consensus.raft.algorithm.wire.WireReader;
 import dev.quoin.consensus.raft.algorithm.wire.WireWriter;
 import java.util.Arrays;
+import java.util.stream.LongStream;
 
 /** Encodes and decodes snapshot metadata in etcd's format ({@code raftpb.Snapshot}). */
 final class SnapshotFields {
@@ -83,23 +84,22 @@ final class SnapshotFields {
     }
 
     private static ConfState configuration(WireReader in) {
-        long[][] ids = new long[NEXT_LEARNERS + 1][0];
+        LongStream.Builder[] ids = new LongStream.Builder[NEXT_LEARNERS + 1];
+        Arrays.setAll(ids, field -> LongStream.builder());
         boolean autoLeave = false;
         while (in.nextField()) {
             int field = in.field();
             if (field >= VOTERS && field <= NEXT_LEARNERS) {
-                long[] more = Arrays.copyOf(ids[field], ids[field].length + 1);
-                more[more.length - 1] = in.fieldValue();
-                ids[field] = more;
+                ids[field].add(in.fieldValue());
             } else if (field == AUTO_LEAVE) {
                 autoLeave = in.fieldValue() != 0;
             }
         }
         return new ConfState(
-                IdSet.of(ids[VOTERS]),
-                IdSet.of(ids[OUTGOING_VOTERS]),
-                IdSet.of(ids[LEARNERS]),
-                IdSet.of(ids[NEXT_LEARNERS]),
+                IdSet.of(ids[VOTERS].build().toArray()),
+                IdSet.of(ids[OUTGOING_VOTERS].build().toArray()),
+                IdSet.of(ids[LEARNERS].build().toArray()),
+                IdSet.of(ids[NEXT_LEARNERS].build().toArray()),
                 autoLeave);
     }
 }

@@ -2,6 +2,7 @@ package dev.quoin.consensus.raft.wal;
 
 import dev.quoin.consensus.raft.algorithm.message.ConfState;
 import dev.quoin.consensus.raft.algorithm.quorum.IdSet;
+import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 
 /**
@@ -36,7 +37,11 @@ record StartMark(long index, long term, ConfState confState, boolean replaces) {
         put(confState.learnersNext(), target);
     }
 
-    /** Decodes the output of {@link #encode}. The checksum has been verified, so the format is not checked again. */
+    /**
+     * Decodes the output of {@link #encode}.
+     *
+     * @throws BufferUnderflowException if the bytes end within the mark
+     */
     static StartMark decode(ByteBuffer source) {
         long index = source.getLong();
         long term = source.getLong();
@@ -54,7 +59,11 @@ record StartMark(long index, long term, ConfState confState, boolean replaces) {
     }
 
     private static IdSet ids(ByteBuffer source) {
-        long[] ids = new long[source.getInt()];
+        int count = source.getInt();
+        if (count < 0 || count > source.remaining() / Long.BYTES) {
+            throw new BufferUnderflowException();
+        }
+        long[] ids = new long[count];
         for (int i = 0; i < ids.length; i++) {
             ids[i] = source.getLong();
         }

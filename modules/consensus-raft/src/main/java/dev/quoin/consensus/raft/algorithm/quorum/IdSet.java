@@ -18,11 +18,20 @@ public final class IdSet {
 
     /** Creates a set from IDs in any order, ignoring duplicates. */
     public static IdSet of(long... ids) {
-        IdSet set = EMPTY;
-        for (long id : ids) {
-            set = set.with(id);
+        // Flipping the sign bit makes the signed order of the sort equal to the unsigned order.
+        long[] sorted = new long[ids.length];
+        for (int i = 0; i < ids.length; i++) {
+            sorted[i] = ids[i] ^ Long.MIN_VALUE;
         }
-        return set;
+        Arrays.sort(sorted);
+        int size = 0;
+        for (long flipped : sorted) {
+            long id = flipped ^ Long.MIN_VALUE;
+            if (size == 0 || sorted[size - 1] != id) {
+                sorted[size++] = id;
+            }
+        }
+        return size == 0 ? EMPTY : new IdSet(Arrays.copyOf(sorted, size));
     }
 
     /** Returns the number of IDs. */
