@@ -23,9 +23,13 @@ final class RowReader {
     private static final long MAX_ROW =
             Math.min(SnapshotFormat.MAX_ROW, Runtime.getRuntime().maxMemory() / 4);
 
+    /** A larger row gets its memory as its bytes arrive, so that a corrupt length alone allocates little. */
+    private static final int FIRST_BUFFER_BYTES = 1 << 20;
+
     private final Rows rows;
     private final CRC32C crc = new CRC32C();
     private ByteBuffer wanted = ByteBuffer.allocate(SnapshotFormat.HEADER_SIZE);
+    private int wantedSize = SnapshotFormat.HEADER_SIZE;
     private State state = State.HEADER;
     private Table table = Tables.META;
     private int keySize;
@@ -50,12 +54,16 @@ final class RowReader {
             if (state == State.DONE) {
                 throw new IOException("unexpected data after the end of the snapshot, at byte " + position);
             }
+            if (!wanted.hasRemaining()) {
+                wanted = ByteBuffer.allocate((int) Math.min(wantedSize, 2L * wanted.capacity()))
+                        .put(wanted.flip());
+            }
             int length = Math.min(bytes.remaining(), wanted.remaining());
             wanted.put(wanted.position(), bytes, bytes.position(), length);
             wanted.position(wanted.position() + length);
             bytes.position(bytes.position() + length);
             position += length;
-            while (!wanted.hasRemaining() && state != State.DONE) {
+            while (wanted.position() == wantedSize && state != State.DONE) {
                 complete(wanted.flip());
             }
         }
@@ -146,6 +154,7 @@ final class RowReader {
 
     private void want(State next, int size) {
         state = next;
-        wanted = ByteBuffer.allocate(size);
+        wantedSize = size;
+        wanted = ByteBuffer.allocate(Math.min(size, FIRST_BUFFER_BYTES));
     }
 }
