@@ -99,21 +99,21 @@ final class PageReader {
             return freelistEnd();
         }
         long end = Format.PAGE_HEADER + (long) count() * Format.ELEMENT;
-        long table = end;
         for (int i = 0; i < count(); i++) {
             int element = Format.PAGE_HEADER + i * Format.ELEMENT;
             boolean leaf = flags() == Format.LEAF;
             long from = element + Integer.toUnsignedLong(head.getInt(element + (leaf ? 4 : 0)));
             long keySize = Integer.toUnsignedLong(head.getInt(element + (leaf ? 8 : 4)));
             long to = from + keySize + (leaf ? Integer.toUnsignedLong(head.getInt(element + 12)) : 0);
-            if (from < table || to > Math.min(capacity, MAX_BYTES)) {
-                throw damaged("element " + i + " spans bytes " + from + " to " + to + ", expected " + table + " to "
+            // Elements must not overlap, or nested buckets could share their content and make a walk exponential.
+            if (from < end || to > Math.min(capacity, MAX_BYTES)) {
+                throw damaged("element " + i + " spans bytes " + from + " to " + to + ", expected " + end + " to "
                         + capacity);
             }
             if (keySize == 0) {
                 throw damaged("element " + i + " has an empty key, expected one or more bytes");
             }
-            end = Math.max(end, to);
+            end = to;
         }
         return (int) end;
     }

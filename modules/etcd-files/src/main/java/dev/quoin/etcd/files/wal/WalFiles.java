@@ -27,10 +27,7 @@ final class WalFiles {
     static List<WalFile> in(Path dir) throws IOException {
         List<WalFile> files;
         try (Stream<Path> all = Files.list(dir)) {
-            files = all.sorted()
-                    .map(WalFiles::file)
-                    .filter(file -> file.sequence >= 0)
-                    .toList();
+            files = all.sorted().flatMap(WalFiles::file).toList();
         }
         if (files.isEmpty()) {
             throw new WalException(dir, "has no .wal file, expected one or more");
@@ -45,8 +42,10 @@ final class WalFiles {
         return files;
     }
 
-    private static WalFile file(Path path) {
+    private static Stream<WalFile> file(Path path) {
         Matcher name = NAME.matcher(path.getFileName().toString());
-        return new WalFile(path, name.matches() ? Long.parseLong(name.group(1), 16) : -1);
+        return name.matches()
+                ? Stream.of(new WalFile(path, Long.parseUnsignedLong(name.group(1), 16)))
+                : Stream.empty();
     }
 }
