@@ -78,6 +78,7 @@
     <module>tests/scale</module>
     <module>tests/metamorphic</module>
     <module>tests/simulation</module>
+    <module>tests/fuzz</module>
     <module>benchmarks</module>
   </modules>
 
@@ -134,6 +135,7 @@
     <archunit.version>1.5.0</archunit.version>
     <japicmp.version>0.27.0</japicmp.version>
     <jetcd.version>0.8.7</jetcd.version>
+    <jazzer.version>0.30.0</jazzer.version>
     <jmh.version>1.37</jmh.version>
     <playwright.version>1.58.0</playwright.version>
 
