@@ -18,8 +18,11 @@ public record PemBlock(String label, boolean encrypted, byte[] bytes) {
     private static final Pattern BLOCK =
             Pattern.compile("-----BEGIN ([A-Z0-9 ]+)-----\\s*(.*?)-----END \\1-----", Pattern.DOTALL);
 
-    /** Matches the headers of a legacy encrypted key, and the empty line before the base64 data. */
-    private static final Pattern HEADERS = Pattern.compile("^(?:[A-Za-z0-9-]+:[^\\n]*\\n)+\\s*");
+    /**
+     * Matches the headers of a legacy encrypted key, and the empty line before the base64 data. The repetition is
+     * possessive, because a greedy one uses stack for each line.
+     */
+    private static final Pattern HEADERS = Pattern.compile("^(?:[A-Za-z0-9-]+:[^\\n]*\\n)++\\s*");
 
     /** Returns the blocks of a file in order. As Go does, it skips other text and blocks with invalid base64. */
     public static List<PemBlock> parse(byte[] file) {
