@@ -27,6 +27,7 @@ import dev.quoin.protocol.rpc.ResponseHeader;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -53,9 +54,7 @@ final class Roles {
         if (AuthRows.role(txn.backend(), request.getName()) != null) {
             throw new RequestException(EtcdError.ROLE_ALREADY_EXIST);
         }
-        AuthRows.put(
-                txn.tables(), Role.newBuilder().setName(request.getNameBytes()).build());
-        rules.roleAdded(Revisions.next(txn));
+        change(txn, Role.newBuilder().setName(request.getNameBytes()).build(), List.of());
         LOG.info("added a role: {}", request.getName());
         return AuthRoleAddResponse.newBuilder().setHeader(header).build().toByteArray();
     }
@@ -68,15 +67,20 @@ final class Roles {
         }
         require(txn, name);
         AuthRows.deleteRole(txn.tables(), name);
-        for (User user : AuthRows.users(txn.backend())) {
+        List<ByteString> holders = new ArrayList<>();
+        AuthRows.forEachUser(txn.backend(), user -> {
             if (user.getRolesList().contains(name)) {
-                List<String> left = Names.without(user.getRolesList(), name);
-                AuthRows.put(
-                        txn.tables(),
-                        user.toBuilder().clearRoles().addAllRoles(left).build());
+                holders.add(user.getName());
             }
+        });
+        for (ByteString holder : holders) {
+            User user = Objects.requireNonNull(AuthRows.user(txn.backend(), holder));
+            List<String> left = Names.without(user.getRolesList(), name);
+            AuthRows.put(
+                    txn.tables(),
+                    user.toBuilder().clearRoles().addAllRoles(left).build());
         }
-        rules.roleChanged(txn.backend(), name, Revisions.next(txn));
+        rules.roleDeleted(txn.backend(), name, holders, Revisions.next(txn));
         LOG.info("deleted a role: {}", name);
         return AuthRoleDeleteResponse.newBuilder().setHeader(header).build().toByteArray();
     }
@@ -167,18 +171,17 @@ final class Roles {
     byte[] list(StoreTxn txn, ResponseHeader header) {
         AuthRoleListResponse.Builder response =
                 AuthRoleListResponse.newBuilder().setHeader(header);
-        AuthRows.roles(txn.backend()).forEach(role -> response.addRolesBytes(role.getName()));
+        AuthRows.forEachRole(txn.backend(), role -> response.addRolesBytes(role.getName()));
         return response.build().toByteArray();
     }
 
     private void change(StoreTxn txn, Role role, List<Permission> permissions) {
-        AuthRows.put(
-                txn.tables(),
-                role.toBuilder()
-                        .clearKeyPermission()
-                        .addAllKeyPermission(permissions)
-                        .build());
-        rules.roleChanged(txn.backend(), role.getName().toStringUtf8(), Revisions.next(txn));
+        Role changed = role.toBuilder()
+                .clearKeyPermission()
+                .addAllKeyPermission(permissions)
+                .build();
+        AuthRows.put(txn.tables(), changed);
+        rules.roleChanged(role.getName().toStringUtf8(), changed, Revisions.next(txn));
     }
 
     private static Role require(StoreTxn txn, String name) {

@@ -89,7 +89,7 @@ final class Users {
         }
         require(txn, name);
         AuthRows.deleteUser(txn.tables(), name);
-        rules.userChanged(txn.backend(), name, null, Revisions.next(txn));
+        rules.userChanged(name, null, Revisions.next(txn));
         tokens.invalidate(name);
         LOG.info("deleted a user: {}", name);
         return AuthUserDeleteResponse.newBuilder().setHeader(header).build().toByteArray();
@@ -155,13 +155,13 @@ final class Users {
     byte[] list(StoreTxn txn, ResponseHeader header) {
         AuthUserListResponse.Builder response =
                 AuthUserListResponse.newBuilder().setHeader(header);
-        AuthRows.users(txn.backend()).forEach(user -> response.addUsersBytes(user.getName()));
+        AuthRows.forEachUser(txn.backend(), user -> response.addUsersBytes(user.getName()));
         return response.build().toByteArray();
     }
 
     private void change(StoreTxn txn, User user) {
         AuthRows.put(txn.tables(), user);
-        rules.userChanged(txn.backend(), user.getName().toStringUtf8(), user, Revisions.next(txn));
+        rules.userChanged(user.getName().toStringUtf8(), user, Revisions.next(txn));
     }
 
     private static User require(StoreTxn txn, String name) {

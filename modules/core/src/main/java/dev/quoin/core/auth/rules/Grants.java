@@ -1,59 +1,28 @@
 package dev.quoin.core.auth.rules;
 
 import dev.quoin.core.store.KeyRange;
-import dev.quoin.protocol.auth.Permission;
-import dev.quoin.protocol.auth.Role;
-import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** The combined permissions of all roles of a user. Immutable. */
+/**
+ * The combined permissions of all roles of a user. Immutable. The roles' ranges are combined during each check, because
+ * a merged copy for each user would need memory proportional to users times permissions.
+ */
 public final class Grants {
     /** The role that may do everything. */
     public static final String ROOT_ROLE = "root";
 
     private final List<String> roles;
     private final boolean root;
-    private final KeyRanges readable;
-    private final KeyRanges writable;
+    private final NameMap<RoleKeys> keys;
 
-    private Grants(List<String> roles, KeyRanges readable, KeyRanges writable) {
+    /** Creates the grants of a user. A role that is missing from {@code keys} grants nothing. */
+    Grants(List<String> roles, NameMap<RoleKeys> keys) {
         this.roles = roles;
         this.root = roles.contains(ROOT_ROLE);
-        this.readable = readable;
-        this.writable = writable;
-    }
-
-    /**
-     * Combines the permissions of the given roles.
-     *
-     * @param find looks up a role; returns null for a missing role, which grants nothing
-     */
-    public static Grants of(List<String> roles, Function<String, @Nullable Role> find) {
-        List<Permission> reads = new ArrayList<>();
-        List<Permission> writes = new ArrayList<>();
-        for (String name : roles) {
-            Role role = find.apply(name);
-            if (role != null) {
-                role.getKeyPermissionList().forEach(permission -> sort(permission, reads, writes));
-            }
-        }
-        return new Grants(List.copyOf(roles), KeyRanges.of(reads), KeyRanges.of(writes));
-    }
-
-    private static void sort(Permission permission, List<Permission> reads, List<Permission> writes) {
-        switch (permission.getPermType()) {
-            case READ -> reads.add(permission);
-            case WRITE -> writes.add(permission);
-            case READWRITE -> {
-                reads.add(permission);
-                writes.add(permission);
-            }
-            case UNRECOGNIZED -> {
-                // An unknown permission type grants nothing.
-            }
-        }
+        this.keys = keys;
     }
 
     /** Returns true if the user has the role. */
@@ -67,18 +36,53 @@ public final class Grants {
     }
 
     boolean mayRead(KeyRange range) {
-        return root || readable.contains(range);
+        return root || covers(RoleKeys::readable, range);
     }
 
     boolean mayRead(byte[] key) {
-        return root || readable.contains(key);
+        return root || covers(RoleKeys::readable, key);
     }
 
     boolean mayWrite(KeyRange range) {
-        return root || writable.contains(range);
+        return root || covers(RoleKeys::writable, range);
     }
 
     boolean mayWrite(byte[] key) {
-        return root || writable.contains(key);
+        return root || covers(RoleKeys::writable, key);
+    }
+
+    private boolean covers(Function<RoleKeys, KeyRanges> permitted, byte[] key) {
+        return endOfRange(permitted, key) != key;
+    }
+
+    /** Returns true if the roles together cover the range. For an empty range, they must cover its start key. */
+    private boolean covers(Function<RoleKeys, KeyRanges> permitted, KeyRange range) {
+        byte[] wanted = range.to();
+        byte[] from = range.from();
+        while (true) {
+            byte[] end = endOfRange(permitted, from);
+            if (end == from) {
+                return false;
+            }
+            if (end == null || range.single() || wanted != null && Arrays.compareUnsigned(wanted, end) <= 0) {
+                return true;
+            }
+            from = end;
+        }
+    }
+
+    /**
+     * Returns the end of the first permitted range that contains the key, or null if that range is unbounded. Returns
+     * the array {@code key} itself if no role permits the key.
+     */
+    private byte @Nullable [] endOfRange(Function<RoleKeys, KeyRanges> permitted, byte[] key) {
+        for (int i = 0; i < roles.size(); i++) {
+            RoleKeys role = keys.get(roles.get(i));
+            byte[] end = role == null ? key : permitted.apply(role).endOfRange(key);
+            if (end != key) {
+                return end;
+            }
+        }
+        return key;
     }
 }

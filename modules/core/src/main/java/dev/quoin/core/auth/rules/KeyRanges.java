@@ -12,8 +12,6 @@ import org.jspecify.annotations.Nullable;
  * allocate.
  */
 final class KeyRanges {
-    static final KeyRanges NONE = new KeyRanges(new byte[0][], new byte[0][]);
-
     private final byte[][] from;
     /** The exclusive end of each range. Null means unbounded, which is possible only for the last range. */
     private final byte[] @Nullable [] to;
@@ -65,23 +63,13 @@ final class KeyRanges {
         return Arrays.compareUnsigned(a, b) >= 0 ? a : b;
     }
 
-    /** Returns true if the set contains the key. */
-    boolean contains(byte[] key) {
-        return rangeOf(key) >= 0;
-    }
-
     /**
-     * Returns true if the set contains the whole range. For an empty range, returns true if the set contains its start
-     * key.
+     * Returns the end of the range that contains the key, or null if that range is unbounded. Returns the array
+     * {@code key} itself if the set does not contain the key.
      */
-    boolean contains(KeyRange range) {
-        int at = rangeOf(range.from());
-        if (at < 0) {
-            return false;
-        }
-        byte[] end = to[at];
-        byte[] wanted = range.to();
-        return range.single() || end == null || wanted != null && Arrays.compareUnsigned(wanted, end) <= 0;
+    byte @Nullable [] endOfRange(byte[] key) {
+        int at = rangeOf(key);
+        return at < 0 ? key : to[at];
     }
 
     /** Returns the index of the range that contains the key, or -1. */

@@ -1,13 +1,15 @@
 package dev.quoin.core.auth.rules;
 
-import java.util.HashMap;
-import java.util.Map;
-import java.util.function.Function;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.quoin.protocol.auth.Role;
+import dev.quoin.protocol.auth.User;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The permissions of all users at one auth revision. Immutable, so readers can share it. A change creates a new
- * instance that shares the unchanged grants.
+ * instance that shares the unchanged users and roles.
  */
 public final class Rules {
     /** The user that cannot be removed while authentication is on. */
@@ -15,15 +17,29 @@ public final class Rules {
     /** The auth revision of a store whose users and roles have never changed. */
     public static final long FIRST_REVISION = 1;
 
+    private static final int USER_BYTES = 112;
+    private static final int NAME_BYTES = 48;
+
     private final boolean enabled;
     private final long revision;
-    private final Map<String, Grants> users;
+    /** The role names by user name. */
+    private final NameMap<List<String>> users;
 
-    /** Creates rules from the grants by user name. The caller must not modify the map afterwards. */
-    public Rules(boolean enabled, long revision, Map<String, Grants> users) {
+    private final NameMap<RoleKeys> roles;
+    private final long heapBytes;
+
+    private Rules(
+            boolean enabled, long revision, NameMap<List<String>> users, NameMap<RoleKeys> roles, long heapBytes) {
         this.enabled = enabled;
         this.revision = revision;
         this.users = users;
+        this.roles = roles;
+        this.heapBytes = heapBytes;
+    }
+
+    /** Returns rules without users and roles. */
+    public static Rules empty(boolean enabled, long revision) {
+        return new Rules(enabled, revision, NameMap.empty(), NameMap.empty(), 0);
     }
 
     /** Returns true if authentication is enabled. */
@@ -41,29 +57,55 @@ public final class Rules {
 
     /** Returns the grants of a user, or null if the user does not exist. */
     public @Nullable Grants grants(String user) {
-        return users.get(user);
+        List<String> names = users.get(user);
+        return names == null ? null : new Grants(names, roles);
+    }
+
+    /** Returns the estimated heap size of all users and roles. */
+    public long heapBytes() {
+        return heapBytes;
+    }
+
+    /** Returns the estimated heap size of a role, or 0 if it does not exist. */
+    public long roleBytes(String role) {
+        RoleKeys keys = roles.get(role);
+        return keys == null ? 0 : keys.heapBytes();
+    }
+
+    /** Returns the estimated heap size of a user, or 0 if it does not exist. */
+    public long userBytes(String user) {
+        return userBytes(user, users.get(user));
+    }
+
+    private static long userBytes(String user, @Nullable List<String> roleNames) {
+        return roleNames == null
+                ? 0
+                : USER_BYTES
+                        + nameBytes(user)
+                        + roleNames.stream().mapToLong(Rules::nameBytes).sum();
+    }
+
+    /** Returns the heap size of a name, including the copies that a list of all names makes. */
+    static long nameBytes(String name) {
+        return NAME_BYTES + 3L * name.getBytes(UTF_8).length;
     }
 
     /** Returns a copy with authentication enabled or disabled, at a new revision. */
     public Rules switched(boolean on, long newRevision) {
-        return new Rules(on, newRevision, users);
+        return new Rules(on, newRevision, users, roles, heapBytes);
     }
 
-    /** Returns a copy with a user added or replaced, or removed if {@code grants} is null. */
-    public Rules with(String user, @Nullable Grants grants, long newRevision) {
-        Map<String, Grants> changed = new HashMap<>(users);
-        if (grants == null) {
-            changed.remove(user);
-        } else {
-            changed.put(user, grants);
-        }
-        return new Rules(enabled, newRevision, changed);
+    /** Returns a copy with a user added or replaced, or removed if {@code user} is null. */
+    public Rules withUser(String name, @Nullable User user, long newRevision) {
+        List<String> roleNames = user == null ? null : List.copyOf(user.getRolesList());
+        long bytes = heapBytes - userBytes(name) + userBytes(name, roleNames);
+        return new Rules(enabled, newRevision, users.with(name, roleNames), roles, bytes);
     }
 
-    /** Returns a copy with the grants recomputed for every user who has the role. */
-    public Rules withRole(String role, Function<String, Grants> anew, long newRevision) {
-        Map<String, Grants> changed = new HashMap<>(users);
-        changed.replaceAll((user, grants) -> grants.has(role) ? anew.apply(user) : grants);
-        return new Rules(enabled, newRevision, changed);
+    /** Returns a copy with a role added or replaced, or removed if {@code role} is null. */
+    public Rules withRole(String name, @Nullable Role role, long newRevision) {
+        RoleKeys keys = role == null ? null : RoleKeys.of(role);
+        long bytes = heapBytes - roleBytes(name) + (keys == null ? 0 : keys.heapBytes());
+        return new Rules(enabled, newRevision, users, roles.with(name, keys), bytes);
     }
 }

@@ -3,6 +3,7 @@ package dev.quoin.core.auth.state;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.Parser;
 import dev.quoin.api.storage.Cursor;
@@ -16,8 +17,7 @@ import dev.quoin.core.store.Tables;
 import dev.quoin.protocol.auth.Role;
 import dev.quoin.protocol.auth.User;
 import java.nio.ByteBuffer;
-import java.util.ArrayList;
-import java.util.List;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -64,12 +64,17 @@ public final class AuthRows {
 
     /** Returns a user, or null if it does not exist. */
     public static @Nullable User user(ReadView view, String name) {
-        return row(view, Tables.AUTH_USER, name, User.parser());
+        return row(view, Tables.AUTH_USER, name.getBytes(UTF_8), User.parser());
     }
 
-    /** Returns all users, sorted by the bytes of their names. */
-    public static List<User> users(ReadView view) {
-        return rows(view, Tables.AUTH_USER, User.parser());
+    /** Returns a user by its stored name, which may be invalid UTF-8 in data from etcd, or null if there is none. */
+    public static @Nullable User user(ReadView view, ByteString name) {
+        return row(view, Tables.AUTH_USER, name.toByteArray(), User.parser());
+    }
+
+    /** Visits all users in the order of the bytes of their names. The visitor must not write. */
+    public static void forEachUser(ReadView view, Consumer<User> visitor) {
+        forEach(view, Tables.AUTH_USER, User.parser(), visitor);
     }
 
     /** Writes a user under its name. */
@@ -84,12 +89,12 @@ public final class AuthRows {
 
     /** Returns a role, or null if it does not exist. */
     public static @Nullable Role role(ReadView view, String name) {
-        return row(view, Tables.AUTH_ROLE, name, Role.parser());
+        return row(view, Tables.AUTH_ROLE, name.getBytes(UTF_8), Role.parser());
     }
 
-    /** Returns all roles, sorted by the bytes of their names. */
-    public static List<Role> roles(ReadView view) {
-        return rows(view, Tables.AUTH_ROLE, Role.parser());
+    /** Visits all roles in the order of the bytes of their names. The visitor must not write. */
+    public static void forEachRole(ReadView view, Consumer<Role> visitor) {
+        forEach(view, Tables.AUTH_ROLE, Role.parser(), visitor);
     }
 
     /** Writes a role under its name. */
@@ -102,21 +107,18 @@ public final class AuthRows {
         txn.delete(Tables.AUTH_ROLE, name.getBytes(UTF_8));
     }
 
-    private static <T> @Nullable T row(ReadView view, Table table, String name, Parser<T> parser) {
-        byte[] key = name.getBytes(UTF_8);
+    private static <T> @Nullable T row(ReadView view, Table table, byte[] key, Parser<T> parser) {
         // An empty name is neither a valid table key nor a valid user or role name.
         ByteBuffer found = key.length == 0 ? null : view.get(table, key);
         return found == null ? null : parse(table, found, parser);
     }
 
-    private static <T> List<T> rows(ReadView view, Table table, Parser<T> parser) {
-        List<T> all = new ArrayList<>();
+    private static <T> void forEach(ReadView view, Table table, Parser<T> parser, Consumer<T> visitor) {
         try (Cursor rows = view.cursor(table, null, null)) {
             for (boolean on = rows.first(); on; on = rows.next()) {
-                all.add(parse(table, rows.value(), parser));
+                visitor.accept(parse(table, rows.value(), parser));
             }
         }
-        return all;
     }
 
     private static <T> T parse(Table table, ByteBuffer row, Parser<T> parser) {

@@ -1,12 +1,11 @@
 package dev.quoin.core.auth.state;
 
+import com.google.protobuf.ByteString;
 import dev.quoin.api.storage.ReadView;
-import dev.quoin.core.auth.rules.Grants;
 import dev.quoin.core.auth.rules.Rules;
+import dev.quoin.protocol.auth.Role;
 import dev.quoin.protocol.auth.User;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -40,34 +39,40 @@ public final class LiveRules {
     }
 
     /** Records that a user was added or changed, or removed if {@code user} is null. */
-    public void userChanged(ReadView view, String name, @Nullable User user, long revision) {
-        rules = rules.with(name, user == null ? null : grants(view, user.getRolesList()), revision);
+    public void userChanged(String name, @Nullable User user, long revision) {
+        rules = rules.withUser(name, user, revision);
     }
 
-    /** Records that a role was added. No user has it yet, so only the revision changes. */
-    public void roleAdded(long revision) {
-        rules = rules.switched(rules.enabled(), revision);
+    /** Records that a role was added or changed. */
+    public void roleChanged(String name, Role role, long revision) {
+        rules = rules.withRole(name, role, revision);
     }
 
-    /** Records that a role's permissions changed or that the role was deleted. */
-    public void roleChanged(ReadView view, String role, long revision) {
-        rules = rules.withRole(role, user -> grants(view, rolesOf(view, user)), revision);
-    }
-
-    private static List<String> rolesOf(ReadView view, String name) {
-        User user = AuthRows.user(view, name);
-        return user == null ? List.of() : user.getRolesList();
-    }
-
-    private static Grants grants(ReadView view, List<String> roles) {
-        return Grants.of(roles, role -> AuthRows.role(view, role));
+    /**
+     * Records that a role was deleted. Readers see the deletion and its effect on the users at the same time.
+     *
+     * @param holders the users who had the role, as they are stored now
+     */
+    public void roleDeleted(ReadView view, String name, List<ByteString> holders, long revision) {
+        Rules changed = rules.withRole(name, null, revision);
+        for (ByteString user : holders) {
+            changed = changed.withUser(user.toStringUtf8(), AuthRows.user(view, user), revision);
+        }
+        rules = changed;
     }
 
     private static Rules read(ReadView view) {
-        Map<String, Grants> users = new HashMap<>();
-        for (User user : AuthRows.users(view)) {
-            users.put(user.getName().toStringUtf8(), grants(view, user.getRolesList()));
-        }
-        return new Rules(AuthRows.enabled(view), AuthRows.revision(view), users);
+        long revision = AuthRows.revision(view);
+        Rules[] loaded = {Rules.empty(AuthRows.enabled(view), revision)};
+        AuthRows.forEachRole(view, role -> {
+            // Data from etcd may have a name that is not UTF-8. No user can refer to it, and its decoded form must not
+            // replace another role.
+            if (role.getName().isValidUtf8()) {
+                loaded[0] = loaded[0].withRole(role.getName().toStringUtf8(), role, revision);
+            }
+        });
+        AuthRows.forEachUser(
+                view, user -> loaded[0] = loaded[0].withUser(user.getName().toStringUtf8(), user, revision));
+        return loaded[0];
     }
 }

@@ -44,7 +44,7 @@ class AuthenticationTest {
     void on() {
         try (StoreView view = store.openView()) {
             rules = new LiveRules(view.backend());
-            rules.userChanged(view.backend(), "alice", User.getDefaultInstance(), 2);
+            rules.userChanged("alice", User.getDefaultInstance(), 2);
         }
         rules.switched(true, 3);
         authentication = new Authentication(rules, tokens);
