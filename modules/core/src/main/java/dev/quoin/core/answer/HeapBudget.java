@@ -29,6 +29,12 @@ public final class HeapBudget {
             }
         }
 
+        /** Releases some of the reserved bytes. */
+        public void release(long bytes) {
+            reserved -= bytes;
+            totalReserved.addAndGet(-bytes);
+        }
+
         /** Releases all reserved bytes. */
         @Override
         public void close() {

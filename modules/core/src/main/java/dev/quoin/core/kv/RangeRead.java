@@ -191,15 +191,14 @@ public final class RangeRead implements AutoCloseable {
     }
 
     private void collect(ByteBuffer record) {
-        if (rows != null && rows.size() >= query.limitBeforeSorting()) {
+        if (rows != null && rows.added() >= query.limitBeforeSorting()) {
             return;
         }
         fields.read(record);
         if (query.bounds().admit(fields.modRevision(), fields.createRevision())) {
             if (rows == null) {
-                rows = new SortedRows(query.sortTarget(), query.sortOrder());
+                rows = new SortedRows(query.sortTarget(), query.sortOrder(), query.limit(), heap);
             }
-            heap.reserve(record.remaining() + SortedRows.OVERHEAD);
             rows.add(record, fields);
         }
     }
