@@ -137,12 +137,14 @@ public final class LeaseService {
      */
     private final class KeepAlives implements CallListener {
         private final Call call;
+        private final RequestPacer pacer;
 
         /** A reference count that keeps the stream open: one for the client and one per pending renewal. */
         private final AtomicInteger reasons = new AtomicInteger(1);
 
         KeepAlives(Call call) {
             this.call = call;
+            this.pacer = new RequestPacer(call);
             call.request(1);
         }
 
@@ -175,8 +177,13 @@ public final class LeaseService {
 
         private void renewed(byte[] response) {
             call.send(ByteBuffer.wrap(response));
-            call.request(1);
+            pacer.requestNext();
             leave();
+        }
+
+        @Override
+        public void onReady() {
+            pacer.onReady();
         }
 
         @Override

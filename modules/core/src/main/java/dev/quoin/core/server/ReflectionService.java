@@ -121,9 +121,11 @@ public final class ReflectionService {
 
     private final class Stream implements CallListener {
         private final Call call;
+        private final RequestPacer pacer;
 
         Stream(Call call) {
             this.call = call;
+            this.pacer = new RequestPacer(call);
             call.request(1);
         }
 
@@ -132,10 +134,15 @@ public final class ReflectionService {
             try {
                 ServerReflectionRequest request = Decoding.parse(() -> ServerReflectionRequest.parseFrom(message));
                 call.send(ByteBuffer.wrap(reply(request).toByteArray()));
-                call.request(1);
+                pacer.requestNext();
             } catch (RuntimeException e) {
                 CallResponses.fail(call, e);
             }
+        }
+
+        @Override
+        public void onReady() {
+            pacer.onReady();
         }
 
         @Override
