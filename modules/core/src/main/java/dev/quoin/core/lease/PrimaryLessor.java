@@ -7,7 +7,6 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.PriorityQueue;
-import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -31,7 +30,7 @@ final class PrimaryLessor {
     private final long extendNanos;
     private final LeaseCounts counts;
     private final Checkpoints checkpoints;
-    private final ConcurrentHashMap<Long, TimedLease> leases = new ConcurrentHashMap<>();
+    private final LeaseIndex leases;
     private final LateRenewals lateRenewals = new LateRenewals();
     private final PriorityQueue<TimedLease> queue =
             new PriorityQueue<>(Comparator.comparingLong((TimedLease lease) -> lease.expiryCheckAt));
@@ -57,6 +56,7 @@ final class PrimaryLessor {
         this.agent = agent;
         this.extendNanos = extendNanos;
         this.counts = counts;
+        this.leases = new LeaseIndex(clock.now());
         this.checkpoints = new Checkpoints(proposals);
     }
 
@@ -72,6 +72,14 @@ final class PrimaryLessor {
     void end() {
         over = true;
         lateRenewals.completeAll();
+        post(this::release);
+    }
+
+    /** Frees the leases before the next take-over begins, because the heap may not have space for both sets. */
+    private void release() {
+        leases.clear();
+        queue.clear();
+        checkpoints.retain(this::isLive);
     }
 
     LeaseProposals proposals() {
@@ -99,9 +107,9 @@ final class PrimaryLessor {
     }
 
     private void takeOver(LeaseTable.Row row, ExpirySpreader ends) {
-        if (!leases.containsKey(row.id())) {
+        if (leases.get(row.id()) == null) {
             TimedLease lease = new TimedLease(row, ends.assignExpiry(extendedEnd(row)));
-            if (leases.putIfAbsent(row.id(), lease) == null) {
+            if (leases.putIfAbsent(lease) == null) {
                 track(lease);
             }
         }
@@ -126,11 +134,11 @@ final class PrimaryLessor {
     }
 
     /**
-     * Drops revoked leases from the queues once they outnumber the live leases. Otherwise they would stay queued until
-     * their TTL ends, and a client that grants and revokes leases with long TTLs would fill the heap.
+     * Drops revoked leases from the queues once there is one for every 8 live leases. Otherwise they would stay queued
+     * until their TTL ends, and a client that grants and revokes leases with long TTLs would fill the heap.
      */
     private void dropRevoked() {
-        if (queue.size() > 2L * leases.size() + LEASES_PER_STEP) {
+        if (queue.size() > leases.size() + leases.size() / 8L + LEASES_PER_STEP) {
             queue.removeIf(lease -> !isLive(lease));
             checkpoints.retain(this::isLive);
         }
@@ -139,7 +147,7 @@ final class PrimaryLessor {
     /** Starts timing a lease whose grant is committed. Apply thread only. */
     void granted(LeaseTable.Row row) {
         TimedLease lease = new TimedLease(row, now() + row.secondsLeft() * LeaseTiming.SECOND);
-        leases.put(row.id(), lease);
+        leases.put(lease);
         post(() -> track(lease));
     }
 
@@ -176,7 +184,7 @@ final class PrimaryLessor {
                 return null;
             }
             TimedLease fresh = new TimedLease(row, extendedEnd(row));
-            TimedLease existing = leases.putIfAbsent(id, fresh);
+            TimedLease existing = leases.putIfAbsent(fresh);
             if (existing == null) {
                 post(() -> track(fresh));
             }
@@ -247,7 +255,7 @@ final class PrimaryLessor {
      */
     private boolean isGone(TimedLease lease) {
         try (StoreView view = store.openView()) {
-            if (LeaseTable.find(view.backend(), lease.id) != null || !leases.remove(lease.id, lease)) {
+            if (LeaseTable.find(view.backend(), lease.id) != null || !leases.remove(lease)) {
                 return false;
             }
         }

@@ -1,5 +1,7 @@
 package dev.quoin.core.lease;
 
+import org.jspecify.annotations.Nullable;
+
 /**
  * A lease that the leader is timing. After a leader change, the new leader resumes from the lease's checkpoint in the
  * log. A renewal must therefore first clear any checkpoint that exists or is in flight, or the new leader would expire
@@ -12,6 +14,9 @@ final class TimedLease {
     long expiryCheckAt;
     /** The time of the next checkpoint. Used only by the lessor's agent. */
     long checkpointAt;
+    /** Used only by {@link LeaseIndex}, under its lock. */
+    @Nullable
+    TimedLease nextInBucket;
 
     private volatile long expiresAt;
     private boolean checkpointed;
