@@ -17,6 +17,12 @@ final class ExpirySpreader {
 
     static final int MAX_PER_SECOND = FEW * 3 / 4;
 
+    /**
+     * The maximum number of seconds whose expiries are counted. Without this bound, leases with distinct TTLs would
+     * need one map entry each. Leases that expire in other seconds keep their expiry times.
+     */
+    private static final int MAX_SECONDS = 1 << 15;
+
     private final Map<Long, Integer> counts = new HashMap<>();
     /**
      * Maps each full second to a later second to try instead. A second is full once it has {@link #MAX_PER_SECOND}
@@ -31,6 +37,9 @@ final class ExpirySpreader {
         long second = Math.floorDiv(end, LeaseTiming.SECOND);
         boolean few = ++placed <= FEW;
         long free = few ? second : firstFree(second);
+        if (counts.size() >= MAX_SECONDS && !counts.containsKey(free)) {
+            return end;
+        }
         int before = counts.merge(free, 1, Integer::sum) - 1;
         if (before + 1 == MAX_PER_SECOND) {
             later.put(free, free + 1);

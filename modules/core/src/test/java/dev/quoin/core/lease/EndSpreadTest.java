@@ -51,6 +51,20 @@ class EndSpreadTest {
         assertThat(countsBySecond(ends).values()).allMatch(count -> count <= ExpirySpreader.MAX_PER_SECOND);
     }
 
+    @Test
+    void tracksBoundedNumberOfSeconds() {
+        long seconds = 100_000;
+        for (long second = 0; second < seconds; second++) {
+            spread.assignExpiry(second * LeaseTiming.SECOND);
+        }
+        long untracked = seconds * LeaseTiming.SECOND;
+        for (int i = 0; i < ExpirySpreader.FEW; i++) {
+            assertThat(spread.assignExpiry(untracked)).isEqualTo(untracked);
+            spread.assignExpiry(0);
+        }
+        assertThat(spread.assignExpiry(0)).isPositive();
+    }
+
     private static Map<Long, Long> countsBySecond(List<Long> ends) {
         return ends.stream().collect(Collectors.groupingBy(end -> end / LeaseTiming.SECOND, Collectors.counting()));
     }
