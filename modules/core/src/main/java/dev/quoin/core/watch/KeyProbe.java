@@ -3,8 +3,11 @@ package dev.quoin.core.watch;
 import dev.quoin.core.store.Keys;
 import java.util.Arrays;
 
-/** A byte string as a hash map key. An instance that is not in a map may be reused for lookups. */
-final class KeyProbe {
+/**
+ * A byte string as a hash map key. An instance that is not in a map may be reused for lookups. Keys are comparable, so
+ * that a lookup among keys with equal hash codes takes logarithmic time.
+ */
+final class KeyProbe implements Comparable<KeyProbe> {
     private byte[] key = Keys.EMPTY;
     private int hash;
 
@@ -12,6 +15,11 @@ final class KeyProbe {
         key = newKey;
         hash = Arrays.hashCode(newKey);
         return this;
+    }
+
+    @Override
+    public int compareTo(KeyProbe other) {
+        return Arrays.compareUnsigned(key, other.key);
     }
 
     @Override
