@@ -15,6 +15,9 @@ public final class WatchLister {
     /** The maximum number of watches listed. Further ones are only counted. */
     private static final int MAX_LISTED = 1000;
 
+    /** The total size at which the list ends early, because a watched key can be as large as a request. */
+    private static final int MAX_LISTED_BYTES = 1 << 20;
+
     private static final ByteString OPEN_END = ByteString.copyFrom(new byte[1]);
 
     private final WatchHub hub;
@@ -34,13 +37,16 @@ public final class WatchLister {
     private WatcherListResponse list(Collection<WatchStream> streams) {
         WatcherListResponse.Builder list = WatcherListResponse.newBuilder();
         long total = 0;
+        long bytes = 0;
         for (WatchStream stream : streams) {
             total += stream.watchers.size();
-            if (list.getWatchesCount() < MAX_LISTED && !stream.watchers.isEmpty()) {
-                String user = user(stream.call());
-                stream.watchers.values().stream()
-                        .limit(MAX_LISTED - list.getWatchesCount())
-                        .forEach(watcher -> list.addWatches(held(watcher, user)));
+            for (Watcher watcher : stream.watchers.values()) {
+                if (list.getWatchesCount() == MAX_LISTED || bytes >= MAX_LISTED_BYTES) {
+                    break;
+                }
+                HeldWatch held = held(watcher, user(stream.call()));
+                bytes += held.getSerializedSize();
+                list.addWatches(held);
             }
         }
         return list.setTotal(total).build();

@@ -37,6 +37,18 @@ class HeldWatchesTest {
         }
     }
 
+    @Test
+    void endsListEarlyIfKeysAreLarge() throws InvalidProtocolBufferException {
+        try (NodeFixture fixture = new NodeFixture()) {
+            for (int i = 0; i < 5; i++) {
+                watch(fixture, ByteString.copyFrom(new byte[600 << 10]), ByteString.EMPTY);
+            }
+            WatcherListResponse list = list(fixture);
+            assertThat(list.getTotal()).isEqualTo(5);
+            assertThat(list.getWatchesCount()).isEqualTo(2);
+        }
+    }
+
     private static RecordedCall watch(NodeFixture fixture, ByteString key, ByteString end) {
         WatchCreateRequest create =
                 WatchCreateRequest.newBuilder().setKey(key).setRangeEnd(end).build();
