@@ -18,6 +18,9 @@ import java.util.Map;
  * @param limits the limits of each port
  */
 public record NetOptions(int eventLoops, boolean nativeIo, boolean nativeTls, ListenLimits limits) {
+    /** An idle HTTP/2 connection uses 3.5 KB of the heap. The rest is left for everything else. */
+    private static final int HEAP_PER_CONNECTION = 5000;
+
     private static final String MAX_VALUE = "2147483647";
     private static final String EVENT_LOOPS = "event-loops";
     private static final String NATIVE_IO = "native-io";
@@ -52,13 +55,22 @@ public record NetOptions(int eventLoops, boolean nativeIo, boolean nativeTls, Li
 
     /** Reads the options from configuration values. */
     public static NetOptions of(ConfigValues values) {
+        return of(values, Runtime.getRuntime().maxMemory());
+    }
+
+    /** Reads the options, and lowers the default connection limit if the heap cannot hold that many connections. */
+    static NetOptions of(ConfigValues values, long heapBytes) {
+        long connections = values.number(MAX_CONNECTIONS);
+        if (!values.isGiven(MAX_CONNECTIONS)) {
+            connections = Math.min(connections, heapBytes / HEAP_PER_CONNECTION);
+        }
         int loops = (int) values.number(EVENT_LOOPS);
         return new NetOptions(
                 loops == 0 ? Runtime.getRuntime().availableProcessors() : loops,
                 values.flag(NATIVE_IO),
                 values.flag(NATIVE_TLS),
                 new ListenLimits(
-                        (int) values.number(MAX_CONNECTIONS),
+                        (int) connections,
                         (int) values.number(MAX_PENDING),
                         (int) values.number(BACKLOG),
                         values.duration(HANDSHAKE_TIMEOUT),
