@@ -154,7 +154,11 @@ public final class Contenders {
                     response -> {
                         boolean gone = response.getEventsList().stream()
                                 .anyMatch(event -> event.getType() == EventType.DELETE);
-                        if ((gone || response.getCanceled()) && !over) {
+                        if (LocalApi.isOverloaded(response) && !over) {
+                            // Retrying at once would be a busy loop.
+                            abandon();
+                            client.fail(StatusCode.RESOURCE_EXHAUSTED, response.getCancelReason());
+                        } else if ((gone || response.getCanceled()) && !over) {
                             stopWatching.run();
                             stopWatching = () -> {};
                             query();

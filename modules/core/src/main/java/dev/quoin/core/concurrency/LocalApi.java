@@ -9,6 +9,7 @@ import dev.quoin.api.transport.Call;
 import dev.quoin.api.transport.CallListener;
 import dev.quoin.api.transport.StatusCode;
 import dev.quoin.core.answer.CallResponses;
+import dev.quoin.protocol.error.EtcdError;
 import dev.quoin.protocol.method.EtcdMethods;
 import dev.quoin.protocol.rpc.WatchCreateRequest;
 import dev.quoin.protocol.rpc.WatchRequest;
@@ -70,8 +71,10 @@ public final class LocalApi {
 
                     @Override
                     public void ended(StatusCode code, String text) {
-                        responses.accept(
-                                WatchResponse.newBuilder().setCanceled(true).build());
+                        responses.accept(WatchResponse.newBuilder()
+                                .setCanceled(true)
+                                .setCancelReason(text)
+                                .build());
                     }
                 }));
         WatchRequest create =
@@ -107,5 +110,10 @@ public final class LocalApi {
 
     private interface Step {
         void run() throws InvalidProtocolBufferException;
+    }
+
+    /** Returns true if a watch was canceled because the member has too many watches or streams. */
+    static boolean isOverloaded(WatchResponse response) {
+        return response.getCancelReason().startsWith(EtcdError.REQUEST_TOO_MANY_REQUESTS.text());
     }
 }

@@ -112,7 +112,9 @@ final class Observation implements CallListener {
                 return;
             }
         }
-        if (response.getCanceled()) {
+        if (LocalApi.isOverloaded(response)) {
+            end(StatusCode.RESOURCE_EXHAUSTED, response.getCancelReason());
+        } else if (response.getCanceled()) {
             end();
         }
     }
@@ -136,10 +138,14 @@ final class Observation implements CallListener {
     }
 
     private void end() {
+        end(StatusCode.OK, "");
+    }
+
+    private void end(StatusCode code, String message) {
         if (!over) {
             over = true;
             stop();
-            call.close(StatusCode.OK, "");
+            call.close(code, message);
         }
     }
 

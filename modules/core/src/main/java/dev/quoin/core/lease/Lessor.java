@@ -15,6 +15,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
@@ -33,6 +34,12 @@ import org.jspecify.annotations.Nullable;
  * taken over at once.
  */
 public final class Lessor implements AutoCloseable {
+    /**
+     * The heap that a lease needs on the leader, in bytes: 64 for the {@link TimedLease}, 16 for the index and the
+     * queues, and 16 while the leases are listed.
+     */
+    public static final int LEASE_BYTES = 96;
+
     private static final int INBOX = 1 << 16;
     private static final int MAX_DEFERRED = 1 << 16;
 
@@ -63,6 +70,9 @@ public final class Lessor implements AutoCloseable {
     /** Requests that wait for the take-over. Guarded by this object's lock. */
     private final List<Runnable> deferred = new ArrayList<>();
 
+    /** The number of leases in the store, including the current batch. Written by the apply thread. */
+    private final AtomicLong stored = new AtomicLong();
+
     private final LeaseCounts counts = new LeaseCounts();
     private final Meters.Histogram ttls;
 
@@ -82,6 +92,7 @@ public final class Lessor implements AutoCloseable {
         this.clock = new LeaseClock(host.clock());
         this.store = store;
         this.extendNanos = extend.toNanos();
+        countStored();
         this.ttls = host.meters()
                 .histogram(
                         "etcd_debugging_lease_ttl_total",
@@ -119,7 +130,22 @@ public final class Lessor implements AutoCloseable {
      * Apply thread only.
      */
     public void storeReplaced() {
+        countStored();
         restart();
+    }
+
+    private void countStored() {
+        try (StoreView view = store.openView()) {
+            stored.set(LeaseTable.count(view.backend()));
+        }
+    }
+
+    /**
+     * Returns the heap that the leases need on the leader. A follower reports the same value, because it can become the
+     * leader at any time. Thread-safe.
+     */
+    public long heapBytes() {
+        return stored.get() * LEASE_BYTES;
     }
 
     private void restart() {
@@ -234,6 +260,7 @@ public final class Lessor implements AutoCloseable {
     /** Records a grant in the current batch. Apply thread only. */
     void granted(LeaseTable.Row row) {
         counts.granted.increment();
+        stored.incrementAndGet();
         ttls.observe((double) row.ttlSeconds());
         fresh.put(row.id(), row);
     }
@@ -270,6 +297,7 @@ public final class Lessor implements AutoCloseable {
     /** Records a revocation in the current batch. Apply thread only. */
     void revoked(long id) {
         counts.revoked.increment();
+        stored.decrementAndGet();
         fresh.remove(id);
         gone.add(id);
     }

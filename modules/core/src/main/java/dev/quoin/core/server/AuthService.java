@@ -22,29 +22,55 @@ import dev.quoin.api.transport.Call;
 import dev.quoin.api.transport.StatusCode;
 import dev.quoin.core.answer.CallResponses;
 import dev.quoin.core.answer.Decoding;
+import dev.quoin.core.answer.HeapLimit;
 import dev.quoin.core.auth.password.Passwords;
+import dev.quoin.core.auth.rules.Rules;
 import dev.quoin.core.caller.Caller;
 import dev.quoin.core.propose.Proposal;
 import dev.quoin.core.propose.Proposer;
 import dev.quoin.protocol.error.EtcdError;
 import dev.quoin.protocol.method.EtcdMethods;
+import dev.quoin.protocol.rpc.AuthRoleGrantPermissionRequest;
 import dev.quoin.protocol.rpc.AuthUserAddRequest;
 import dev.quoin.protocol.rpc.AuthUserChangePasswordRequest;
+import dev.quoin.protocol.rpc.AuthUserGrantRoleRequest;
 import java.nio.ByteBuffer;
 import java.util.Base64;
-import java.util.function.Function;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 /**
  * The Auth service. Every request goes through the log, including reads. Passwords are hashed before they are proposed,
  * so the log contains only hashes.
  */
 public final class AuthService {
+    /**
+     * Applying a change copies the user or role several times: to parse it, to encode it, to store it and to index it.
+     */
+    private static final int COPIES = 4;
+    /** An upper bound on the heap that a request adds, apart from its names and keys. */
+    private static final int ENTRY_BYTES = 128;
+
     private final Proposer proposer;
     private final Passwords passwords;
     private final LoginHandler logIns;
+    private final Supplier<Rules> rules;
+    /** The heap that is reserved for additions that have been proposed but not applied. */
+    private final AtomicLong reserved = new AtomicLong();
+
+    private final HeapLimit.Resource memory;
+
+    /** Creates a service without a heap limit. */
+    public AuthService(Proposer proposer, Passwords passwords, LoginHandler logIns) {
+        this(proposer, passwords, logIns, () -> Rules.empty(false, Rules.FIRST_REVISION), HeapLimit.unlimited());
+    }
 
     /** Creates the service. */
-    public AuthService(Proposer proposer, Passwords passwords, LoginHandler logIns) {
+    public AuthService(
+            Proposer proposer, Passwords passwords, LoginHandler logIns, Supplier<Rules> rules, HeapLimit heap) {
+        this.rules = rules;
+        this.memory = heap.register("users and roles", () -> rules.get().heapBytes() + reserved.get());
         this.proposer = proposer;
         this.passwords = passwords;
         this.logIns = logIns;
@@ -58,19 +84,20 @@ public final class AuthService {
         passedOn(methods, EtcdMethods.AUTH_USER_GET, AUTH_USER_GET_FIELD_NUMBER);
         passedOn(methods, EtcdMethods.AUTH_USER_LIST, AUTH_USER_LIST_FIELD_NUMBER);
         passedOn(methods, EtcdMethods.AUTH_USER_DELETE, AUTH_USER_DELETE_FIELD_NUMBER);
-        passedOn(methods, EtcdMethods.AUTH_USER_GRANT_ROLE, AUTH_USER_GRANT_ROLE_FIELD_NUMBER);
         passedOn(methods, EtcdMethods.AUTH_USER_REVOKE_ROLE, AUTH_USER_REVOKE_ROLE_FIELD_NUMBER);
-        passedOn(methods, EtcdMethods.AUTH_ROLE_ADD, AUTH_ROLE_ADD_FIELD_NUMBER);
         passedOn(methods, EtcdMethods.AUTH_ROLE_GET, AUTH_ROLE_GET_FIELD_NUMBER);
         passedOn(methods, EtcdMethods.AUTH_ROLE_LIST, AUTH_ROLE_LIST_FIELD_NUMBER);
         passedOn(methods, EtcdMethods.AUTH_ROLE_DELETE, AUTH_ROLE_DELETE_FIELD_NUMBER);
-        passedOn(methods, EtcdMethods.AUTH_ROLE_GRANT_PERMISSION, AUTH_ROLE_GRANT_PERMISSION_FIELD_NUMBER);
         passedOn(methods, EtcdMethods.AUTH_ROLE_REVOKE_PERMISSION, AUTH_ROLE_REVOKE_PERMISSION_FIELD_NUMBER);
+        methods.unary(EtcdMethods.AUTH_ROLE_ADD, this::addRole);
+        methods.unary(EtcdMethods.AUTH_USER_GRANT_ROLE, this::grantRole);
+        methods.unary(EtcdMethods.AUTH_ROLE_GRANT_PERMISSION, this::grantPermission);
         methods.unary(EtcdMethods.AUTH_USER_ADD, this::addUser);
         methods.unary(EtcdMethods.AUTH_USER_CHANGE_PASSWORD, this::changePassword);
         methods.unary(EtcdMethods.AUTHENTICATE, (call, caller, request) -> logIns.logIn(call, request));
     }
 
+    /** Registers a method whose request is proposed unchanged. */
     private void passedOn(ApiMethods methods, EtcdMethods method, int operation) {
         methods.unary(
                 method,
@@ -78,18 +105,63 @@ public final class AuthService {
                         Proposal.of(caller, operation, request), outcome -> CallResponses.send(call, outcome)));
     }
 
+    private void addRole(Call call, Caller caller, ByteBuffer message) {
+        add(call, caller, AUTH_ROLE_ADD_FIELD_NUMBER, message, 0);
+    }
+
+    private void grantRole(Call call, Caller caller, ByteBuffer message) {
+        String user = Decoding.parse(() -> AuthUserGrantRoleRequest.parseFrom(message.duplicate()))
+                .getUser();
+        add(
+                call,
+                caller,
+                AUTH_USER_GRANT_ROLE_FIELD_NUMBER,
+                message,
+                rules.get().userBytes(user));
+    }
+
+    private void grantPermission(Call call, Caller caller, ByteBuffer message) {
+        String role = Decoding.parse(() -> AuthRoleGrantPermissionRequest.parseFrom(message.duplicate()))
+                .getName();
+        add(
+                call,
+                caller,
+                AUTH_ROLE_GRANT_PERMISSION_FIELD_NUMBER,
+                message,
+                rules.get().roleBytes(role));
+    }
+
+    /**
+     * Proposes a request that adds to the users and roles, unless the heap has no space for it.
+     *
+     * @param changedBytes the heap size of the existing user or role that the request changes
+     */
+    private void add(Call call, Caller caller, int operation, ByteBuffer request, long changedBytes) {
+        long bytes = COPIES * ((long) ENTRY_BYTES + request.remaining());
+        String refusal = memory.refusal(bytes + COPIES * changedBytes);
+        if (refusal != null) {
+            call.fail(StatusCode.RESOURCE_EXHAUSTED, refusal);
+            return;
+        }
+        reserved.addAndGet(bytes);
+        proposer.propose(Proposal.of(caller, operation, request), outcome -> {
+            reserved.addAndGet(-bytes);
+            CallResponses.send(call, outcome);
+        });
+    }
+
     private void addUser(Call call, Caller caller, ByteBuffer message) {
         AuthUserAddRequest request = Decoding.parse(() -> AuthUserAddRequest.parseFrom(message));
         AuthUserAddRequest bare = request.toBuilder().clearPassword().build();
+        Consumer<MessageLite> add =
+                user -> add(call, caller, AUTH_USER_ADD_FIELD_NUMBER, ByteBuffer.wrap(user.toByteArray()), 0);
         if (request.getOptions().getNoPassword()) {
-            propose(call, caller, AUTH_USER_ADD_FIELD_NUMBER, bare);
+            add.accept(bare);
         } else {
             hash(
                     call,
-                    caller,
                     request.getPassword(),
-                    AUTH_USER_ADD_FIELD_NUMBER,
-                    hash -> bare.toBuilder().setHashedPassword(hash).build());
+                    hash -> add.accept(bare.toBuilder().setHashedPassword(hash).build()));
         }
     }
 
@@ -100,10 +172,12 @@ public final class AuthService {
         if (!request.getPassword().isEmpty()) {
             hash(
                     call,
-                    caller,
                     request.getPassword(),
-                    AUTH_USER_CHANGE_PASSWORD_FIELD_NUMBER,
-                    hash -> bare.toBuilder().setHashedPassword(hash).build());
+                    hash -> propose(
+                            call,
+                            caller,
+                            AUTH_USER_CHANGE_PASSWORD_FIELD_NUMBER,
+                            bare.toBuilder().setHashedPassword(hash).build()));
         } else if (isBase64(request.getHashedPassword())) {
             propose(call, caller, AUTH_USER_CHANGE_PASSWORD_FIELD_NUMBER, bare);
         } else {
@@ -120,7 +194,7 @@ public final class AuthService {
         }
     }
 
-    private void hash(Call call, Caller caller, String password, int operation, Function<String, MessageLite> request) {
+    private void hash(Call call, String password, Consumer<String> hashed) {
         if (Passwords.isTooLong(password)) {
             call.fail(StatusCode.UNKNOWN, "bcrypt: password length exceeds 72 bytes");
             return;
@@ -128,11 +202,7 @@ public final class AuthService {
         boolean accepted = passwords.hash(
                 password,
                 () -> !call.isCancelled(),
-                hash -> propose(
-                        call,
-                        caller,
-                        operation,
-                        request.apply(Base64.getEncoder().encodeToString(hash))));
+                hash -> hashed.accept(Base64.getEncoder().encodeToString(hash)));
         if (!accepted) {
             CallResponses.fail(call, EtcdError.REQUEST_TOO_MANY_REQUESTS);
         }

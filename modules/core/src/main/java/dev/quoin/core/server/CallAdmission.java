@@ -5,6 +5,7 @@ import dev.quoin.api.consensus.ConsensusStatus;
 import dev.quoin.api.transport.Call;
 import dev.quoin.api.transport.StreamHandler;
 import dev.quoin.core.answer.EndedStream;
+import dev.quoin.core.answer.HeapLimit;
 import dev.quoin.core.answer.RequestException;
 import dev.quoin.core.kv.RangeQuery;
 import dev.quoin.protocol.error.EtcdError;
@@ -22,13 +23,21 @@ public final class CallAdmission {
 
     private final ConsensusNode consensus;
     private final LeaderStreams streams;
+    private final OpenStreams open;
+
+    /** Creates a check without a heap limit. */
+    public CallAdmission(ConsensusNode consensus, LeaderStreams streams) {
+        this(consensus, streams, HeapLimit.unlimited());
+    }
 
     /**
      * Creates the check.
      *
      * @param streams tracks the streams that require a leader, and closes them when the leader is lost
+     * @param heap limits the number of open streams
      */
-    public CallAdmission(ConsensusNode consensus, LeaderStreams streams) {
+    public CallAdmission(ConsensusNode consensus, LeaderStreams streams, HeapLimit heap) {
+        this.open = new OpenStreams(heap);
         this.consensus = consensus;
         this.streams = streams;
     }
@@ -53,6 +62,7 @@ public final class CallAdmission {
      * member has had no leader for a long time.
      */
     StreamHandler admitting(EtcdMethods method, StreamHandler handler) {
+        StreamHandler counted = call -> open.open(call, handler);
         return call -> {
             ConsensusStatus status = consensus.status();
             boolean needsLeader = needsLeader(call);
@@ -62,7 +72,7 @@ public final class CallAdmission {
             if (needsLeader && status.leaderId() == 0) {
                 return EndedStream.with(call, EtcdError.NO_LEADER);
             }
-            return needsLeader ? streams.open(call, handler) : handler.open(call);
+            return needsLeader ? streams.open(call, counted) : counted.open(call);
         };
     }
 

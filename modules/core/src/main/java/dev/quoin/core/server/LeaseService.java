@@ -5,6 +5,7 @@ import dev.quoin.api.transport.CallListener;
 import dev.quoin.api.transport.StatusCode;
 import dev.quoin.core.answer.CallResponses;
 import dev.quoin.core.answer.Decoding;
+import dev.quoin.core.answer.HeapLimit;
 import dev.quoin.core.answer.RequestException;
 import dev.quoin.core.auth.rules.Access;
 import dev.quoin.core.auth.rules.KeysOfLease;
@@ -36,11 +37,13 @@ public final class LeaseService {
     private final LeaseScans scans;
     private final RandomGenerator random;
     private final Authorizer authorizer;
+    private final HeapLimit.Resource memory;
 
     public LeaseService(LocalState state, WritePath writes, LeaseQueries times, Lessor lessor, RandomGenerator random) {
         this.quota = writes.quota();
         this.authorizer = writes.authorizer();
         this.proposer = writes.proposer();
+        this.memory = writes.heap().register("leases", lessor::heapBytes);
         this.times = times;
         this.scans = new LeaseScans(state, lessor);
         this.random = random;
@@ -57,6 +60,8 @@ public final class LeaseService {
     private void grant(Call call, Caller caller, ByteBuffer request) {
         LeaseGrantRequest grant = Decoding.parse(() -> LeaseGrantRequest.parseFrom(request));
         quota.check();
+        // Grants in flight are not counted yet, but the proposer bounds their number.
+        memory.require(Lessor.LEASE_BYTES);
         if (grant.getID() == 0) {
             grant = grant.toBuilder().setID(newId()).build();
         }

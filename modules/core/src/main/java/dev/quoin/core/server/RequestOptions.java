@@ -11,8 +11,11 @@ import java.time.Duration;
  * @param readerThreads the number of threads for long reads
  * @param heapBytes the heap budget for requests that wait for a leader; responses built on the heap have a separate
  *     budget of half this size
+ * @param totalHeapBytes the size of the member's heap, which limits leases, users, watches and streams;
+ *     {@link Long#MAX_VALUE} if the member does not have a heap of its own
  */
-public record RequestOptions(Duration timeout, int maxBytes, int maxTxnOps, int readerThreads, long heapBytes) {
+public record RequestOptions(
+        Duration timeout, int maxBytes, int maxTxnOps, int readerThreads, long heapBytes, long totalHeapBytes) {
     private static final long HEAP_BYTES = 64 << 20;
 
     /** etcd's defaults. */
@@ -21,5 +24,10 @@ public record RequestOptions(Duration timeout, int maxBytes, int maxTxnOps, int 
     /** Creates options with the default heap budget. */
     public RequestOptions(Duration timeout, int maxBytes, int maxTxnOps, int readerThreads) {
         this(timeout, maxBytes, maxTxnOps, readerThreads, HEAP_BYTES);
+    }
+
+    /** Creates options for a member that does not have a heap of its own. */
+    public RequestOptions(Duration timeout, int maxBytes, int maxTxnOps, int readerThreads, long heapBytes) {
+        this(timeout, maxBytes, maxTxnOps, readerThreads, heapBytes, Long.MAX_VALUE);
     }
 }

@@ -1,5 +1,6 @@
 package dev.quoin.core.server;
 
+import dev.quoin.core.answer.HeapLimit;
 import dev.quoin.core.propose.Proposer;
 import dev.quoin.core.upkeep.Quota;
 
@@ -7,7 +8,13 @@ import dev.quoin.core.upkeep.Quota;
  * The stages of a write request, in order.
  *
  * @param quota rejects requests for which the store has no space
+ * @param heap rejects requests for which the heap has no space
  * @param authorizer rejects requests that the user may not make
  * @param proposer appends the request to the log
  */
-public record WritePath(Quota quota, Authorizer authorizer, Proposer proposer) {}
+public record WritePath(Quota quota, HeapLimit heap, Authorizer authorizer, Proposer proposer) {
+    /** Creates a write path without a heap limit. */
+    public WritePath(Quota quota, Authorizer authorizer, Proposer proposer) {
+        this(quota, HeapLimit.unlimited(), authorizer, proposer);
+    }
+}

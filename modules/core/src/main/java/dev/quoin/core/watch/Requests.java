@@ -1,5 +1,6 @@
 package dev.quoin.core.watch;
 
+import dev.quoin.core.answer.HeapLimit;
 import dev.quoin.core.store.KeyRange;
 import dev.quoin.core.store.Store;
 import dev.quoin.protocol.error.EtcdError;
@@ -21,6 +22,7 @@ final class Requests {
     private final Responses responses;
     private final Progress progress;
     private final WatchRules rules;
+    private final HeapLimit.Resource memory;
 
     Requests(
             Store store,
@@ -31,7 +33,8 @@ final class Requests {
             WatchSender outlet,
             Responses responses,
             Progress progress,
-            WatchRules rules) {
+            WatchRules rules,
+            HeapLimit.Resource memory) {
         this.store = store;
         this.ring = ring;
         this.limits = limits;
@@ -41,6 +44,7 @@ final class Requests {
         this.responses = responses;
         this.progress = progress;
         this.rules = rules;
+        this.memory = memory;
     }
 
     void serve(WatchStream stream, WatchRequest request) {
@@ -90,7 +94,7 @@ final class Requests {
         if (stream.watchers.size() >= limits.maxWatchesPerStream() || watchers.count() >= limits.maxWatches()) {
             return EtcdError.REQUEST_TOO_MANY_REQUESTS.text();
         }
-        return null;
+        return memory.refusal(Watchers.heapBytes(range));
     }
 
     private static Watcher.Options options(WatchCreateRequest request) {

@@ -7,6 +7,7 @@ import dev.quoin.api.transport.CallListener;
 import dev.quoin.api.transport.StatusCode;
 import dev.quoin.api.transport.StreamHandler;
 import dev.quoin.core.answer.EndedStream;
+import dev.quoin.core.answer.HeapLimit;
 import dev.quoin.core.answer.ResponseHeaders;
 import dev.quoin.core.store.RevisionEvents;
 import dev.quoin.core.store.Store;
@@ -66,8 +67,14 @@ public final class WatchHub implements AutoCloseable {
 
     private volatile WatchStats stats = new WatchStats(0, 0, 0, 0);
 
-    /** Starts the agents. The store must be open for as long as the hub is. */
+    /** Starts a hub without a heap limit. */
     public WatchHub(Store store, Host host, ResponseHeaders headers, WatchLimits limits, WatchRules rules) {
+        this(store, host, headers, limits, rules, HeapLimit.unlimited());
+    }
+
+    /** Starts the agents. The store must be open for as long as the hub is. */
+    public WatchHub(
+            Store store, Host host, ResponseHeaders headers, WatchLimits limits, WatchRules rules, HeapLimit heap) {
         this.limits = limits;
         agent = host.startAgent("watch", INBOX, this::afterBatch);
         logAgent = host.startAgent("watch-log", INBOX, () -> {});
@@ -83,7 +90,17 @@ public final class WatchHub implements AutoCloseable {
         large = new LargeRevisionSender(store, watchers, outlet, responses, limits, logAgent, this::wake);
         catchUp = new CatchUp(ring, watchers, outlet, limits, log, large, logAgent, this::wake);
         live = new LiveDispatcher(store, feed, ring, watchers, outlet, catchUp);
-        requests = new Requests(store, ring, limits, watchers, catchUp, outlet, responses, progress, rules);
+        requests = new Requests(
+                store,
+                ring,
+                limits,
+                watchers,
+                catchUp,
+                outlet,
+                responses,
+                progress,
+                rules,
+                heap.register("watches", watchers::heapBytes));
     }
 
     /**
@@ -195,7 +212,7 @@ public final class WatchHub implements AutoCloseable {
     }
 
     private void serve(WatchStream stream) {
-        watchers.streams().add(stream);
+        watchers.addStream(stream);
         String failure = stream.failure();
         if (stream.isGone()) {
             end(stream);
@@ -229,7 +246,7 @@ public final class WatchHub implements AutoCloseable {
         if (stream.progressTimer != null) {
             stream.progressTimer.cancel();
         }
-        watchers.streams().remove(stream);
+        watchers.removeStream(stream);
         open.decrementAndGet();
     }
 

@@ -1,16 +1,26 @@
 package dev.quoin.core.watch;
 
+import dev.quoin.core.store.KeyRange;
 import dev.quoin.core.store.Store;
 import java.util.LinkedHashSet;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicLong;
 
 /** All streams and their watches. While there are no watches, the feed is closed. Used by the hub. */
 final class Watchers {
+    /** The estimated heap size of a watch and its index entries without its keys, in bytes. */
+    private static final int WATCH_BYTES = 320;
+    /** The estimated heap size of a {@link WatchStream}, in bytes. */
+    private static final int STREAM_BYTES = 1024;
+
     private final Store store;
     private final Feed feed;
     private final Ring ring;
     private final WatcherIndex index = new WatcherIndex();
     private final Set<WatchStream> streams = new LinkedHashSet<>();
+    /** The heap size of the streams and watches. Any thread may read it. */
+    private final AtomicLong heapBytes = new AtomicLong();
+
     private int count;
     private int slow;
 
@@ -26,6 +36,29 @@ final class Watchers {
 
     Set<WatchStream> streams() {
         return streams;
+    }
+
+    void addStream(WatchStream stream) {
+        if (streams.add(stream)) {
+            heapBytes.addAndGet(STREAM_BYTES);
+        }
+    }
+
+    void removeStream(WatchStream stream) {
+        if (streams.remove(stream)) {
+            heapBytes.addAndGet(-STREAM_BYTES);
+        }
+    }
+
+    /** Returns the estimated heap size of all streams and watches. Thread-safe. */
+    long heapBytes() {
+        return heapBytes.get();
+    }
+
+    /** Returns the estimated heap size of a watch on a range. */
+    static long heapBytes(KeyRange range) {
+        byte[] to = range.to();
+        return (long) WATCH_BYTES + range.from().length + (to == null ? 0 : to.length);
     }
 
     int count() {
@@ -57,6 +90,7 @@ final class Watchers {
         stream.progressWatches += watcher.options().progress() ? 1 : 0;
         stream.horizon = Math.max(stream.horizon, watcher.horizon());
         index.add(watcher);
+        heapBytes.addAndGet(heapBytes(watcher.range()));
         return now;
     }
 
@@ -72,6 +106,7 @@ final class Watchers {
         stream.progressWatches -= watcher.options().progress() ? 1 : 0;
         stream.horizonStale = true;
         index.remove(watcher);
+        heapBytes.addAndGet(-heapBytes(watcher.range()));
         if (--count == 0) {
             feed.close();
             ring.restart(ring.last());

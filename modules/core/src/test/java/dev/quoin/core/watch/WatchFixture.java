@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import com.google.protobuf.ByteString;
 import dev.quoin.api.host.Host;
 import dev.quoin.api.storage.StorageBackendContext;
+import dev.quoin.core.answer.HeapLimit;
 import dev.quoin.core.answer.ResponseHeaders;
 import dev.quoin.core.store.RevisionEvents;
 import dev.quoin.core.store.Store;
@@ -64,7 +65,7 @@ final class WatchFixture {
     static WatchHub newHub(Store store, Host host, WatchLimits limits) {
         ResponseHeaders headers = new ResponseHeaders(CLUSTER, MEMBER);
         headers.term(TERM);
-        return new WatchHub(store, host, headers, limits, (call, range) -> null);
+        return new WatchHub(store, host, headers, limits, (call, range) -> null, HeapLimit.unlimited());
     }
 
     static Store openStore() {
