@@ -8,11 +8,14 @@ import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
 import dev.quoin.tests.harness.Node;
 import dev.quoin.tests.harness.NodeSpec;
-import dev.quoin.tests.harness.Programs;
 import dev.quoin.tests.harness.ServerProgram;
+import dev.quoin.tests.harness.kubernetes.KubernetesClient;
+import dev.quoin.tests.harness.kubernetes.KubernetesControlPlane;
+import dev.quoin.tests.harness.kubernetes.KubernetesPrograms;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.assertj.core.api.Assertions;
@@ -29,26 +32,29 @@ import org.snakeyaml.engine.v2.api.LoadSettings;
 @ExtendWith(Fixtures.class)
 class KubernetesObjectsIT {
     private static final Path OBJECTS = Path.of("src/test/resources/kubernetes-objects.yaml");
+    private static final String YAML = "application/yaml";
 
     @TempDir
     Path directory;
 
     @Test
     void showsObjectsAsTheKubernetesApiDoes() throws Exception {
-        Optional<Path> program = Programs.onPath("kube-apiserver");
-        assumeTrue(program.isPresent(), "kube-apiserver is not on the PATH");
+        Optional<KubernetesPrograms> programs = KubernetesPrograms.find();
+        assumeTrue(programs.isPresent(), "kube-apiserver is not on the PATH");
         NodeSpec spec = NodeSpec.of(ServerProgram.underTest(), directory.resolve("node"))
                 .flag("--console", "true");
         try (Node node = spec.start();
-                Apiserver apiserver =
-                        new Apiserver(program.get(), directory, node.ports().clientUrl());
+                KubernetesControlPlane plane = new KubernetesControlPlane(programs.get(), directory);
                 BrowserSession session = new BrowserSession(
                         node.ports().clientUrl(), new Browser.NewContextOptions().setViewportSize(1280, 900))) {
-            apiserver.awaitListening();
+            // No controller creates the service account that this admission plugin requires for a pod.
+            KubernetesClient client = plane.startApiserver(
+                            List.of(node.ports().clientUrl()), "--disable-admission-plugins=ServiceAccount")
+                    .client();
             Map<String, Map<?, ?>> objects = new LinkedHashMap<>();
             for (String document : Files.readString(OBJECTS).split("---\n")) {
                 String[] header = document.lines().findFirst().orElseThrow().split(" ");
-                objects.put(header[2], parse(apiserver.create(header[1], document)));
+                objects.put(header[2], parse(client.send("POST", header[1], YAML, YAML, document)));
             }
             objects.forEach((key, expected) -> {
                 // The resource version is not part of the stored object. The API server derives it from the key's

@@ -15,6 +15,7 @@ import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLSocket;
 import javax.net.ssl.TrustManagerFactory;
+import org.jspecify.annotations.Nullable;
 
 /** Creates TLS contexts and performs handshakes for tests, with or without a client certificate. */
 public final class Handshake {
@@ -30,7 +31,7 @@ public final class Handshake {
      *
      * @param shown the client certificate, or null for none
      */
-    public static SslContext grpc(IssuedCertificate shown, Authority... trusted) {
+    public static SslContext grpc(@Nullable IssuedCertificate shown, Authority... trusted) {
         X509Certificate[] authorities = new X509Certificate[trusted.length];
         for (int i = 0; i < trusted.length; i++) {
             authorities[i] = trusted[i].certificate();
@@ -69,7 +70,7 @@ public final class Handshake {
      *
      * @param shown the certificate to present, or null for none
      */
-    public static SSLContext context(IssuedCertificate shown, Authority trusted) {
+    public static SSLContext context(@Nullable IssuedCertificate shown, Authority trusted) {
         try {
             KeyStore store = KeyStore.getInstance("PKCS12");
             store.load(null, null);

@@ -1,4 +1,4 @@
-/** The storage calls of a kube-apiserver. */
+/** A real Kubernetes control plane, and a simulation of the storage calls of a kube-apiserver. */
 @NullMarked
 package dev.quoin.tests.harness.kubernetes;
 
