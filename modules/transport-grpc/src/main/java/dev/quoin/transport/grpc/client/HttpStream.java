@@ -83,6 +83,13 @@ final class HttpStream extends Http2Stream {
         channel.closeFuture().addListener(closed -> gone());
         channel.writeInbound(request);
         if (hasRemoteEnded()) {
+            endBody(channel);
+        }
+    }
+
+    /** Ends the request, unless the HTTP protocol has refused it and closed the channel. */
+    private static void endBody(EmbeddedChannel channel) {
+        if (channel.isOpen()) {
             channel.writeInbound(LastHttpContent.EMPTY_LAST_CONTENT);
         }
     }
@@ -123,7 +130,7 @@ final class HttpStream extends Http2Stream {
             channel.writeInbound(new DefaultHttpContent(data.retainedSlice()));
         }
         if (last) {
-            channel.writeInbound(LastHttpContent.EMPTY_LAST_CONTENT);
+            endBody(channel);
         }
         releaseWindow();
     }

@@ -13,13 +13,17 @@ import java.util.Map;
  */
 public record RequestTarget(String path, String rawQuery, Map<String, List<String>> query) {
     private static final int MAX_PARAMETERS = 128;
+    private static final int DELETE = 0x7f;
 
     /**
      * Parses a target, which may also be an absolute URL.
      *
-     * @throws IllegalArgumentException if it cannot be decoded
+     * @throws IllegalArgumentException if it cannot be decoded, or has an unescaped control character
      */
     public static RequestTarget of(String text) {
+        if (text.chars().anyMatch(c -> c < ' ' || c == DELETE)) {
+            throw new IllegalArgumentException("a control character in the request target");
+        }
         String target = text;
         if (!target.startsWith("/") && !target.equals("*")) {
             int authority = target.indexOf("://");
