@@ -7,18 +7,36 @@ import java.util.NavigableMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** Stores all versions of all keys and the changes of each revision. Nothing is ever discarded. */
+/** Stores the versions of all keys and the changes of each revision, until {@link #forget} discards them. */
 final class KeyHistory {
     private final NavigableMap<String, List<KeyValue>> versions = new TreeMap<>();
-    /** The changes of each revision. The list starts at revision 2, because an empty store is at revision 1. */
+    /** The changes of each revision. The list starts at the revision after {@link #oldest}. */
     private final List<List<Change>> revisions = new ArrayList<>();
+    /** The oldest revision that can be read. An empty store is at revision 1. */
+    private long oldest = 1;
 
     long revision() {
-        return revisions.size() + 1L;
+        return oldest + revisions.size();
     }
 
     List<Change> changes(long revision) {
-        return revision <= 1 || revision > revision() ? List.of() : revisions.get((int) revision - 2);
+        return revision <= oldest || revision > revision() ? List.of() : revisions.get((int) (revision - oldest - 1));
+    }
+
+    /** Discards the changes up to a revision, and the versions that are not visible at that revision or later. */
+    void forget(long revision) {
+        List<List<Change>> old = revisions.subList(0, Math.clamp(revision - oldest, 0, revisions.size()));
+        old.forEach(changes -> changes.forEach(this::forgetBefore));
+        oldest += old.size();
+        old.clear();
+    }
+
+    private void forgetBefore(Change change) {
+        long firstKept = change.deletion() ? change.revision() + 1 : change.revision();
+        versions.computeIfPresent(change.key(), (key, all) -> {
+            all.removeIf(version -> version.getModRevision() < firstKept);
+            return all.isEmpty() ? null : all;
+        });
     }
 
     /** Adds a revision, unless the list of changes is empty. */
@@ -41,11 +59,12 @@ final class KeyHistory {
     List<KeyValue> range(KeySpan span, long revision) {
         List<KeyValue> found = new ArrayList<>();
         for (var entry : versions.tailMap(span.from(), true).entrySet()) {
-            if (span.contains(entry.getKey())) {
-                KeyValue version = inForce(entry.getValue(), revision);
-                if (version != null) {
-                    found.add(version);
-                }
+            if (!span.contains(entry.getKey())) {
+                break;
+            }
+            KeyValue version = inForce(entry.getValue(), revision);
+            if (version != null) {
+                found.add(version);
             }
         }
         return found;

@@ -82,6 +82,13 @@ public final class LeaseHistory {
         return ended.get(lease);
     }
 
+    /** Discards all records of a lease that no client uses anymore. */
+    void forget(long lease) {
+        promised.remove(lease);
+        ended.remove(lease);
+        revoked.remove(lease);
+    }
+
     private void check(long lease, long end, long until) {
         violations.require(
                 end >= until || revoked.contains(lease),

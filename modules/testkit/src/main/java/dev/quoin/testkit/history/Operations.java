@@ -1,5 +1,7 @@
 package dev.quoin.testkit.history;
 
+import dev.quoin.protocol.lock.LockRequest;
+import dev.quoin.protocol.lock.LockResponse;
 import dev.quoin.protocol.mvcc.KeyValue;
 import dev.quoin.protocol.rpc.DeleteRangeRequest;
 import dev.quoin.protocol.rpc.DeleteRangeResponse;
@@ -10,6 +12,7 @@ import dev.quoin.protocol.rpc.RangeResponse;
 import dev.quoin.protocol.rpc.RequestOp;
 import dev.quoin.protocol.rpc.TxnRequest;
 import dev.quoin.protocol.rpc.TxnResponse;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 
@@ -115,6 +118,19 @@ public final class Operations {
             read(began, revision, request);
         }
         checkRange(request, response, request.getRevision() > 0 ? request.getRevision() : revision);
+    }
+
+    /** Checks the response to a lock request. The caller's key must be the oldest key of the lock. */
+    public void lock(long began, LockRequest request, LockResponse response) {
+        long revision = response.getHeader().getRevision();
+        wrote(began, revision, request);
+        String name = request.getName().toStringUtf8();
+        List<KeyValue> queue = ledger.store().range(new KeySpan(name + "/", name + "0"), revision);
+        boolean right = queue.stream()
+                .min(Comparator.comparingLong(KeyValue::getCreateRevision))
+                .filter(owner -> owner.getKey().equals(response.getKey()) && owner.getLease() == request.getLease())
+                .isPresent();
+        violations.require(right, () -> "a lock was granted out of turn: " + request + response + queue);
     }
 
     private void checkRange(RangeRequest request, RangeResponse response, long at) {

@@ -58,6 +58,16 @@ public final class ReferenceStore {
         return keys.range(span, revision);
     }
 
+    /** Returns the keys that are attached to a lease, in key order. */
+    Set<String> keysOf(long lease) {
+        return leases.getOrDefault(lease, Set.of());
+    }
+
+    /** Discards the history before a revision. That revision and all later ones can still be read. */
+    void forget(long revision) {
+        keys.forget(revision);
+    }
+
     /** Applies a request. */
     void apply(InternalRaftRequest request) {
         List<Change> changes = new ArrayList<>();
