@@ -49,6 +49,11 @@ public final class ApiClient implements AutoCloseable {
         this(builder(ports).usePlaintext(), timeout, null);
     }
 
+    /** Connects to a host other than {@code 127.0.0.1}, such as a server in another network namespace. */
+    public ApiClient(String host, Ports ports, Duration timeout) {
+        this(builder(host, ports).usePlaintext(), timeout, null);
+    }
+
     /** Connects over TLS. The server certificate must be valid for {@code 127.0.0.1}. */
     public ApiClient(Ports ports, Duration timeout, SslContext tls) {
         this(builder(ports).sslContext(tls), timeout, null);
@@ -73,7 +78,11 @@ public final class ApiClient implements AutoCloseable {
     }
 
     private static NettyChannelBuilder builder(Ports ports) {
-        return NettyChannelBuilder.forAddress("127.0.0.1", ports.client())
+        return builder("127.0.0.1", ports);
+    }
+
+    private static NettyChannelBuilder builder(String host, Ports ports) {
+        return NettyChannelBuilder.forAddress(host, ports.client())
                 .directExecutor()
                 .disableRetry()
                 .maxInboundMessageSize(LARGEST_MESSAGE);

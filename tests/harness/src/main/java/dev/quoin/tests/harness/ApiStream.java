@@ -6,6 +6,7 @@ import io.grpc.Metadata;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.TimeUnit;
@@ -46,7 +47,20 @@ public final class ApiStream implements AutoCloseable {
      * @throws AssertionError on timeout
      */
     public <R extends Message> R next(Class<R> response) {
-        Object next = take();
+        return deliver(take(), response);
+    }
+
+    /**
+     * Returns the next response, or empty if none arrives within the timeout.
+     *
+     * @throws StatusRuntimeException if the stream has ended
+     */
+    public <R extends Message> Optional<R> poll(Class<R> response, Duration timeout) throws InterruptedException {
+        return Optional.ofNullable(arrived.poll(timeout.toNanos(), TimeUnit.NANOSECONDS))
+                .map(next -> deliver(next, response));
+    }
+
+    private <R extends Message> R deliver(Object next, Class<R> response) {
         if (next instanceof Status status) {
             throw new StatusRuntimeException(status);
         }

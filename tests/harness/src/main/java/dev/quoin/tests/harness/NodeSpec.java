@@ -16,6 +16,7 @@ public final class NodeSpec {
     private final Map<String, String> flags = new LinkedHashMap<>();
     private final Map<String, String> environment = new LinkedHashMap<>();
     private final Ports ports;
+    private List<String> wrapper = List.of();
 
     private NodeSpec(ServerProgram program, Path dataDir, Ports ports) {
         this.program = program;
@@ -62,6 +63,12 @@ public final class NodeSpec {
         return this;
     }
 
+    /** Starts the node through a wrapper, such as {@code nsenter}. The wrapper must exec its arguments. */
+    public NodeSpec through(List<String> words) {
+        wrapper = List.copyOf(words);
+        return this;
+    }
+
     /** Uses the launcher's default JVM options, including C2, for load and memory tests. */
     public NodeSpec withBothCompilers() {
         return environment("QUOIN_JAVA_OPTS", "");
@@ -87,7 +94,7 @@ public final class NodeSpec {
 
     /** Returns the command without starting it, for tests that expect startup to fail. */
     public Command command(String... moreWords) {
-        List<String> words = new ArrayList<>();
+        List<String> words = new ArrayList<>(wrapper);
         words.add(program.executable().toString());
         flags.forEach((name, value) -> words.add(name + "=" + value));
         words.addAll(List.of(moreWords));
