@@ -69,6 +69,7 @@
     <module>tests/robustness</module>
     <module>tests/security</module>
     <module>tests/compat</module>
+    <module>tests/torture</module>
     <module>modules/embedded</module>
     <module>modules/junit</module>
     <module>distribution/packages</module>

@@ -1,0 +1,208 @@
+package dev.quoin.tests.torture;
+
+import dev.quoin.tests.torture.cluster.Setup;
+import dev.quoin.tests.torture.fault.Fault;
+import dev.quoin.tests.torture.traffic.Workload;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.format.DateTimeParseException;
+import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.TypeConversionException;
+
+/** The command line of {@code quoin torture}. */
+@Command(
+        name = "quoin torture",
+        sortOptions = false,
+        usageHelpWidth = 110,
+        description = "Runs real members under random traffic and faults, and checks every response.",
+        footer = "%nExit codes: 0 no violation, 1 violation, 2 invalid arguments or an aborted run.")
+final class Options {
+    private static final String DEFAULT = " (default: ${DEFAULT-VALUE}).";
+
+    @Option(
+            names = {"-h", "--help"},
+            usageHelp = true,
+            description = "Shows this help.")
+    boolean help;
+
+    @Option(names = "--seed", paramLabel = "N", description = "Seed for faults and traffic (default: random).")
+    long seed = ThreadLocalRandom.current().nextInt(1_000_000);
+
+    @Option(
+            names = "--duration",
+            paramLabel = "TIME",
+            defaultValue = "2m",
+            description = "Minimum duration, such as 90s, 20m or 8h" + DEFAULT)
+    Duration duration = Duration.ZERO;
+
+    @Option(
+            names = "--directory",
+            paramLabel = "DIR",
+            description = "New or empty directory for the run's files (default: a temporary one).")
+    @Nullable
+    Path directory;
+
+    @Option(names = "--members", paramLabel = "N", description = "Number of members: 1, 3 or 5" + DEFAULT)
+    int members = 3;
+
+    @Option(
+            names = "--backend",
+            paramLabel = "NAME",
+            split = ",",
+            defaultValue = "rocksdb",
+            description = "Backends, assigned to the members in turn" + DEFAULT)
+    List<String> backends = new ArrayList<>();
+
+    @Option(
+            names = "--log",
+            paramLabel = "NAME",
+            defaultValue = "raft",
+            description = "raft, or the shared log postgres or folder" + DEFAULT)
+    Setup.Log log = Setup.Log.RAFT;
+
+    @Option(names = "--encrypted", description = "Encrypts the members' data.")
+    boolean encrypted;
+
+    @Option(
+            names = "--distribution",
+            paramLabel = "DIR",
+            description = "Distribution to test (default: the build of this checkout).")
+    Path distribution = Path.of(System.getProperty("quoin.home", ""));
+
+    @Option(
+            names = "--upgrade-from",
+            paramLabel = "DIR",
+            description = "Earlier distribution. Members start with it, and the first rounds upgrade them.")
+    @Nullable
+    Path previous;
+
+    @Option(
+            names = "--flag",
+            paramLabel = "NAME=VALUE",
+            description = "Flag for all members, such as --flag memory=512MiB. Can be repeated.")
+    Map<String, String> flags = new LinkedHashMap<>();
+
+    @Option(names = "--java-options", paramLabel = "OPTIONS", description = "JVM options of the members" + DEFAULT)
+    String javaOptions = "-XX:TieredStopAtLevel=1";
+
+    @Option(
+            names = "--faults",
+            paramLabel = "NAME",
+            split = ",",
+            description = "Faults to inject (default: all that are possible here): ${COMPLETION-CANDIDATES}.")
+    Set<Fault> faults = EnumSet.noneOf(Fault.class);
+
+    @Option(names = "--no-faults", description = "Runs only the traffic and the checks.")
+    boolean noFaults;
+
+    @Option(
+            names = "--pause",
+            paramLabel = "TIME",
+            defaultValue = "2s",
+            description = "Time between rounds of faults" + DEFAULT)
+    Duration pause = Duration.ZERO;
+
+    @Option(
+            names = "--availability",
+            paramLabel = "TIME",
+            defaultValue = "60s",
+            description = "Time within which a healthy member must serve requests" + DEFAULT)
+    Duration availability = Duration.ZERO;
+
+    @Option(
+            names = "--traffic",
+            paramLabel = "NAME",
+            split = ",",
+            description = "Kinds of traffic (default: all): ${COMPLETION-CANDIDATES}.")
+    Set<Workload> traffic = EnumSet.allOf(Workload.class);
+
+    @Option(names = "--rate", paramLabel = "N", description = "Small requests per second" + DEFAULT)
+    int rate = 200;
+
+    @Option(
+            names = "--large-megabytes",
+            paramLabel = "N",
+            description = "Data that one large request removes" + DEFAULT)
+    int largeMegabytes = 16;
+
+    @Option(names = "--leases", paramLabel = "N", description = "Number of leases in a lease list" + DEFAULT)
+    int leases = 1000;
+
+    @Option(
+            names = "--volume-megabytes",
+            paramLabel = "N",
+            description = "Size of each member's sparse volume" + DEFAULT)
+    int volumeMegabytes = 4096;
+
+    @Option(
+            names = "--skip-fsync",
+            paramLabel = "GLOB",
+            description = "Plants a bug: members do not sync the files whose path matches.")
+    @Nullable
+    String skipFsync;
+
+    CommandLine commandLine() {
+        return new CommandLine(this)
+                .setOverwrittenOptionsAllowed(true)
+                .registerConverter(Duration.class, Options::duration)
+                .registerConverter(Fault.class, name -> constant(Fault.values(), name))
+                .registerConverter(Workload.class, name -> constant(Workload.values(), name))
+                .registerConverter(Setup.Log.class, name -> constant(Setup.Log.values(), name));
+    }
+
+    /** Throws {@link IllegalArgumentException} if a value is invalid. */
+    void validate() {
+        require(Set.of(1, 3, 5).contains(members), "--members must be 1, 3 or 5, not " + members);
+        Map.of(
+                        "--rate",
+                        rate,
+                        "--large-megabytes",
+                        largeMegabytes,
+                        "--leases",
+                        leases,
+                        "--volume-megabytes",
+                        volumeMegabytes)
+                .forEach((flag, value) -> require(value > 0, flag + " must be at least 1, not " + value));
+        require(!noFaults || faults.isEmpty(), "--faults and --no-faults exclude each other");
+        Stream.concat(Stream.of(distribution), Stream.ofNullable(previous))
+                .forEach(home -> require(
+                        Files.isExecutable(home.resolve("bin/quoin")), "no bin/quoin in " + home.toAbsolutePath()));
+    }
+
+    static void require(boolean valid, String otherwise) {
+        if (!valid) {
+            throw new IllegalArgumentException(otherwise);
+        }
+    }
+
+    private static Duration duration(String text) {
+        try {
+            return Duration.parse("PT" + text);
+        } catch (DateTimeParseException e) {
+            throw new TypeConversionException("'" + text + "' is not a time such as 90s, 20m or 8h");
+        }
+    }
+
+    private static <E extends Enum<E>> E constant(E[] values, String text) {
+        List<String> names = Stream.of(values)
+                .map(value -> value.name().toLowerCase(Locale.ROOT).replace('_', '-'))
+                .toList();
+        if (!names.contains(text)) {
+            throw new TypeConversionException("'" + text + "' is not one of " + String.join(", ", names));
+        }
+        return values[names.indexOf(text)];
+    }
+}

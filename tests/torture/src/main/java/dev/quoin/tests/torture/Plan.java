@@ -1,0 +1,99 @@
+package dev.quoin.tests.torture;
+
+import dev.quoin.tests.harness.postgres.PostgresPrograms;
+import dev.quoin.tests.torture.cluster.Setup;
+import dev.quoin.tests.torture.fault.Fault;
+import dev.quoin.tests.torture.machine.Network;
+import dev.quoin.tests.torture.machine.SkippedFsync;
+import dev.quoin.tests.torture.machine.Volume;
+import dev.quoin.tests.torture.machine.WallClock;
+import java.nio.file.Path;
+import java.util.EnumMap;
+import java.util.EnumSet;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/** Decides which faults the options and this machine allow, and what the cluster needs for them. */
+final class Plan {
+    private final Options options;
+    private final boolean network;
+    private final boolean volumes;
+    private final Set<Fault> faults = EnumSet.noneOf(Fault.class);
+    private final Map<Fault, String> omitted = new EnumMap<>(Fault.class);
+
+    /**
+     * @param sandboxed true if the run has its own namespaces
+     * @throws IllegalArgumentException if an option needs something that is missing
+     */
+    Plan(Options options, boolean sandboxed) {
+        this.options = options;
+        network = sandboxed && Network.isSupported();
+        volumes = sandboxed && Volume.isSupported();
+        Options.require(
+                options.log != Setup.Log.POSTGRES || PostgresPrograms.find().isPresent(), PostgresPrograms.missing());
+        Options.require(
+                options.skipFsync == null || SkippedFsync.isSupported(), "--skip-fsync needs a C compiler (cc)");
+        boolean all = options.faults.isEmpty() && !options.noFaults;
+        for (Fault fault : all ? EnumSet.allOf(Fault.class) : options.faults) {
+            missing(fault.need()).ifPresentOrElse(what -> omitted.put(fault, what), () -> faults.add(fault));
+        }
+        omitted.forEach((fault, what) -> Options.require(all, "the fault " + fault + " needs " + what));
+    }
+
+    Set<Fault> faults() {
+        return faults;
+    }
+
+    /** Returns the faults that are left out, each with its missing prerequisite. */
+    Map<Fault, String> omitted() {
+        return omitted;
+    }
+
+    Setup setup(Path directory) {
+        Map<String, String> flags = new LinkedHashMap<>();
+        options.flags.forEach((name, value) -> flags.put(name.replaceFirst("^-*", "--"), value));
+        return new Setup(
+                directory,
+                options.distribution,
+                options.previous,
+                options.members,
+                options.backends,
+                options.log,
+                options.encrypted,
+                flags,
+                options.javaOptions,
+                needs(Fault.Need.POWER_SWITCH, Fault.Need.LINKS, Fault.Need.PEER_LINKS),
+                needs(Fault.Need.POWER_SWITCH, Fault.Need.VOLUMES) ? options.volumeMegabytes : 0,
+                needs(Fault.Need.CLOCKS),
+                options.skipFsync);
+    }
+
+    private boolean needs(Fault.Need... needs) {
+        return Stream.of(needs).anyMatch(need -> faults.stream().anyMatch(fault -> fault.need() == need));
+    }
+
+    private Optional<String> missing(Fault.Need need) {
+        Optional<String> noNetwork = unless(network, "root, iproute2, util-linux and /dev/net/tun");
+        Optional<String> noVolumes = unless(volumes, "root, iproute2, util-linux, e2fsprogs and loop devices");
+        Optional<String> noPeers = unless(options.members > 1, "3 or 5 members");
+        boolean postgres = options.log == Setup.Log.POSTGRES;
+        return switch (need) {
+            case NOTHING -> Optional.empty();
+            case PREVIOUS_VERSION -> unless(options.previous != null, "--upgrade-from");
+            case POWER_SWITCH -> noVolumes.or(() -> noNetwork);
+            case LINKS -> postgres ? noNetwork : noPeers.or(() -> noNetwork);
+            case PEER_LINKS -> noPeers.or(() -> noNetwork);
+            case VOLUMES -> noVolumes;
+            case CLOCKS -> unless(WallClock.library().isPresent(), "libfaketime");
+            case REPLICAS -> noPeers;
+            case POSTGRES -> unless(postgres, "--log postgres");
+        };
+    }
+
+    private static Optional<String> unless(boolean present, String what) {
+        return present ? Optional.empty() : Optional.of(what);
+    }
+}

@@ -1,0 +1,226 @@
+package dev.quoin.tests.torture.cluster;
+
+import dev.quoin.protocol.method.EtcdMethods;
+import dev.quoin.protocol.rpc.StatusRequest;
+import dev.quoin.protocol.rpc.StatusResponse;
+import dev.quoin.tests.harness.NodeSpec;
+import dev.quoin.tests.harness.ServerProgram;
+import dev.quoin.tests.harness.postgres.PostgresPrograms;
+import dev.quoin.tests.harness.postgres.PostgresServer;
+import dev.quoin.tests.torture.machine.Network;
+import dev.quoin.tests.torture.machine.SkippedFsync;
+import dev.quoin.tests.torture.machine.WallClock;
+import io.grpc.StatusRuntimeException;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.SecureRandom;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Base64;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/** The machines of a run. All but one run a member. The spare machine takes part in membership changes. */
+public final class Cluster implements AutoCloseable {
+    /** Flags that make store syncs, log trimming and snapshots frequent enough to coincide with faults. */
+    private static final Map<String, String> FREQUENT_MAINTENANCE = Map.of(
+            "--snapshot-count", "100",
+            "--snapshot-catchup-entries", "100",
+            "--store-sync-bytes", "1MiB");
+
+    private static final Duration CHECK_INTERVAL = Duration.ofMillis(250);
+
+    private final Setup setup;
+    private final Journal journal;
+    private final @Nullable Network network;
+    private final List<Member> machines = new CopyOnWriteArrayList<>();
+    private final List<Member> members = new CopyOnWriteArrayList<>();
+    private @Nullable PostgresServer postgres;
+
+    /** Creates a cluster that has no machines until {@link #start}. */
+    public Cluster(Setup setup, Journal journal) {
+        this.setup = setup;
+        this.journal = journal;
+        this.network = setup.network() ? new Network() : null;
+    }
+
+    /** Creates the machines and starts the members, without waiting until they are ready. */
+    public void start() {
+        Map<String, String> flags = commonFlags();
+        Map<String, String> environment = environment();
+        for (int i = 0; i <= setup.size(); i++) {
+            Member member = new Member(i + 1, setup, network, journal);
+            machines.add(member);
+            member.spec()
+                    .flag("--backend", setup.backends().get(i % setup.backends().size()));
+            flags.forEach(member.spec()::flag);
+            environment.forEach(member.spec()::environment);
+        }
+        members.addAll(machines.subList(0, setup.size()));
+        for (Member member : members) {
+            NodeSpec spec = member.spec().flag("--initial-cluster", initialCluster(members));
+            Optional.ofNullable(setup.previous()).map(ServerProgram::quoin).ifPresent(spec::program);
+            journal.history(member + ": " + spec.command());
+            member.start();
+        }
+        journal.fork("check processes", () -> {
+            while (true) {
+                journal.sleep(CHECK_INTERVAL);
+                machines.forEach(Member::checkProcess);
+            }
+        });
+    }
+
+    /** Returns all machines, including the spare one. */
+    public List<Member> machines() {
+        return List.copyOf(machines);
+    }
+
+    /** Returns the members. A membership change takes effect here when it is complete. */
+    public List<Member> members() {
+        return List.copyOf(members);
+    }
+
+    /** Returns the number of healthy members that the cluster needs to serve requests. */
+    public int quorum() {
+        return setup.log() == Setup.Log.RAFT ? setup.size() / 2 + 1 : 1;
+    }
+
+    /** Returns the network. The cluster must have one. */
+    public Network network() {
+        return Objects.requireNonNull(network);
+    }
+
+    /** Returns the server that stores the log. The cluster must use PostgreSQL. */
+    public PostgresServer postgres() {
+        return Objects.requireNonNull(postgres);
+    }
+
+    /** Returns the member that considers itself the leader, if there is one. */
+    public Optional<Member> leader() {
+        return members.stream()
+                .filter(member -> status(member)
+                        .filter(status ->
+                                status.getLeader() == status.getHeader().getMemberId())
+                        .isPresent())
+                .findFirst();
+    }
+
+    /** Returns the members that still run the previous distribution. */
+    public List<Member> outdated() {
+        ServerProgram current = ServerProgram.quoin(setup.distribution());
+        return members.stream()
+                .filter(member -> !member.spec().program().equals(current))
+                .toList();
+    }
+
+    /** Makes later processes of a member use the distribution under test. */
+    public void upgrade(Member member) {
+        member.spec().program(ServerProgram.quoin(setup.distribution()));
+    }
+
+    @Override
+    public void close() {
+        machines.forEach(member -> journal.guard(member::close));
+        if (postgres != null) {
+            postgres.close();
+        }
+    }
+
+    Member spare() {
+        return machines.stream()
+                .filter(machine -> !members.contains(machine))
+                .findFirst()
+                .orElseThrow();
+    }
+
+    void replaced(Member old, Member replacement) {
+        members.set(members.indexOf(old), replacement);
+    }
+
+    static String initialCluster(List<Member> members) {
+        return members.stream().map(member -> member + "=" + member.peerUrl()).collect(Collectors.joining(","));
+    }
+
+    private static Optional<StatusResponse> status(Member member) {
+        try {
+            return member.process()
+                    .map(process -> process.call(
+                            EtcdMethods.MAINTENANCE_STATUS, StatusRequest.getDefaultInstance(), StatusResponse.class));
+        } catch (StatusRuntimeException e) {
+            return Optional.empty();
+        }
+    }
+
+    private Map<String, String> commonFlags() {
+        Map<String, String> flags = new HashMap<>(FREQUENT_MAINTENANCE);
+        flags.putAll(
+                switch (setup.log()) {
+                    case RAFT -> Map.of("--raft-segment-bytes", "4MiB");
+                    case FOLDER ->
+                        Map.of(
+                                "--consensus", "shared-log",
+                                "--log", "folder",
+                                "--folder-path",
+                                        setup.directory().resolve("log.data").toString());
+                    case POSTGRES -> startPostgres();
+                });
+        if (setup.encrypted()) {
+            byte[] key = new byte[32];
+            new SecureRandom().nextBytes(key);
+            flags.put(
+                    "--encryption-key-file",
+                    secretFile("keys", "torture " + Base64.getEncoder().encodeToString(key) + "\n"));
+        }
+        flags.putAll(setup.flags());
+        return flags;
+    }
+
+    private Map<String, String> startPostgres() {
+        String address = network == null ? "127.0.0.1" : Network.address(Network.LOG_SERVICE);
+        PostgresServer server =
+                PostgresServer.primary(PostgresPrograms.find().orElseThrow(), Map.of(), address, List.of());
+        postgres = server;
+        return Map.of(
+                "--consensus", "shared-log",
+                "--log", "postgres",
+                "--postgres-url", "postgresql://" + PostgresServer.USER + "@" + server.endpoint() + "/postgres",
+                "--postgres-password-file", secretFile("postgres-password", PostgresServer.PASSWORD),
+                "--postgres-one-copy", "true");
+    }
+
+    private Map<String, String> environment() {
+        Map<String, String> environment = new HashMap<>();
+        List<String> preloaded = new ArrayList<>();
+        if (setup.clocks()) {
+            preloaded.add(WallClock.library().orElseThrow().toString());
+        }
+        if (setup.skipFsync() != null) {
+            preloaded.add(SkippedFsync.compile(setup.directory()).toString());
+            environment.put(SkippedFsync.VARIABLE, setup.skipFsync());
+        }
+        environment.put("LD_PRELOAD", String.join(":", preloaded));
+        environment.put(
+                "QUOIN_JAVA_OPTS",
+                "-XX:ErrorFile=" + setup.directory().resolve("crash-%p.log") + " " + setup.javaOptions());
+        return environment;
+    }
+
+    private String secretFile(String name, String content) {
+        try {
+            // Only the owner can read a temporary file.
+            Path file = Files.writeString(Files.createTempFile(setup.directory(), name, ""), content);
+            return Files.move(file, file.resolveSibling(name)).toString();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+}

@@ -1,0 +1,92 @@
+package dev.quoin.tests.torture.cluster;
+
+import com.google.protobuf.Message;
+import dev.quoin.protocol.method.EtcdMethods;
+import dev.quoin.tests.harness.ApiClient;
+import dev.quoin.tests.harness.ApiStream;
+import dev.quoin.tests.harness.Node;
+import io.grpc.StatusRuntimeException;
+import java.net.ConnectException;
+import java.time.Duration;
+import java.util.concurrent.atomic.AtomicLong;
+
+/** One process of a member, and the connection to it. A call never reaches a later process. Thread-safe. */
+public final class Incarnation {
+    /** The deadline of a call. It is well above the members' request timeout of 7 s. */
+    public static final Duration TIMEOUT = Duration.ofSeconds(20);
+
+    private final String name;
+    private final String address;
+    private final Node node;
+    private final AtomicLong servedRevision = new AtomicLong(1);
+    private volatile ApiClient client;
+    private volatile boolean mayFail;
+    private boolean disconnected;
+
+    Incarnation(String name, String address, Node node, boolean mayFail) {
+        this.name = name;
+        this.address = address;
+        this.node = node;
+        this.mayFail = mayFail;
+        this.client = connect();
+    }
+
+    /** Calls a unary method. */
+    public <R extends Message> R call(EtcdMethods method, Message request, Class<R> response) {
+        ApiClient used = client;
+        try {
+            return used.call(method, request, response);
+        } catch (StatusRuntimeException e) {
+            if (e.getCause() instanceof ConnectException) {
+                reconnect(used);
+            }
+            throw e;
+        }
+    }
+
+    /** Opens a bidirectional stream. */
+    public ApiStream open(EtcdMethods method) {
+        return client.open(method);
+    }
+
+    /** Returns the highest revision that this process has returned for a serializable read. */
+    public AtomicLong servedRevision() {
+        return servedRevision;
+    }
+
+    /** Returns true if a fault entitles this process to exit, and to return any error. */
+    public boolean mayFail() {
+        return mayFail;
+    }
+
+    void setMayFail(boolean allowed) {
+        mayFail = allowed;
+    }
+
+    Node node() {
+        return node;
+    }
+
+    synchronized void disconnect() {
+        disconnected = true;
+        client.close();
+    }
+
+    /** Replaces a channel that could not connect, because its backoff would delay the detection of a recovery. */
+    private synchronized void reconnect(ApiClient failed) {
+        if (client == failed && !disconnected) {
+            client = connect();
+            failed.close();
+        }
+    }
+
+    /** Opens another connection, which the caller must close. */
+    public ApiClient connect() {
+        return new ApiClient(address, node.ports(), TIMEOUT);
+    }
+
+    @Override
+    public String toString() {
+        return name;
+    }
+}

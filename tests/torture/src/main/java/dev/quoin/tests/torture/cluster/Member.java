@@ -1,0 +1,204 @@
+package dev.quoin.tests.torture.cluster;
+
+import dev.quoin.tests.harness.Node;
+import dev.quoin.tests.harness.NodeSpec;
+import dev.quoin.tests.harness.Ports;
+import dev.quoin.tests.harness.ServerProgram;
+import dev.quoin.tests.torture.machine.Network;
+import dev.quoin.tests.torture.machine.Shell;
+import dev.quoin.tests.torture.machine.Volume;
+import dev.quoin.tests.torture.machine.WallClock;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** A machine and the member that runs on it. The name and the URLs stay the same if the member is replaced. */
+public final class Member {
+    private final int host;
+    private final String address;
+    private final Journal journal;
+    private final List<String> enterHost;
+    private final @Nullable Volume volume;
+    private final @Nullable WallClock clock;
+    private final NodeSpec spec;
+    private final MemberLog log;
+    private volatile @Nullable Incarnation process;
+    private boolean mayFail;
+
+    Member(int host, Setup setup, @Nullable Network network, Journal journal) {
+        this.host = host;
+        this.journal = journal;
+        String name = "m" + host;
+        address = network == null ? "127.0.0.1" : Network.address(host);
+        enterHost = network == null ? List.of() : network.addHost(host);
+        volume = setup.volumeMegabytes() == 0 ? null : new Volume(setup.directory(), name, setup.volumeMegabytes());
+        clock = setup.clocks() ? new WallClock(setup.directory().resolve(name + ".clock")) : null;
+        log = new MemberLog(setup.directory().resolve(name + ".log"));
+        Path data = volume == null
+                ? setup.directory().resolve(name + ".data")
+                : volume.directory().resolve("data");
+        spec = NodeSpec.on(Ports.free(), ServerProgram.quoin(setup.distribution()), data);
+        spec.flag("--name", name)
+                .flag("--listen-client-urls", url(spec.ports().client()))
+                .flag("--advertise-client-urls", url(spec.ports().client()))
+                .flag("--listen-peer-urls", url(spec.ports().peer()))
+                .flag("--initial-advertise-peer-urls", url(spec.ports().peer()));
+        if (clock != null) {
+            clock.environment().forEach(spec::environment);
+        }
+    }
+
+    /** Returns the machine's number in the {@link Network}. */
+    public int host() {
+        return host;
+    }
+
+    /** Returns the volume. The cluster must have volumes. */
+    public Volume volume() {
+        return Objects.requireNonNull(volume);
+    }
+
+    /** Returns the wall clock. The cluster must have clocks. */
+    public WallClock clock() {
+        return Objects.requireNonNull(clock);
+    }
+
+    public Path dataDirectory() {
+        return spec.dataDir();
+    }
+
+    /** Returns the process that was started last, unless the test has stopped it. */
+    public Optional<Incarnation> process() {
+        return Optional.ofNullable(process);
+    }
+
+    /** Returns true if the member was started and has exited by itself. */
+    public boolean hasExited() {
+        return process().filter(running -> !running.node().isAlive()).isPresent();
+    }
+
+    /** Sets whether this process and later ones may exit and return arbitrary errors. */
+    public synchronized void setMayFail(boolean allowed) {
+        mayFail = allowed;
+        process().ifPresent(running -> running.setMayFail(allowed));
+    }
+
+    /** Allows the current process, but no later one, to exit and to return arbitrary errors. */
+    public synchronized void allowProcessToFail() {
+        checkProcess();
+        process().ifPresent(running -> running.setMayFail(true));
+    }
+
+    /** Starts a process, without waiting until it is ready. */
+    public synchronized void start() {
+        if (process != null) {
+            throw new IllegalStateException(this + " is already running");
+        }
+        // Do not start a process after a failure, because it would change the evidence.
+        if (journal.failure().isPresent()) {
+            throw new Journal.Stopped();
+        }
+        List<String> wrapper = new ArrayList<>(log.redirectNextProcess());
+        wrapper.addAll(enterHost);
+        process = new Incarnation(toString(), address, spec.through(wrapper).launch(), mayFail);
+    }
+
+    /** Ends the process with SIGKILL, if there is one. */
+    public synchronized void kill() {
+        release().ifPresent(running -> {
+            running.node().kill();
+            running.disconnect();
+        });
+    }
+
+    /** Ends the process with SIGTERM. */
+    public synchronized void terminate() {
+        release().ifPresent(running -> {
+            try {
+                running.node().terminate();
+            } catch (AssertionError e) {
+                journal.found(this + " ignored SIGTERM: " + e.getMessage() + "\n" + log.tail());
+            }
+            running.disconnect();
+        });
+    }
+
+    /** Sends a signal, such as {@code STOP}, if the process is running. */
+    public void signal(String name) {
+        process()
+                .map(Incarnation::node)
+                .filter(Node::isAlive)
+                .ifPresent(node -> Shell.succeeds("kill -s \"$1\" \"$2\"", name, node.pid()));
+    }
+
+    /** Reports an exit that no fault justifies, and any {@code OutOfMemoryError}. */
+    synchronized void checkProcess() {
+        Incarnation running = process;
+        if (running != null && !running.mayFail() && hasExited()) {
+            journal.found(describeExit());
+        }
+        for (String line : log.newLines()) {
+            journal.require(!line.contains("OutOfMemoryError"), () -> this + " ran out of memory: " + line);
+        }
+    }
+
+    /** Returns the exit code. The member must {@linkplain #hasExited have exited}. */
+    int exitCode() {
+        return process().orElseThrow().node().exitCode();
+    }
+
+    String describeExit() {
+        return this + " exited with code " + exitCode() + ". Its last output:\n" + log.tail();
+    }
+
+    MemberLog log() {
+        return log;
+    }
+
+    NodeSpec spec() {
+        return spec;
+    }
+
+    String peerUrl() {
+        return url(spec.ports().peer());
+    }
+
+    String clientUrl() {
+        return url(spec.ports().client());
+    }
+
+    /** Ends the process and unmounts the volume. A process that waits for a frozen volume could not be killed. */
+    void close() {
+        process().ifPresent(running -> {
+            running.setMayFail(true);
+            running.node().killWithoutWaiting();
+        });
+        if (volume != null) {
+            volume.thaw();
+        }
+        kill();
+        if (volume != null) {
+            volume.close();
+        }
+    }
+
+    /** Checks the process for the last time, and returns it for the caller to end. */
+    private Optional<Incarnation> release() {
+        allowProcessToFail();
+        Optional<Incarnation> released = process();
+        process = null;
+        return released;
+    }
+
+    private String url(int port) {
+        return "http://" + address + ":" + port;
+    }
+
+    @Override
+    public String toString() {
+        return "m" + host;
+    }
+}

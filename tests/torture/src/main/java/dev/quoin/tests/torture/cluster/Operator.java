@@ -1,0 +1,219 @@
+package dev.quoin.tests.torture.cluster;
+
+import com.google.protobuf.ByteString;
+import com.google.protobuf.Message;
+import dev.quoin.protocol.method.EtcdMethods;
+import dev.quoin.protocol.rpc.AlarmMember;
+import dev.quoin.protocol.rpc.AlarmRequest;
+import dev.quoin.protocol.rpc.AlarmResponse;
+import dev.quoin.protocol.rpc.HashKVRequest;
+import dev.quoin.protocol.rpc.MemberAddRequest;
+import dev.quoin.protocol.rpc.MemberListRequest;
+import dev.quoin.protocol.rpc.MemberListResponse;
+import dev.quoin.protocol.rpc.MemberPromoteRequest;
+import dev.quoin.protocol.rpc.MemberRemoveRequest;
+import dev.quoin.protocol.rpc.RangeRequest;
+import dev.quoin.tests.torture.machine.Shell;
+import io.grpc.Status;
+import io.grpc.StatusRuntimeException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.ThreadLocalRandom;
+
+/**
+ * Follows the manual's procedures for repairing, adding and removing members. Each step is retried until it succeeds or
+ * the run ends, because other faults may be active. The caller sets the time limit. One procedure runs at a time.
+ */
+public final class Operator {
+    private static final Duration RETRY_INTERVAL = Duration.ofMillis(500);
+
+    private final Cluster cluster;
+    private final Journal journal;
+    private volatile String progress = "";
+
+    public Operator(Cluster cluster, Journal journal) {
+        this.cluster = cluster;
+        this.journal = journal;
+    }
+
+    /** Describes the current step and its last error. */
+    public String progress() {
+        return progress;
+    }
+
+    /**
+     * Repairs a member whose files were damaged, as "Replace a lost disk" describes. A member that still runs is
+     * replaced too, because damage that it has not read yet could later coincide with another fault.
+     */
+    public void repair(Member damaged) {
+        retry("wait for " + damaged + " to serve or exit", () -> {
+            if (!damaged.hasExited()) {
+                // A hash reads all keys and their history.
+                read(damaged);
+                call(damaged, EtcdMethods.MAINTENANCE_HASH_KV, HashKVRequest.getDefaultInstance());
+            }
+        });
+        if (damaged.hasExited()) {
+            boolean namesFile =
+                    damaged.log().tail().contains(damaged.dataDirectory().toString());
+            journal.require(
+                    damaged.exitCode() == 1 && namesFile,
+                    () -> "a member with damaged files must exit with code 1 and name the file, but "
+                            + damaged.describeExit());
+            journal.count("damaged members that exited", 1);
+        } else {
+            journal.count("damaged members that kept serving", 1);
+        }
+        damaged.kill();
+        List<Member> others = without(cluster.members(), damaged);
+        remove(damaged, others);
+        add(damaged, others, false);
+    }
+
+    /**
+     * Adds a member on the spare machine, and then removes another member. The caller must call {@link #retire}
+     * afterwards. This method does not touch the process of the leaving member, so other faults can.
+     */
+    public void addAndRemove(Member leaving, boolean asLearner) {
+        Member joining = cluster.spare();
+        List<Member> old = cluster.members();
+        add(joining, old, asLearner);
+        leaving.setMayFail(true);
+        List<Member> remaining = without(old, leaving);
+        remaining.add(joining);
+        remove(leaving, remaining);
+    }
+
+    /** Makes the machine of a removed member the spare one. */
+    public void retire(Member removed) {
+        removed.kill();
+        cluster.replaced(removed, cluster.spare());
+    }
+
+    private void add(Member joining, List<Member> others, boolean asLearner) {
+        Shell.run("rm -rf \"$1\" && sync \"$(dirname \"$1\")\"", joining.dataDirectory());
+        MemberAddRequest request = MemberAddRequest.newBuilder()
+                .addPeerURLs(joining.peerUrl())
+                .setIsLearner(asLearner)
+                .build();
+        retry("add " + joining, () -> {
+            if (find(joining, others).isEmpty()) {
+                call(any(others), EtcdMethods.MEMBER_ADD, request);
+            }
+        });
+        List<Member> all = new ArrayList<>(others);
+        all.add(joining);
+        cluster.upgrade(joining);
+        joining.spec()
+                .flag("--initial-cluster", Cluster.initialCluster(all))
+                .flag("--initial-cluster-state", "existing");
+        // Like etcd, a new member exits if it cannot reach the cluster. Its service manager then starts it again.
+        joining.setMayFail(true);
+        joining.start();
+        retry("start " + joining, () -> {
+            if (joining.hasExited()) {
+                journal.event("starting " + joining + " again, after exit code " + joining.exitCode());
+                joining.kill();
+                joining.start();
+            }
+            find(joining, others)
+                    .filter(found -> found.getIsLearner())
+                    .ifPresent(learner -> promote(learner.getID(), others));
+            read(joining);
+        });
+        joining.setMayFail(false);
+        journal.event("added " + joining + (asLearner ? " as a learner, and promoted it" : ""));
+    }
+
+    private static void promote(long id, List<Member> others) {
+        call(
+                any(others),
+                EtcdMethods.MEMBER_PROMOTE,
+                MemberPromoteRequest.newBuilder().setID(id).build());
+    }
+
+    private void remove(Member leaving, List<Member> others) {
+        retry(
+                "remove " + leaving,
+                () -> find(leaving, others)
+                        .ifPresent(found -> call(
+                                any(others),
+                                EtcdMethods.MEMBER_REMOVE,
+                                MemberRemoveRequest.newBuilder()
+                                        .setID(found.getID())
+                                        .build())));
+        retry("disarm the alarms of " + leaving, () -> disarmAlarmsOfRemovedMembers(any(others)));
+        journal.event("removed " + leaving);
+    }
+
+    private static void disarmAlarmsOfRemovedMembers(Member via) {
+        AlarmResponse active =
+                (AlarmResponse) call(via, EtcdMethods.MAINTENANCE_ALARM, AlarmRequest.getDefaultInstance());
+        MemberListResponse members = list(via);
+        for (AlarmMember alarm : active.getAlarmsList()) {
+            if (members.getMembersList().stream().noneMatch(member -> member.getID() == alarm.getMemberID())) {
+                AlarmRequest disarm = AlarmRequest.newBuilder()
+                        .setAction(AlarmRequest.AlarmAction.DEACTIVATE)
+                        .setMemberID(alarm.getMemberID())
+                        .setAlarm(alarm.getAlarm())
+                        .build();
+                call(via, EtcdMethods.MAINTENANCE_ALARM, disarm);
+            }
+        }
+    }
+
+    /** Finds a member by its peer URL. Its ID changes whenever it is replaced. */
+    private static Optional<dev.quoin.protocol.rpc.Member> find(Member wanted, List<Member> others) {
+        return list(any(others)).getMembersList().stream()
+                .filter(member -> member.getPeerURLsList().contains(wanted.peerUrl()))
+                .findFirst();
+    }
+
+    private static MemberListResponse list(Member via) {
+        return (MemberListResponse) call(
+                via,
+                EtcdMethods.MEMBER_LIST,
+                MemberListRequest.newBuilder().setLinearizable(true).build());
+    }
+
+    private static void read(Member member) {
+        call(
+                member,
+                EtcdMethods.KV_RANGE,
+                RangeRequest.newBuilder()
+                        .setKey(ByteString.copyFromUtf8("health"))
+                        .build());
+    }
+
+    private static Message call(Member member, EtcdMethods method, Message request) {
+        return member.process()
+                .orElseThrow(Status.UNAVAILABLE.withDescription(member + " is stopped")::asRuntimeException)
+                .call(method, request, Message.class);
+    }
+
+    private void retry(String step, Runnable attempt) {
+        progress = step;
+        while (true) {
+            try {
+                attempt.run();
+                return;
+            } catch (StatusRuntimeException e) {
+                progress = step + ": " + e.getMessage();
+                journal.history("operator: " + progress);
+                journal.sleep(RETRY_INTERVAL);
+            }
+        }
+    }
+
+    private static Member any(List<Member> members) {
+        return members.get(ThreadLocalRandom.current().nextInt(members.size()));
+    }
+
+    private static List<Member> without(List<Member> members, Member excluded) {
+        List<Member> rest = new ArrayList<>(members);
+        rest.remove(excluded);
+        return rest;
+    }
+}

@@ -1,0 +1,41 @@
+package dev.quoin.tests.torture.cluster;
+
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The configuration of a cluster.
+ *
+ * @param directory the directory for all files of the run
+ * @param previous the distribution that the first members start with, or null for {@code distribution}
+ * @param backends the backends, which are assigned to the machines in turn
+ * @param flags member flags, which override all others
+ * @param network true to give each machine its own network namespace
+ * @param volumeMegabytes the size of each machine's volume, or 0 for plain directories
+ * @param clocks true to give each machine its own wall clock
+ * @param skipFsync the glob of the files that members do not sync, or null
+ */
+public record Setup(
+        Path directory,
+        Path distribution,
+        @Nullable Path previous,
+        int size,
+        List<String> backends,
+        Log log,
+        boolean encrypted,
+        Map<String, String> flags,
+        String javaOptions,
+        boolean network,
+        int volumeMegabytes,
+        boolean clocks,
+        @Nullable String skipFsync) {
+
+    /** The consensus engine and the place of its log. */
+    public enum Log {
+        RAFT,
+        POSTGRES,
+        FOLDER
+    }
+}

@@ -1,0 +1,98 @@
+package dev.quoin.tests.torture.fault;
+
+import dev.quoin.tests.torture.cluster.Member;
+import java.util.Locale;
+import java.util.function.BiFunction;
+
+/** The kinds of faults. */
+public enum Fault {
+    KILL(Layer.PROCESS, Need.NOTHING, false, ProcessFaults::kill),
+    RESTART(Layer.PROCESS, Need.NOTHING, false, ProcessFaults::restart),
+    PAUSE(Layer.PROCESS, Need.NOTHING, false, ProcessFaults::pause),
+    UPGRADE(Layer.PROCESS, Need.PREVIOUS_VERSION, false, ProcessFaults::upgrade),
+    POWER_LOSS(Layer.PROCESS, Need.POWER_SWITCH, false, PowerFaults::cutOne),
+    BLACKOUT(Layer.PROCESS, Need.POWER_SWITCH, false, PowerFaults::cutAll),
+    PARTITION(Layer.NETWORK, Need.LINKS, true, NetworkFaults::isolate),
+    ONE_WAY_PARTITION(Layer.NETWORK, Need.LINKS, true, NetworkFaults::cutOneWay),
+    PARTIAL_PARTITION(Layer.NETWORK, Need.PEER_LINKS, true, NetworkFaults::cutOneLink),
+    DELAY(Layer.NETWORK, Need.LINKS, true, NetworkFaults::delay),
+    PACKET_LOSS(Layer.NETWORK, Need.LINKS, true, NetworkFaults::losePackets),
+    FULL_DISK(Layer.DISK, Need.VOLUMES, true, DiskFaults::fill),
+    SLOW_DISK(Layer.DISK, Need.VOLUMES, true, DiskFaults::slowDown),
+    HUNG_DISK(Layer.DISK, Need.VOLUMES, false, DiskFaults::hang),
+    FAILING_DISK(Layer.DISK, Need.VOLUMES, false, DiskFaults::fail),
+    CLOCK_JUMP(Layer.CLOCK, Need.CLOCKS, true, ProcessFaults::jumpClock),
+    FLIPPED_BYTES(Layer.MEMBERSHIP, Need.REPLICAS, false, MembershipFaults::flipBytes),
+    MEMBERSHIP(Layer.MEMBERSHIP, Need.NOTHING, false, MembershipFaults::replace),
+    POSTGRES_CRASH(Layer.LOG_SERVICE, Need.POSTGRES, true, ProcessFaults::crashPostgres);
+
+    /** The part of the system that a fault affects. */
+    enum Layer {
+        PROCESS,
+        NETWORK,
+        DISK,
+        CLOCK,
+        MEMBERSHIP,
+        LOG_SERVICE
+    }
+
+    /** The prerequisite of a fault. */
+    public enum Need {
+        NOTHING,
+        PREVIOUS_VERSION,
+        /** Volumes and a network. */
+        POWER_SWITCH,
+        /** A network, and a peer or a log service on it. */
+        LINKS,
+        /** A network, and peers on it. */
+        PEER_LINKS,
+        VOLUMES,
+        CLOCKS,
+        /** Other members, from which a damaged member can be restored. */
+        REPLICAS,
+        POSTGRES
+    }
+
+    private final Layer layer;
+    private final Need need;
+    private final boolean sharesVictim;
+
+    @SuppressWarnings("ImmutableEnumChecker") // a reference to a static method
+    private final BiFunction<Round, Member, Runnable> injector;
+
+    /**
+     * @param sharesVictim true if a later fault of another layer may hit the same member
+     * @param injector starts the fault, and returns the action that ends it. That action must not need a quorum.
+     */
+    Fault(Layer layer, Need need, boolean sharesVictim, BiFunction<Round, Member, Runnable> injector) {
+        this.layer = layer;
+        this.need = need;
+        this.sharesVictim = sharesVictim;
+        this.injector = injector;
+    }
+
+    public Need need() {
+        return need;
+    }
+
+    /** Returns true if a second fault can start while this one is active, on the same or on another member. */
+    boolean allows(Fault second, boolean sameVictim) {
+        if (this == BLACKOUT || second == UPGRADE) {
+            return false;
+        }
+        if (sameVictim || second == BLACKOUT) {
+            return sharesVictim && layer != second.layer;
+        }
+        // The operator runs one procedure at a time, and there is one log service.
+        return layer != second.layer || (layer != Layer.MEMBERSHIP && layer != Layer.LOG_SERVICE);
+    }
+
+    Runnable inject(Round round, Member victim) {
+        return injector.apply(round, victim);
+    }
+
+    @Override
+    public String toString() {
+        return name().toLowerCase(Locale.ROOT).replace('_', '-');
+    }
+}

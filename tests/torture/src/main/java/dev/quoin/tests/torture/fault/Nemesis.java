@@ -1,0 +1,123 @@
+package dev.quoin.tests.torture.fault;
+
+import dev.quoin.tests.torture.cluster.Cluster;
+import dev.quoin.tests.torture.cluster.Journal;
+import dev.quoin.tests.torture.cluster.Member;
+import dev.quoin.tests.torture.cluster.Operator;
+import dev.quoin.tests.torture.traffic.Health;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Deque;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SplittableRandom;
+import java.util.concurrent.CompletableFuture;
+
+/**
+ * Injects faults in rounds. A round starts one or two faults, checks that a healthy majority is available, ends the
+ * faults, and checks that all members recover and agree.
+ */
+public final class Nemesis {
+    private static final int MAX_BRIEF_MILLIS = 1500;
+    private static final int MAX_HOLD_MILLIS = 8000;
+    private static final int MAX_GAP_MILLIS = 2000;
+
+    /** A repair waits for a member to start, removes it, adds it, and waits for it to catch up. */
+    private static final int REPAIR_STEPS = 4;
+
+    private final Cluster cluster;
+    private final Health health;
+    private final Journal journal;
+    private final Operator operator;
+    private final Set<Fault> faults;
+    private final SplittableRandom seed;
+    /** The faults that have not yet begun a round. Every fault begins one before any begins a second. */
+    private final List<Fault> deck = new ArrayList<>();
+
+    private record Injection(Fault fault, Member victim) {
+        @Override
+        public String toString() {
+            return fault == Fault.BLACKOUT || fault == Fault.POSTGRES_CRASH
+                    ? fault.toString()
+                    : fault + " of " + victim;
+        }
+    }
+
+    public Nemesis(Cluster cluster, Health health, Journal journal, Set<Fault> faults, SplittableRandom seed) {
+        this.cluster = cluster;
+        this.health = health;
+        this.journal = journal;
+        this.operator = new Operator(cluster, journal);
+        this.faults = faults;
+        this.seed = seed;
+    }
+
+    /** Runs one round on a healthy cluster. */
+    public void runRound() {
+        Round round = new Round(cluster, operator, journal, seed.split());
+        boolean brief = round.random.nextInt(5) == 0;
+        Optional<Member> leader = cluster.leader();
+        List<Injection> injections = plan(round, leader);
+        Deque<Runnable> endings = new ArrayDeque<>();
+        for (Injection injection : injections) {
+            round.sleepUpTo(injection == injections.getFirst() ? 1 : MAX_GAP_MILLIS);
+            journal.event(injection
+                    + leader.map(member -> " (leader: " + member + ")").orElse(""));
+            journal.count("fault " + injection.fault, 1);
+            endings.push(injection.fault.inject(round, injection.victim));
+        }
+        journal.count("rounds with " + injections.size() + (injections.size() == 1 ? " fault" : " faults"), 1);
+        round.sleepUpTo(brief ? MAX_BRIEF_MILLIS : MAX_HOLD_MILLIS);
+        if (!brief) {
+            health.requireAvailable(round.mustServe(), round.diskIsFull, "in a healthy majority during " + injections);
+        }
+        for (Injection injection : injections.reversed()) {
+            round.sleepUpTo(injection == injections.getLast() ? 1 : MAX_GAP_MILLIS);
+            journal.event("end of " + injection);
+            endings.pop().run();
+        }
+        for (Runnable repair : round.repairs) {
+            CompletableFuture<Void> done = journal.fork("repair", repair);
+            health.require(done::isDone, REPAIR_STEPS, () -> "the operator cannot " + operator.progress());
+        }
+        health.requireAvailable(cluster.members(), false, "after " + injections);
+        health.requireConverged();
+    }
+
+    private List<Injection> plan(Round round, Optional<Member> leader) {
+        List<Injection> injections = new ArrayList<>();
+        if (faults.contains(Fault.UPGRADE) && !cluster.outdated().isEmpty()) {
+            injections.add(new Injection(Fault.UPGRADE, round.any(cluster.outdated())));
+        } else {
+            draw(round).ifPresent(fault -> injections.add(new Injection(fault, victim(round, leader))));
+        }
+        if (!injections.isEmpty() && round.random.nextInt(5) < 2) {
+            Injection first = injections.getFirst();
+            Member victim = victim(round, leader);
+            List<Fault> allowed = faults.stream()
+                    .filter(second -> first.fault.allows(second, victim == first.victim))
+                    .toList();
+            if (!allowed.isEmpty()) {
+                injections.add(new Injection(round.any(allowed), victim));
+            }
+        }
+        return injections;
+    }
+
+    private Optional<Fault> draw(Round round) {
+        if (deck.isEmpty()) {
+            deck.addAll(faults);
+            deck.remove(Fault.UPGRADE);
+            Collections.shuffle(deck, round.random.split());
+        }
+        return deck.isEmpty() ? Optional.empty() : Optional.of(deck.removeLast());
+    }
+
+    /** Chooses the leader half of the time, and otherwise any member. */
+    private Member victim(Round round, Optional<Member> leader) {
+        Member any = round.any(cluster.members());
+        return round.random.nextBoolean() ? leader.orElse(any) : any;
+    }
+}

@@ -1,0 +1,159 @@
+package dev.quoin.tests.torture.machine;
+
+import static java.lang.foreign.ValueLayout.JAVA_BYTE;
+
+import dev.quoin.tests.harness.BackgroundCommand;
+import java.lang.foreign.Arena;
+import java.lang.foreign.MemorySegment;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+
+/**
+ * A switch that can drop and delay the IP packets between hosts. Each host is a network namespace with a TUN device,
+ * and is identified by the last byte of its address. Forwarding in user space needs neither netem nor a firewall.
+ *
+ * <p>Create it only in a {@link Sandbox}. Its threads and devices last until the process exits. Thread-safe.
+ */
+public final class Network {
+    /** The host of all clients, which is the current process's namespace. */
+    public static final int CLIENTS = 254;
+
+    /** A second address in the clients' namespace, for the service that stores a shared log. */
+    public static final int LOG_SERVICE = 253;
+
+    private static final Path TUN = Path.of("/dev/net/tun");
+    private static final long TUNSETIFF = 0x400454CAL;
+    private static final short TUN_WITHOUT_PACKET_INFO = 0x1001;
+    private static final int MTU = 16_000;
+    private static final int SOURCE_HOST_OFFSET = 15;
+    private static final int DESTINATION_HOST_OFFSET = 19;
+    private static final long MAX_DELAYED_BYTES = 32 << 20;
+
+    private final Map<Integer, Integer> devices = new ConcurrentHashMap<>();
+    private final List<Rule> rules = new CopyOnWriteArrayList<>();
+    private final List<BackgroundCommand> namespaces = new CopyOnWriteArrayList<>();
+    private final AtomicLong delayedBytes = new AtomicLong();
+    private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor(
+            Thread.ofPlatform().daemon().name("delay").factory());
+
+    /**
+     * A fault of the packets from some hosts to others.
+     *
+     * @param loss the probability that a packet is dropped
+     */
+    public record Rule(Set<Integer> from, Set<Integer> to, double loss, long delayMillis) {}
+
+    /** Creates the switch, and connects the current namespace to it. */
+    public Network() {
+        devices.put(LOG_SERVICE, createDevice(CLIENTS));
+        configure("", CLIENTS);
+        Shell.run("ip address add \"$1\"/24 dev \"$2\"", address(LOG_SERVICE), deviceName(CLIENTS));
+    }
+
+    /** Returns true if the device and the programs that the switch needs are present. */
+    public static boolean isSupported() {
+        return Files.isWritable(TUN) && Shell.succeeds("command -v nsenter");
+    }
+
+    /** Returns the IP address of a host. */
+    public static String address(int host) {
+        return "10.77.0." + host;
+    }
+
+    /** Creates a host, and returns the command prefix that runs a program on it. */
+    public List<String> addHost(int host) {
+        BackgroundCommand namespace =
+                Shell.command("exec unshare --net sh -c 'echo ready; exec cat'").background();
+        namespaces.add(namespace);
+        namespace.output().awaitCount(1, Shell.TIMEOUT);
+        createDevice(host);
+        Shell.run("ip link set \"$1\" netns \"$2\"", deviceName(host), namespace.pid());
+        String enter = "nsenter --net --target " + namespace.pid();
+        configure(enter, host);
+        return List.of(enter.split(" "));
+    }
+
+    /** Applies rules, and returns the action that removes them. */
+    public Runnable apply(Rule... added) {
+        rules.addAll(List.of(added));
+        return () -> List.of(added).forEach(rules::remove);
+    }
+
+    private static String deviceName(int host) {
+        return "torture" + host;
+    }
+
+    private static void configure(String enter, int host) {
+        Shell.run(
+                "$1 ip link set lo up && $1 ip address add $2/24 dev $3 && $1 ip link set $3 mtu $4 up",
+                enter,
+                address(host),
+                deviceName(host),
+                MTU);
+    }
+
+    private int createDevice(int host) {
+        int device = Libc.open(TUN, Libc.READ_WRITE);
+        ByteBuffer request = ByteBuffer.allocate(40).order(ByteOrder.nativeOrder()); // struct ifreq
+        request.put(0, deviceName(host).getBytes(StandardCharsets.US_ASCII)).putShort(16, TUN_WITHOUT_PACKET_INFO);
+        Libc.ioctl(device, TUNSETIFF, MemorySegment.ofBuffer(request), "create " + deviceName(host));
+        devices.put(host, device);
+        Thread.ofPlatform().daemon().name(deviceName(host)).start(() -> forwardFrom(device));
+        return device;
+    }
+
+    private void forwardFrom(int device) {
+        MemorySegment buffer = Arena.ofAuto().allocate(MTU);
+        for (long size = Libc.read(device, buffer); size >= 0; size = Libc.read(device, buffer)) {
+            boolean ipv4 = size > DESTINATION_HOST_OFFSET && buffer.get(JAVA_BYTE, 0) >> 4 == 4;
+            if (ipv4) {
+                forward(buffer.asSlice(0, size));
+            }
+        }
+    }
+
+    private void forward(MemorySegment packet) {
+        int from = Byte.toUnsignedInt(packet.get(JAVA_BYTE, SOURCE_HOST_OFFSET));
+        int to = Byte.toUnsignedInt(packet.get(JAVA_BYTE, DESTINATION_HOST_OFFSET));
+        long delayMillis = 0;
+        for (Rule rule : rules) {
+            if (rule.from.contains(from) && rule.to.contains(to)) {
+                if (ThreadLocalRandom.current().nextDouble() < rule.loss) {
+                    return;
+                }
+                delayMillis += rule.delayMillis;
+            }
+        }
+        Integer device = devices.get(to);
+        if (device == null) {
+            return;
+        }
+        if (delayMillis == 0) {
+            Libc.write(device, packet);
+        } else if (delayedBytes.get() < MAX_DELAYED_BYTES) {
+            byte[] copy = packet.toArray(JAVA_BYTE);
+            delayedBytes.addAndGet(copy.length);
+            timer.schedule(() -> deliver(device, copy), delayMillis, TimeUnit.MILLISECONDS);
+        }
+    }
+
+    private void deliver(int device, byte[] packet) {
+        try (Arena arena = Arena.ofConfined()) {
+            Libc.write(device, arena.allocateFrom(JAVA_BYTE, packet));
+        }
+        delayedBytes.addAndGet(-packet.length);
+    }
+}

@@ -1,0 +1,57 @@
+package dev.quoin.tests.torture.traffic;
+
+import dev.quoin.protocol.error.EtcdError;
+import dev.quoin.protocol.method.EtcdMethods;
+import dev.quoin.tests.torture.cluster.Incarnation;
+import dev.quoin.tests.torture.cluster.Journal;
+import io.grpc.Status;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/** The error of a call. A write that failed may still take effect. */
+final class CallFailed extends RuntimeException {
+    private static final Set<Status.Code> TRANSIENT = EnumSet.of(
+            Status.Code.UNAVAILABLE,
+            Status.Code.DEADLINE_EXCEEDED,
+            Status.Code.CANCELLED,
+            Status.Code.RESOURCE_EXHAUSTED);
+
+    private final Status status;
+
+    CallFailed(String member, Status status) {
+        super(member + ": " + status.getCode() + ": " + status.getDescription(), null, false, false);
+        this.status = status;
+    }
+
+    /**
+     * Wraps an error, and reports a violation unless the error is transient or expected, or the process may fail.
+     * Errors with a cause come from the client's own transport.
+     */
+    static CallFailed checked(
+            Incarnation process, EtcdMethods method, Status status, List<String> expected, Journal journal) {
+        CallFailed failure = new CallFailed(process.toString(), status);
+        boolean allowed = TRANSIENT.contains(originalCode(method, status))
+                || status.getCause() != null
+                || process.mayFail()
+                || failure.is(EtcdError.NOT_SUPPORTED_FOR_LEARNER)
+                || expected.contains(String.valueOf(status.getDescription()));
+        journal.require(allowed, () -> method + " failed with an unexpected error on " + failure.getMessage());
+        return failure;
+    }
+
+    /** As in etcd, the Lock service passes on the errors of its inner calls with the code UNKNOWN. */
+    private static Status.Code originalCode(EtcdMethods method, Status status) {
+        boolean wrapped = method == EtcdMethods.LOCK_LOCK || method == EtcdMethods.LOCK_UNLOCK;
+        return Stream.of(EtcdError.values())
+                .filter(error -> wrapped && error.text().equals(status.getDescription()))
+                .map(error -> Status.fromCodeValue(error.code()).getCode())
+                .findFirst()
+                .orElse(status.getCode());
+    }
+
+    boolean is(EtcdError error) {
+        return error.text().equals(status.getDescription());
+    }
+}

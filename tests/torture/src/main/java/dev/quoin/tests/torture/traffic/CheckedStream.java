@@ -1,0 +1,64 @@
+package dev.quoin.tests.torture.traffic;
+
+import com.google.protobuf.Message;
+import dev.quoin.protocol.method.EtcdMethods;
+import dev.quoin.tests.harness.ApiStream;
+import dev.quoin.tests.torture.cluster.Incarnation;
+import dev.quoin.tests.torture.cluster.Journal;
+import io.grpc.Status;
+import io.grpc.StatusRuntimeException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+
+/** A stream to a member. When the stream ends, its status is checked and thrown as {@link CallFailed}. */
+final class CheckedStream implements AutoCloseable {
+    private final Incarnation process;
+    private final EtcdMethods method;
+    private final Journal journal;
+    private final ApiStream stream;
+
+    CheckedStream(Incarnation process, EtcdMethods method, Journal journal) {
+        this(process, method, process.open(method), journal);
+    }
+
+    /** Wraps a stream that the caller has opened on its own connection to the process. */
+    CheckedStream(Incarnation process, EtcdMethods method, ApiStream stream, Journal journal) {
+        this.process = process;
+        this.method = method;
+        this.journal = journal;
+        this.stream = stream;
+    }
+
+    void send(Message request) {
+        stream.send(request);
+    }
+
+    /** Returns the next response, or empty after the timeout. */
+    <R extends Message> Optional<R> poll(Class<R> type, Duration timeout) {
+        try {
+            return stream.poll(type, timeout);
+        } catch (StatusRuntimeException e) {
+            throw CallFailed.checked(process, method, e.getStatus(), List.of(), journal);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new Journal.Stopped();
+        }
+    }
+
+    /** Returns the next response, or fails like a unary call that times out. */
+    <R extends Message> R next(Class<R> type) {
+        return poll(type, Incarnation.TIMEOUT)
+                .orElseThrow(() -> new CallFailed(process.toString(), Status.DEADLINE_EXCEEDED));
+    }
+
+    @Override
+    public void close() {
+        stream.close();
+    }
+
+    @Override
+    public String toString() {
+        return process.toString();
+    }
+}

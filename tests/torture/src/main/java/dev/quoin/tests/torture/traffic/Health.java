@@ -1,0 +1,162 @@
+package dev.quoin.tests.torture.traffic;
+
+import dev.quoin.protocol.error.EtcdError;
+import dev.quoin.protocol.method.EtcdMethods;
+import dev.quoin.protocol.rpc.HashKVRequest;
+import dev.quoin.protocol.rpc.HashKVResponse;
+import dev.quoin.testkit.history.StateHistory;
+import dev.quoin.tests.torture.cluster.Cluster;
+import dev.quoin.tests.torture.cluster.Journal;
+import dev.quoin.tests.torture.cluster.Member;
+import java.time.Duration;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.SplittableRandom;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
+
+/**
+ * Checks that something good happens within a time bound. Each method waits for its condition, and reports a violation
+ * if the bound expires. A generous bound therefore does not slow down a run that passes.
+ */
+public final class Health {
+    /** A member is available after this many consecutive writes and reads. A single success could be luck. */
+    private static final int PROBES = 6;
+
+    private static final int PROBE_BYTES = 32 << 10;
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(50);
+    private static final Duration RETRY_INTERVAL = Duration.ofMillis(250);
+
+    private final Cluster cluster;
+    private final Judge judge;
+    private final Journal journal;
+    private final Duration bound;
+
+    Health(Cluster cluster, Judge judge, Journal journal, Duration bound) {
+        this.cluster = cluster;
+        this.judge = judge;
+        this.journal = journal;
+        this.bound = bound;
+    }
+
+    /**
+     * Requires that each of the members serves writes and linearizable reads.
+     *
+     * @param diskIsFull true if a disk is full, which entitles the whole cluster to reject puts
+     */
+    public void requireAvailable(List<Member> members, boolean diskIsFull, String situation) {
+        long start = journal.now();
+        AtomicReference<String> lastError = new AtomicReference<>("none");
+        List<CompletableFuture<Void>> probes = members.stream()
+                .map(member -> journal.fork("probe " + member, () -> retry(() -> probe(member, diskIsFull), lastError)))
+                .toList();
+        for (int i = 0; i < members.size(); i++) {
+            Member member = members.get(i);
+            await(
+                    probes.get(i)::isDone,
+                    start + bound.toNanos(),
+                    () -> member + " is unavailable " + situation + "; last error: " + lastError.get());
+        }
+        journal.count("availability checks", members.size());
+        journal.maximum("longest availability check, ms", (journal.now() - start) / 1_000_000);
+    }
+
+    /** Requires that all members have the same hash, and that the ledger has every revision acknowledged so far. */
+    public void requireConverged() {
+        long acknowledged = judge.floor();
+        require(
+                () -> judge.observed() >= acknowledged,
+                1,
+                () -> "no watch delivers the acknowledged revision " + acknowledged + "; the last one is "
+                        + judge.observed());
+        AtomicReference<String> lastError = new AtomicReference<>("none");
+        CompletableFuture<Void> compared = journal.fork("hashes", () -> retry(this::compareHashes, lastError));
+        require(compared::isDone, 1, () -> "the members return no comparable hashes; last error: " + lastError.get());
+    }
+
+    /** Requires that all short leases expire, and that no response is left unchecked. The traffic must have ended. */
+    public void requireIdle() {
+        for (String prefix : List.of(Lease.PREFIX, Locks.PREFIX)) {
+            BooleanSupplier expired = () -> judge.ask(checkers -> checkers.ledger()
+                    .store()
+                    .range(Requests.prefix(prefix), judge.observed())
+                    .isEmpty());
+            require(expired, 1, () -> "the leases of keys in " + prefix + " do not expire");
+        }
+        require(
+                () -> judge.awaited() == 0,
+                1,
+                () -> "a response has revision " + judge.awaited() + ", but the last revision is " + judge.observed());
+    }
+
+    /** Waits for a condition that needs the given number of steps. Each step may take as long as the bound. */
+    public void require(BooleanSupplier condition, int steps, Supplier<String> violation) {
+        await(condition, journal.now() + steps * bound.toNanos(), violation);
+    }
+
+    private void await(BooleanSupplier condition, long deadline, Supplier<String> violation) {
+        while (!condition.getAsBoolean()) {
+            journal.require(journal.now() < deadline, () -> violation.get() + " (bound: " + bound.toSeconds() + " s)");
+            journal.sleep(POLL_INTERVAL);
+        }
+        // A task also ends if the run has failed.
+        journal.sleep(Duration.ZERO);
+    }
+
+    private void retry(BooleanSupplier attempt, AtomicReference<String> lastError) {
+        while (true) {
+            try {
+                if (attempt.getAsBoolean()) {
+                    return;
+                }
+            } catch (CallFailed e) {
+                lastError.set(e.getMessage());
+            }
+            journal.sleep(RETRY_INTERVAL);
+        }
+    }
+
+    private boolean probe(Member member, boolean diskIsFull) {
+        String key = "probe/" + member;
+        try (Session session = session(member)) {
+            for (int i = 0; i < PROBES; i++) {
+                try {
+                    session.put(Requests.put(key, PROBE_BYTES).build());
+                } catch (CallFailed e) {
+                    if (!diskIsFull || !e.is(EtcdError.NO_SPACE)) {
+                        throw e;
+                    }
+                    session.delete(Requests.delete(Requests.single(key)).build());
+                }
+                session.range(Requests.range(Requests.single(key)).build());
+            }
+        }
+        return true;
+    }
+
+    /** Returns false if a compaction came between two members' responses, which makes their hashes incomparable. */
+    private boolean compareHashes() {
+        StateHistory hashes = new StateHistory(journal);
+        HashKVRequest request =
+                HashKVRequest.newBuilder().setRevision(judge.floor()).build();
+        Set<Long> compactions = new HashSet<>();
+        for (Member member : cluster.members()) {
+            try (Session session = session(member)) {
+                // This read checks the member's keys, and waits until the member has the revision.
+                session.range(Requests.range(Requests.prefix(Keys.PREFIX)).build());
+                HashKVResponse response = session.call(
+                        EtcdMethods.MAINTENANCE_HASH_KV, request, HashKVResponse.class, EtcdError.COMPACTED.text());
+                hashes.hash(member.toString(), response);
+                compactions.add(response.getCompactRevision());
+            }
+        }
+        return compactions.size() == 1;
+    }
+
+    private Session session(Member member) {
+        return new Session(judge, journal, new SplittableRandom(0), () -> member);
+    }
+}

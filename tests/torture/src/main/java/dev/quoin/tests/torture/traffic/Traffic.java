@@ -1,0 +1,119 @@
+package dev.quoin.tests.torture.traffic;
+
+import dev.quoin.tests.torture.cluster.Cluster;
+import dev.quoin.tests.torture.cluster.Journal;
+import dev.quoin.tests.torture.cluster.Member;
+import java.time.Duration;
+import java.util.List;
+import java.util.Set;
+import java.util.SplittableRandom;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
+import java.util.random.RandomGenerator;
+
+/**
+ * Starts client sessions at random times. A session starts even if earlier ones are stuck, so a paused or isolated
+ * member keeps getting new requests. Such requests are the ones that expose stale reads.
+ */
+public final class Traffic implements AutoCloseable {
+    private static final int MAX_SESSIONS_PER_WORKLOAD = 1000;
+
+    private final Cluster cluster;
+    private final Journal journal;
+    private final Judge judge;
+    private final ExecutorService clients = Executors.newVirtualThreadPerTaskExecutor();
+    /** The sequential workloads that have not finished their first session. */
+    private final AtomicInteger unfinished = new AtomicInteger();
+
+    /** Starts to observe a cluster that has no keys yet. */
+    public Traffic(Cluster cluster, Journal journal) {
+        this.cluster = cluster;
+        this.journal = journal;
+        this.judge = new Judge(journal);
+        journal.fork("observer", new Observer(cluster, judge, journal));
+    }
+
+    /** Returns the checks of availability and convergence. They work after {@link #close} too. */
+    public Health health(Duration bound) {
+        return new Health(cluster, judge, journal, bound);
+    }
+
+    /** Starts the given workloads. */
+    public void start(Set<Workload> workloads, Workload.Sizes sizes, SplittableRandom seed) {
+        for (Workload workload : workloads) {
+            SplittableRandom random = seed.split();
+            Runnable schedule = switch (workload) {
+                case KEYS -> () -> concurrently(sizes.rate() * 0.6, Keys::access, random);
+                case TRANSACTIONS -> () -> concurrently(sizes.rate() * 0.12, Keys::compareAndSwap, random);
+                case LEASES -> () -> concurrently(sizes.rate() * 0.02, Lease::use, random);
+                case LOCKS -> () -> concurrently(Math.min(2, sizes.rate() * 0.02), Locks::use, random);
+                case WATCHES -> () -> concurrently(Math.min(2, sizes.rate() * 0.005), Watches::run, random);
+                case COMPACTIONS -> () -> repeatedly(10, Compactions::run, random);
+                case LEASE_LISTS -> () -> repeatedly(90, session -> LeaseLists.run(session, sizes.leases()), random);
+                case LARGE -> () -> repeatedly(60, new LargeRequests(sizes.largeMegabytes())::run, random);
+            };
+            clients.execute(() -> journal.guard(schedule));
+        }
+    }
+
+    /** Returns true if no workload is in its first session. A shorter run could pass without a large request. */
+    public boolean hasRunEveryWorkload() {
+        return unfinished.get() == 0;
+    }
+
+    /** Interrupts all sessions and waits for them to end. */
+    @Override
+    public void close() {
+        clients.shutdownNow();
+        clients.close();
+    }
+
+    private void concurrently(double perSecond, Consumer<Session> client, SplittableRandom random) {
+        Semaphore slots = new Semaphore(MAX_SESSIONS_PER_WORKLOAD);
+        while (true) {
+            journal.sleep(Duration.ofNanos((long) (random.nextExponential() / perSecond * 1e9)));
+            SplittableRandom own = random.split();
+            if (!judge.isOverloaded() && slots.tryAcquire()) {
+                try {
+                    clients.execute(() -> {
+                        journal.guard(() -> run(client, own));
+                        slots.release();
+                    });
+                } catch (RejectedExecutionException e) {
+                    return;
+                }
+            }
+        }
+    }
+
+    /** Runs one session at a time, the first one immediately. */
+    private void repeatedly(int meanPauseSeconds, Consumer<Session> client, SplittableRandom random) {
+        unfinished.incrementAndGet();
+        run(client, random.split());
+        unfinished.decrementAndGet();
+        while (true) {
+            journal.sleep(Duration.ofMillis(random.nextLong(500, 1500) * meanPauseSeconds));
+            run(client, random.split());
+        }
+    }
+
+    private void run(Consumer<Session> client, RandomGenerator random) {
+        try (Session session = new Session(judge, journal, random, () -> anyMachine(random))) {
+            client.accept(session);
+        } catch (CallFailed e) {
+            // Faults make calls fail. The error itself has been checked.
+        }
+    }
+
+    /** Chooses among the running processes, including those that are joining or were removed. */
+    private Member anyMachine(RandomGenerator random) {
+        List<Member> running = cluster.machines().stream()
+                .filter(machine -> machine.process().isPresent())
+                .toList();
+        return running.isEmpty() ? cluster.members().getFirst() : running.get(random.nextInt(running.size()));
+    }
+}

@@ -1,0 +1,76 @@
+package dev.quoin.tests.torture;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import dev.quoin.tests.harness.Command;
+import dev.quoin.tests.harness.CommandResult;
+import dev.quoin.tests.harness.ServerProgram;
+import dev.quoin.tests.torture.machine.Network;
+import dev.quoin.tests.torture.machine.Sandbox;
+import dev.quoin.tests.torture.machine.SkippedFsync;
+import dev.quoin.tests.torture.machine.Volume;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Runs short forms of {@code quoin torture}. */
+class TortureIT {
+    private static final Duration TIMEOUT = Duration.ofMinutes(10);
+
+    @TempDir
+    Path directory;
+
+    @Test
+    void threeBackendsSurviveRandomFaults() {
+        CommandResult result = torture(
+                "--backend rocksdb,lmdb,mapdb --duration 15s --pause 0s --rate 100 --large-megabytes 4 --leases 200");
+
+        assertThat(result.expectSuccess().text()).contains("succeeded KV_PUT", "rounds with", "no violation");
+        assertThat(directory.resolve("report.txt")).content().endsWith("no violation\n");
+        assertThat(directory).isDirectoryNotContaining("glob:**.{img,data}");
+    }
+
+    @Test
+    void powerLossExposesLogWithoutFsync() {
+        assumeTrue(Sandbox.isSupported() && Volume.isSupported() && Network.isSupported(), "requires root");
+        assumeTrue(SkippedFsync.isSupported(), "requires a C compiler");
+
+        CommandResult result = torture("--members 1 --faults power-loss --traffic keys --skip-fsync */wal/*");
+
+        assertThat(result.exitCode()).as(result.toString()).isEqualTo(1);
+        assertThat(directory.resolve("report.txt")).content().contains("fault power-loss", "VIOLATION: ");
+        assertThat(directory.resolve("events.log")).content().contains("power is off on [m1]");
+        assertThat(directory.resolve("history.log")).content().contains("KV_PUT");
+        assertThat(directory.resolve("m1.log")).content().contains("ready to serve client requests");
+        assertThat(directory.resolve("m1.img")).exists();
+    }
+
+    @Test
+    void rejectsFaultThatIsImpossible() {
+        CommandResult result = torture("--members 1 --faults kill,flipped-bytes");
+
+        assertThat(result.exitCode()).isEqualTo(2);
+        assertThat(result.errors()).isEqualTo("quoin torture: the fault flipped-bytes needs 3 or 5 members\n");
+        assertThat(directory).isEmptyDirectory();
+    }
+
+    private CommandResult torture(String arguments) {
+        Path home = ServerProgram.underTest().executable().getParent().getParent();
+        List<String> words = new ArrayList<>(List.of(
+                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                "-XX:TieredStopAtLevel=1",
+                "-cp",
+                System.getProperty("java.class.path"),
+                Torture.class.getName(),
+                "--distribution=" + home,
+                "--directory=" + directory));
+        words.addAll(List.of(arguments.split(" ")));
+        CommandResult result = new Command(words).run("", TIMEOUT);
+        System.out.println(result.text());
+        return result;
+    }
+}
