@@ -62,7 +62,7 @@ final class Run {
         Traffic traffic = new Traffic(cluster, journal);
         Health health = traffic.health(options.availability);
         try (traffic) {
-            health.requireAvailable(cluster.members(), false, "after the first start");
+            health.requireStarted();
             journal.event("the cluster is ready");
             long end = journal.now() + options.duration.toNanos();
             Nemesis nemesis = new Nemesis(cluster, health, journal, plan.faults(), seed.split());

@@ -66,6 +66,7 @@ class TortureIT {
                 "-cp",
                 System.getProperty("java.class.path"),
                 Torture.class.getName(),
+                "--availability=3m",
                 "--distribution=" + home,
                 "--directory=" + directory));
         words.addAll(List.of(arguments.split(" ")));

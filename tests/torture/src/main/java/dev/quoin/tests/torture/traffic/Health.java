@@ -9,6 +9,7 @@ import dev.quoin.tests.torture.cluster.Cluster;
 import dev.quoin.tests.torture.cluster.Journal;
 import dev.quoin.tests.torture.cluster.Member;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -27,6 +28,7 @@ public final class Health {
     private static final int PROBES = 6;
 
     private static final int PROBE_BYTES = 32 << 10;
+    private static final Duration START_BOUND = Duration.ofMinutes(5);
     private static final Duration POLL_INTERVAL = Duration.ofMillis(50);
     private static final Duration RETRY_INTERVAL = Duration.ofMillis(250);
 
@@ -42,6 +44,11 @@ public final class Health {
         this.bound = bound;
     }
 
+    /** Requires that the new cluster becomes available. All members start at once, so this has its own time bound. */
+    public void requireStarted() {
+        new Health(cluster, judge, journal, START_BOUND).probeAll(cluster.members(), false, "after the first start");
+    }
+
     /**
      * Requires that each of the members serves writes and linearizable reads.
      *
@@ -49,17 +56,7 @@ public final class Health {
      */
     public void requireAvailable(List<Member> members, boolean diskIsFull, String situation) {
         long start = journal.now();
-        AtomicReference<String> lastError = new AtomicReference<>("none");
-        List<CompletableFuture<Void>> probes = members.stream()
-                .map(member -> journal.fork("probe " + member, () -> retry(() -> probe(member, diskIsFull), lastError)))
-                .toList();
-        for (int i = 0; i < members.size(); i++) {
-            Member member = members.get(i);
-            await(
-                    probes.get(i)::isDone,
-                    start + bound.toNanos(),
-                    () -> member + " is unavailable " + situation + "; last error: " + lastError.get());
-        }
+        probeAll(members, diskIsFull, situation);
         journal.count("availability checks", members.size());
         journal.maximum("longest availability check, ms", (journal.now() - start) / 1_000_000);
     }
@@ -95,6 +92,21 @@ public final class Health {
     /** Waits for a condition that needs the given number of steps. Each step may take as long as the bound. */
     public void require(BooleanSupplier condition, int steps, Supplier<String> violation) {
         await(condition, journal.now() + steps * bound.toNanos(), violation);
+    }
+
+    private void probeAll(List<Member> members, boolean diskIsFull, String situation) {
+        long deadline = journal.now() + bound.toNanos();
+        List<Runnable> waits = new ArrayList<>();
+        for (Member member : members) {
+            AtomicReference<String> lastError = new AtomicReference<>("none");
+            CompletableFuture<Void> probed =
+                    journal.fork("probe " + member, () -> retry(() -> probe(member, diskIsFull), lastError));
+            waits.add(() -> await(
+                    probed::isDone,
+                    deadline,
+                    () -> member + " is unavailable " + situation + "; last error: " + lastError.get()));
+        }
+        waits.forEach(Runnable::run);
     }
 
     private void await(BooleanSupplier condition, long deadline, Supplier<String> violation) {
