@@ -42,6 +42,8 @@
     <module>modules/log-folder</module>
     <module>modules/log-postgres</module>
     <module>modules/log-kafka</module>
+    <module>modules/archive-directory</module>
+    <module>modules/archive-s3</module>
     <module>modules/seal</module>
     <module>modules/backend-support</module>
     <module>modules/backend-rocksdb</module>
@@ -115,6 +117,7 @@
     <postgresql.version>42.7.15</postgresql.version>
     <checker-qual.version>3.37.0</checker-qual.version>
     <kafka.version>4.4.0</kafka.version>
+    <aws-sdk.version>2.59.7</aws-sdk.version>
     <bcrypt.version>0.10.2</bcrypt.version>
     <jose-jwt.version>10.10</jose-jwt.version>
     <bouncycastle.version>1.87</bouncycastle.version>
@@ -223,6 +226,16 @@
       <dependency>
         <groupId>dev.quoin</groupId>
         <artifactId>quoin-log-kafka</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.quoin</groupId>
+        <artifactId>quoin-archive-directory</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.quoin</groupId>
+        <artifactId>quoin-archive-s3</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

@@ -3,6 +3,7 @@ module dev.quoin.api {
     requires static org.jspecify;
 
     exports dev.quoin.api;
+    exports dev.quoin.api.archive;
     exports dev.quoin.api.auth;
     exports dev.quoin.api.config;
     exports dev.quoin.api.consensus;

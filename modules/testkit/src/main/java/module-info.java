@@ -12,6 +12,7 @@ module dev.quoin.testkit {
     requires org.bouncycastle.provider;
     requires org.slf4j;
 
+    exports dev.quoin.testkit.archive;
     exports dev.quoin.testkit.auth;
     exports dev.quoin.testkit.cluster;
     exports dev.quoin.testkit.consensus;

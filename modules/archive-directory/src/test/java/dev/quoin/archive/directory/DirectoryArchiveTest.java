@@ -1,0 +1,35 @@
+package dev.quoin.archive.directory;
+
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.quoin.api.archive.ArchiveProvider;
+import dev.quoin.api.config.ConfigSpec;
+import dev.quoin.testkit.archive.ArchiveConformance;
+import java.net.URI;
+import java.nio.file.Path;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class DirectoryArchiveTest extends ArchiveConformance {
+    @TempDir
+    Path directory;
+
+    @Override
+    protected ArchiveProvider provider() {
+        return new DirectoryArchiveProvider();
+    }
+
+    @Override
+    protected URI newArchive() {
+        return directory.resolve("archive").toUri();
+    }
+
+    @Test
+    void rejectsARelativePath() {
+        assertThatThrownBy(() -> provider()
+                        .open(URI.create("file://backups/a"), ConfigSpec.none().read(Map.of())))
+                .hasMessageContaining("file://backups/a")
+                .hasMessageContaining("file:///PATH");
+    }
+}

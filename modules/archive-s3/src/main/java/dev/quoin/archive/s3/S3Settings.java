@@ -1,0 +1,122 @@
+package dev.quoin.archive.s3;
+
+import dev.quoin.api.config.ConfigException;
+import dev.quoin.api.config.ConfigValues;
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.URI;
+import java.net.URISyntaxException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.security.KeyStore;
+import java.security.cert.Certificate;
+import java.security.cert.CertificateFactory;
+import java.time.Duration;
+import java.util.Optional;
+import javax.net.ssl.TrustManager;
+import javax.net.ssl.TrustManagerFactory;
+import org.jspecify.annotations.Nullable;
+import software.amazon.awssdk.auth.credentials.AwsBasicCredentials;
+import software.amazon.awssdk.auth.credentials.StaticCredentialsProvider;
+import software.amazon.awssdk.core.checksums.RequestChecksumCalculation;
+import software.amazon.awssdk.core.checksums.ResponseChecksumValidation;
+import software.amazon.awssdk.http.urlconnection.UrlConnectionHttpClient;
+import software.amazon.awssdk.regions.Region;
+import software.amazon.awssdk.retries.api.BackoffStrategy;
+import software.amazon.awssdk.services.s3.S3Client;
+import software.amazon.awssdk.services.s3.S3ClientBuilder;
+
+/** The validated settings, from which a client is built. */
+final class S3Settings {
+    /**
+     * The JDK keeps 5 idle connections, and some servers close a connection without notice after a failed conditional
+     * write. A request may therefore fail on each of them before it gets a new one.
+     */
+    private static final int ATTEMPTS = 8;
+
+    private final ConfigValues config;
+    private final @Nullable URI endpoint;
+    private final TrustManager @Nullable [] trust;
+
+    S3Settings(ConfigValues config) {
+        this.config = config;
+        this.endpoint =
+                config.optionalText("endpoint").map(S3Settings::endpoint).orElse(null);
+        this.trust = config.optionalText("ca-file").map(S3Settings::trust).orElse(null);
+        if (config.isGiven("access-key-id") != config.isGiven("secret-access-key")) {
+            throw new ConfigException("--s3-access-key-id and --s3-secret-access-key must be given together");
+        }
+    }
+
+    private static URI endpoint(String text) {
+        try {
+            URI url = new URI(text);
+            if (url.getHost() != null && url.getUserInfo() == null && text.matches("https?://.*")) {
+                return url;
+            }
+        } catch (URISyntaxException e) {
+            // Reported below.
+        }
+        // The value is not repeated, because it may contain a password.
+        throw new ConfigException(
+                "invalid value for --s3-endpoint: expected https://HOST[:PORT] or http://HOST[:PORT]");
+    }
+
+    private static TrustManager[] trust(String file) {
+        try (InputStream pem = Files.newInputStream(Path.of(file))) {
+            KeyStore authorities = KeyStore.getInstance(KeyStore.getDefaultType());
+            authorities.load(null, null);
+            for (Certificate each : CertificateFactory.getInstance("X.509").generateCertificates(pem)) {
+                authorities.setCertificateEntry("ca" + authorities.size(), each);
+            }
+            if (authorities.size() == 0) {
+                throw new ConfigException("--s3-ca-file " + file + " contains no certificate");
+            }
+            TrustManagerFactory factory = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
+            factory.init(authorities);
+            return factory.getTrustManagers();
+        } catch (IOException | GeneralSecurityException e) {
+            throw new ConfigException("cannot read --s3-ca-file " + file + ": " + e);
+        }
+    }
+
+    /** Builds a client. Loading the SDK's classes takes about 1 s. */
+    S3Client client() {
+        Duration timeout = config.duration("timeout");
+        UrlConnectionHttpClient.Builder http = UrlConnectionHttpClient.builder()
+                .connectionTimeout(timeout.dividedBy(3))
+                .socketTimeout(timeout);
+        TrustManager[] authorities = trust;
+        if (authorities != null) {
+            http.tlsTrustManagersProvider(() -> authorities);
+        }
+        // Many S3-compatible servers reject the SDK's optional checksums and chunked encoding. Every object has its
+        // own checksum.
+        S3ClientBuilder client = S3Client.builder()
+                .httpClientBuilder(http)
+                .region(Region.of(region()))
+                .forcePathStyle(config.flag("path-style"))
+                .serviceConfiguration(service -> service.chunkedEncodingEnabled(false))
+                .requestChecksumCalculation(RequestChecksumCalculation.WHEN_REQUIRED)
+                .responseChecksumValidation(ResponseChecksumValidation.WHEN_REQUIRED)
+                .overrideConfiguration(calls -> calls.apiCallTimeout(timeout)
+                        .retryStrategy(retries -> retries.maxAttempts(ATTEMPTS)
+                                .backoffStrategy(BackoffStrategy.exponentialDelay(
+                                        Duration.ofMillis(20), Duration.ofMillis(500)))));
+        if (endpoint != null) {
+            client.endpointOverride(endpoint);
+        }
+        if (config.isGiven("access-key-id")) {
+            client.credentialsProvider(StaticCredentialsProvider.create(
+                    AwsBasicCredentials.create(config.text("access-key-id"), config.text("secret-access-key"))));
+        }
+        return client.build();
+    }
+
+    private String region() {
+        return config.optionalText("region")
+                .or(() -> Optional.ofNullable(System.getenv("AWS_REGION")))
+                .orElse("us-east-1");
+    }
+}
