@@ -11,6 +11,9 @@ module dev.quoin.core {
     requires org.jctools.core;
     requires org.slf4j;
 
+    exports dev.quoin.core.archive;
+    exports dev.quoin.core.archive.restore;
+    exports dev.quoin.core.archive.upload;
     exports dev.quoin.core.audit;
     exports dev.quoin.core.backup;
     exports dev.quoin.core.caller;

@@ -53,6 +53,7 @@ public final class Applier implements StateMachine {
     private final ApplyListener listener;
     private final ApplyTimes times;
     private final Recorder recorder;
+    private final CommandTap tap;
     private final HeapBudget responses;
     private final StoreTxn.Listener onLargeRequest = this::firstPartCommitted;
     private long term;
@@ -74,9 +75,11 @@ public final class Applier implements StateMachine {
             ApplyListener listener,
             ApplyTimes times,
             Recorder recorder,
+            CommandTap tap,
             long responseBytes) {
         this.responses = new HeapBudget(responseBytes);
         this.recorder = recorder;
+        this.tap = tap;
         this.backend = backend;
         this.store = store;
         this.operations = operations;
@@ -190,6 +193,7 @@ public final class Applier implements StateMachine {
             recorder.applied(entry.index(), envelope.operation(), command, txn.revision(), outcome);
         }
         txn.endRequest();
+        tap.applied(entry.index(), command, txn.revision());
         times.applied(entry, envelope.operation(), outcome.error() == null);
         byte[] mark = envelope.mark();
         if (mark != null) {
@@ -295,6 +299,8 @@ public final class Applier implements StateMachine {
     }
 
     private void replace(Runnable swap) {
+        // Tell the tap first, so that no reader of the new state can believe that the tap saw all of its commands.
+        tap.stateReplaced();
         store.replace(swap);
         term = store.appliedTerm();
         operations.stateReplaced();

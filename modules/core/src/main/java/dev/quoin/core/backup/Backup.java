@@ -30,7 +30,11 @@ public final class Backup implements AutoCloseable {
 
     /** Starts a backup of the committed state. Scans the whole store once, so it must not run on an event loop. */
     public static Backup of(Store store) {
-        Store.Pinned pinned = store.pin();
+        return of(store.pin());
+    }
+
+    /** Starts a backup of a view, and takes ownership of the view. */
+    public static Backup of(Store.Pinned pinned) {
         StoreView view = pinned.view();
         try {
             EtcdView.Position position = new EtcdView.Position(pinned.appliedIndex(), view.term());
@@ -76,7 +80,8 @@ public final class Backup implements AutoCloseable {
         return chunk;
     }
 
-    static MessageDigest sha256() {
+    /** Returns a new SHA-256 digest. */
+    public static MessageDigest sha256() {
         try {
             return MessageDigest.getInstance("SHA-256");
         } catch (NoSuchAlgorithmException e) {

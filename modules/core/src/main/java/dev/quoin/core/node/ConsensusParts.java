@@ -7,7 +7,12 @@ import dev.quoin.api.host.Agent;
 import dev.quoin.api.host.Host;
 import dev.quoin.core.apply.Applier;
 import dev.quoin.core.apply.ApplyTimes;
+import dev.quoin.core.apply.CommandTap;
 import dev.quoin.core.apply.Operations;
+import dev.quoin.core.archive.upload.BackupOptions;
+import dev.quoin.core.archive.upload.BackupSource;
+import dev.quoin.core.archive.upload.CommandBuffer;
+import dev.quoin.core.archive.upload.ContinuousBackup;
 import dev.quoin.core.auth.change.AuthOperations;
 import dev.quoin.core.cluster.AlarmRaiser;
 import dev.quoin.core.cluster.MemberChanges;
@@ -37,6 +42,7 @@ import dev.quoin.core.version.VersionGauge;
 import dev.quoin.core.version.VersionMonitor;
 import dev.quoin.protocol.error.EtcdError;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /** The second stage of assembly: the state machine, the consensus engine, the proposer and the background tasks. */
 final class ConsensusParts {
@@ -64,6 +70,7 @@ final class ConsensusParts {
     final CorruptionCheck corruption;
     final AutoCompactor autoCompactor;
     final DirectoryIdGuard directoryIdGuard;
+    private final @Nullable ContinuousBackup backup;
 
     ConsensusParts(
             NodeConfig config,
@@ -85,6 +92,9 @@ final class ConsensusParts {
         events.updatePeers();
         LeaseWrites leases = new LeaseWrites(storage.lessor, options.leases().minSeconds());
         recorder = new Recorder(host.clock());
+        BackupOptions archive = environment.backup();
+        CommandBuffer commands =
+                archive == null ? null : parts.add(new CommandBuffer(host.clock(), archive.bufferBytes()));
         machine = new Applier(
                 storage.backend,
                 storage.store,
@@ -102,6 +112,7 @@ final class ConsensusParts {
                 events,
                 new ApplyTimes(host, options.metering().slowApply(), environment.tracing()),
                 recorder,
+                commands == null ? CommandTap.NONE : commands,
                 options.requests().heapBytes());
 
         parts.add(() -> pending.failAll(EtcdError.STOPPED));
@@ -156,6 +167,17 @@ final class ConsensusParts {
         MembersRpc.respond(peers, storage.store, storage.headers.message(0));
         VersionRpc.respond(peers, storage.store, config.member().apiVersion());
         storage.hashes.respond(peers);
+        backup = archive == null || commands == null
+                ? null
+                : parts.add(new ContinuousBackup(
+                        archive,
+                        new BackupSource(
+                                config.member().identity().clusterId(),
+                                storage.store,
+                                commands,
+                                consensus,
+                                options.leases().minSeconds(),
+                                housekeeping)));
     }
 
     void start() {
@@ -165,5 +187,8 @@ final class ConsensusParts {
         versions.start();
         corruption.start();
         autoCompactor.start();
+        if (backup != null) {
+            backup.start();
+        }
     }
 }

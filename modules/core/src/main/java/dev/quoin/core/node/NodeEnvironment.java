@@ -2,6 +2,7 @@ package dev.quoin.core.node;
 
 import dev.quoin.api.host.Host;
 import dev.quoin.api.trace.Tracing;
+import dev.quoin.core.archive.upload.BackupOptions;
 import dev.quoin.core.audit.AuditHook;
 import dev.quoin.core.cluster.KnownMember;
 import dev.quoin.core.peer.PeerHub;
@@ -18,6 +19,7 @@ import org.jspecify.annotations.Nullable;
  * @param known other members that are not in the stored member list yet
  * @param audit receives every client request and its outcome
  * @param tracing traces individual requests; null disables tracing
+ * @param backup the archive and options of continuous backup; null disables it
  */
 public record NodeEnvironment(
         Host host,
@@ -25,7 +27,19 @@ public record NodeEnvironment(
         PeerHub peers,
         List<KnownMember> known,
         AuditHook audit,
-        @Nullable Tracing tracing) {
+        @Nullable Tracing tracing,
+        @Nullable BackupOptions backup) {
+    /** Creates an environment without continuous backup. */
+    public NodeEnvironment(
+            Host host,
+            BackendHome home,
+            PeerHub peers,
+            List<KnownMember> known,
+            AuditHook audit,
+            @Nullable Tracing tracing) {
+        this(host, home, peers, known, audit, tracing, null);
+    }
+
     /** Creates an environment without auditing or tracing. */
     public NodeEnvironment(Host host, BackendHome home, PeerHub peers, List<KnownMember> known) {
         this(host, home, peers, known, AuditHook.NONE, null);

@@ -28,6 +28,14 @@ public final class RevisionBump {
         return found == null ? NONE : found.getLong(found.position());
     }
 
+    /** Raises the revision of a store that is not open, and marks all of its history as compacted. */
+    public static void add(WriteTxn txn, long amount) {
+        long revision = Math.addExact(StoreMeta.REVISION.read(txn, Store.FIRST_REVISION), amount);
+        StoreMeta.REVISION.write(txn, revision);
+        StoreMeta.COMPACTED.write(txn, revision);
+        write(txn, revision);
+    }
+
     /** Stores the revision. */
     public static void write(WriteTxn txn, long revision) {
         txn.put(Tables.META, ROW, Keys.ofLong(revision));

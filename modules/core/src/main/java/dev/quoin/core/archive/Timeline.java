@@ -1,0 +1,190 @@
+package dev.quoin.core.archive;
+
+import java.io.DataOutputStream;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Locale;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * The objects of one unbroken history of one cluster. Segments are numbered from 0 without gaps. They are spread over
+ * three levels of directories, so that no listing has more than 1,000 names. Thread-safe.
+ */
+public final class Timeline {
+    private static final DateTimeFormatter TIME =
+            DateTimeFormatter.ofPattern("uuuuMMdd'T'HHmmss'Z'", Locale.ROOT).withZone(ZoneOffset.UTC);
+    private static final Pattern NAME = Pattern.compile("[0-9]{8}T[0-9]{6}Z-[0-9a-f]{16}-[0-9a-f]{8}");
+    private static final Pattern NUMBER = Pattern.compile("([0-9]{3,6})(\\.gz)?");
+    private static final String HEAD = "head.gz";
+    private static final int FAN_OUT = 1000;
+    private static final int LEVELS = 3;
+
+    private final ObjectStore objects;
+    private final String name;
+
+    private Timeline(ObjectStore objects, String name) {
+        this.objects = objects;
+        this.name = name;
+    }
+
+    /** Names a new timeline. It exists once its first segment is created. */
+    public static Timeline next(ObjectStore objects, long time, long clusterId, int random) {
+        HexFormat hex = HexFormat.of();
+        return new Timeline(
+                objects,
+                TIME.format(Instant.ofEpochMilli(time)) + "-" + hex.toHexDigits(clusterId) + "-"
+                        + hex.toHexDigits(random));
+    }
+
+    /** Returns the timelines of an archive, ordered by the second in which they were started. */
+    public static List<Timeline> all(ObjectStore objects) throws IOException {
+        return objects.list("").stream()
+                .filter(NAME.asMatchPredicate())
+                .map(name -> new Timeline(objects, name))
+                .toList();
+    }
+
+    /** Returns the name of the timeline's directory. */
+    public String name() {
+        return name;
+    }
+
+    /** Returns the ID of the cluster that wrote the timeline. */
+    public long clusterId() {
+        return HexFormat.fromHexDigitsToLong(name.split("-")[1]);
+    }
+
+    /** Returns the time at which the timeline was started, rounded down to a second. */
+    public long started() {
+        return TIME.parse(name.split("-")[0], Instant::from).toEpochMilli();
+    }
+
+    /** Returns the object name of a segment. */
+    public String segmentName(long number) {
+        return String.format(
+                Locale.ROOT,
+                "%s/log/%06d/%03d/%03d.gz",
+                name,
+                number / FAN_OUT / FAN_OUT,
+                number / FAN_OUT % FAN_OUT,
+                number % FAN_OUT);
+    }
+
+    /** Creates a segment. Returns false if the number is taken. */
+    public boolean create(long number, Segment segment) throws IOException {
+        return objects.create(segmentName(number), segment::writeTo);
+    }
+
+    /** Reads a segment. */
+    public Segment segment(long number) throws IOException {
+        return Segment.decode(segmentName(number), objects.read(segmentName(number)));
+    }
+
+    /** Returns the number of the last segment that exists, or -1. */
+    public long lastExisting() throws IOException {
+        List<Long> numbers = edge(name + "/log", 0, LEVELS, true);
+        return numbers.isEmpty() ? -1 : numbers.getFirst();
+    }
+
+    /** Returns the numbers of the oldest segments that exist, in ascending order. There are at most 1,000. */
+    public List<Long> oldest() throws IOException {
+        return edge(name + "/log", 0, LEVELS, false);
+    }
+
+    /** Returns the segment numbers in the first or last directory that has any. */
+    private List<Long> edge(String directory, long prefix, int levels, boolean last) throws IOException {
+        List<String> children = objects.list(directory);
+        List<Long> numbers = new ArrayList<>();
+        for (String child : last ? children.reversed() : children) {
+            Matcher digits = NUMBER.matcher(child);
+            if (digits.matches()) {
+                long number = prefix * FAN_OUT + Long.parseLong(digits.group(1));
+                if (levels == 1) {
+                    numbers.add(number);
+                } else if (numbers.isEmpty()) {
+                    numbers.addAll(edge(directory + "/" + child, number, levels - 1, last));
+                }
+            }
+        }
+        return numbers;
+    }
+
+    /** Records that a segment exists. Without this record, the loss of the last segments could not be detected. */
+    public void recordHead(long number) throws IOException {
+        objects.write(headName(), out -> new DataOutputStream(out).writeLong(number));
+    }
+
+    /** Returns the segment number that {@link #recordHead} recorded, or -1 if there is no record. */
+    public long recordedHead() throws IOException {
+        return objects.list(name).contains(HEAD) ? fixed(headName(), Long.BYTES).getLong() : -1;
+    }
+
+    /** Returns the name of the object that {@link #recordHead} writes. */
+    public String headName() {
+        return name + "/" + HEAD;
+    }
+
+    private ByteBuffer fixed(String object, int size) throws IOException {
+        ByteBuffer content = objects.read(object);
+        if (content.remaining() != size) {
+            throw new DamagedObjectException(object, "has " + content.remaining() + " bytes, expected " + size);
+        }
+        return content;
+    }
+
+    /** Returns the bases, oldest first. */
+    public List<Checkpoint> bases() throws IOException {
+        return checkpoints("/bases");
+    }
+
+    /** Returns true if a base and all earlier ones no longer exist, as after retention has deleted them. */
+    public boolean startsAfter(Checkpoint base) throws IOException {
+        return bases().stream().allMatch(other -> other.segment() > base.segment());
+    }
+
+    /** Returns the object name of a base. */
+    public String baseName(Checkpoint base) {
+        return name + "/bases/" + base.fileName();
+    }
+
+    /** Returns the positions of the recorded hashes, oldest first. */
+    public List<Checkpoint> hashes() throws IOException {
+        return checkpoints("/hashes");
+    }
+
+    /** Returns the object name of a hash. */
+    public String hashName(Checkpoint at) {
+        return name + "/hashes/" + at.fileName();
+    }
+
+    /** Reads a recorded hash. */
+    public StateHash hash(Checkpoint at) throws IOException {
+        ByteBuffer content = fixed(hashName(at), 3 * Integer.BYTES);
+        return new StateHash(content.getInt(), content.getInt(), content.getInt());
+    }
+
+    /** Records a hash. */
+    public void recordHash(Checkpoint at, StateHash hash) throws IOException {
+        objects.write(hashName(at), target -> {
+            DataOutputStream out = new DataOutputStream(target);
+            out.writeInt(hash.keys());
+            out.writeInt(hash.leases());
+            out.writeInt(hash.auth());
+        });
+    }
+
+    private List<Checkpoint> checkpoints(String directory) throws IOException {
+        return objects.list(name + directory).stream()
+                .flatMap(file -> Checkpoint.parse(file).stream())
+                .sorted(Comparator.comparingLong(Checkpoint::segment))
+                .toList();
+    }
+}

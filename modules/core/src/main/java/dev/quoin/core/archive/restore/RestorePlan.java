@@ -1,0 +1,166 @@
+package dev.quoin.core.archive.restore;
+
+import static java.nio.charset.StandardCharsets.US_ASCII;
+
+import dev.quoin.core.archive.Checkpoint;
+import dev.quoin.core.archive.CommandCursor;
+import dev.quoin.core.archive.DamagedObjectException;
+import dev.quoin.core.archive.Point;
+import dev.quoin.core.archive.Segment;
+import dev.quoin.core.archive.Timeline;
+import dev.quoin.core.backup.Backup;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.stream.Collectors;
+
+/**
+ * A target that is resolved to an exact point. Resolving never falls back to an earlier point.
+ *
+ * @param bases the bases from which the point can be reached, newest first
+ * @param lastSegment the last segment that is needed
+ * @param warnings facts that the operator should know before relying on the point
+ */
+public record RestorePlan(
+        Timeline timeline, Point point, List<Checkpoint> bases, long lastSegment, List<String> warnings) {
+    /**
+     * Resolves a target.
+     *
+     * @param ranges the timelines to choose from
+     * @throws IOException if no timeline or more than one has the target, or if a needed object is damaged
+     */
+    public static RestorePlan of(List<TimelineRange> ranges, Target target) throws IOException {
+        if (ranges.isEmpty()) {
+            throw new IOException("the archive holds no backup");
+        }
+        if (target.kind() == Target.Kind.LATEST) {
+            return latest(ranges);
+        }
+        List<TimelineRange> matches = ranges.stream()
+                .filter(range -> !range.bases().isEmpty()
+                        && target.compare(range.start()) <= 0
+                        && target.compare(range.end()) >= 0)
+                .toList();
+        if (matches.isEmpty()) {
+            throw new IOException(target + " is not in the archive, which has:" + describe(ranges));
+        }
+        if (matches.size() > 1) {
+            throw new IOException(target + " is in several timelines; choose one with --timeline:" + describe(matches));
+        }
+        return within(matches.getFirst(), target);
+    }
+
+    private static RestorePlan latest(List<TimelineRange> ranges) throws IOException {
+        List<String> warnings = new ArrayList<>();
+        List<TimelineRange> newestFirst = ranges.stream()
+                .sorted(Comparator.comparingLong(range -> -range.end().time()))
+                .toList();
+        for (TimelineRange range : newestFirst) {
+            if (range.damage() != null || range.bases().isEmpty() && range.missingBase() != null) {
+                throw new IOException(
+                        range.problem() + "; to restore an earlier point, name it explicitly:" + describe(ranges));
+            }
+            if (range.bases().isEmpty()) {
+                warnings.add("timeline " + range.timeline().name() + " is newer, but has no complete base");
+                continue;
+            }
+            requireNoOverlap(range, ranges);
+            ranges.stream()
+                    .filter(other -> other.end().revision() > range.end().revision()
+                            && !other.bases().isEmpty())
+                    .forEach(other -> warnings.add(
+                            "the older timeline " + other.timeline().name() + " reaches a higher revision, "
+                                    + other.end().revision()));
+            return new RestorePlan(
+                    range.timeline(), range.end(), range.bases().reversed(), range.lastSegment(), warnings);
+        }
+        throw new IOException("the archive has no complete base:" + describe(ranges));
+    }
+
+    private static void requireNoOverlap(TimelineRange newest, List<TimelineRange> ranges) throws IOException {
+        List<TimelineRange> concurrent = ranges.stream()
+                .filter(range -> range == newest
+                        || !range.bases().isEmpty()
+                                && range.end().time() > newest.start().time())
+                .toList();
+        if (concurrent.size() > 1) {
+            throw new IOException("several timelines were written at the same time; choose one with --timeline:"
+                    + describe(concurrent));
+        }
+    }
+
+    private static RestorePlan within(TimelineRange range, Target target) throws IOException {
+        // A base that has the wanted revision may also have later commands, such as the deletion of a user.
+        int limit = target.kind() == Target.Kind.REVISION ? -1 : 0;
+        List<Checkpoint> bases = range.bases().reversed().stream()
+                .filter(base -> target.compare(base.point()) <= limit)
+                .toList();
+        if (bases.isEmpty()) {
+            bases = List.of(range.bases().getFirst());
+        }
+        Checkpoint base = bases.getFirst();
+        if (target.compare(base.point()) == 0) {
+            return new RestorePlan(range.timeline(), base.point(), bases, range.lastSegment(), List.of());
+        }
+        long number = search(range.timeline(), base.segment(), range.lastSegment(), target);
+        Segment segment = range.timeline().segment(number);
+        Point point = segment.start();
+        for (CommandCursor cursor = segment.commands(); cursor.next() && target.compare(cursor.point()) <= 0; ) {
+            point = cursor.point();
+            if (target.kind() == Target.Kind.REVISION && target.compare(point) == 0) {
+                break;
+            }
+        }
+        point = point.orLater(base.point());
+        if (target.kind() == Target.Kind.INDEX) {
+            point = new Point(target.value(), point.revision(), point.time());
+        }
+        return new RestorePlan(range.timeline(), point, bases, number, List.of());
+    }
+
+    /**
+     * Returns the first segment that reaches the target. A damaged segment counts as reaching it. The result is then
+     * damaged only if the restore needs a damaged segment.
+     */
+    private static long search(Timeline timeline, long first, long last, Target target) throws IOException {
+        long low = first;
+        long high = last;
+        while (low < high) {
+            long middle = (low + high) >>> 1;
+            if (endsBefore(timeline, middle, target)) {
+                low = middle + 1;
+            } else {
+                high = middle;
+            }
+        }
+        return low;
+    }
+
+    private static boolean endsBefore(Timeline timeline, long number, Target target) throws IOException {
+        try {
+            return target.compare(timeline.segment(number).end()) < 0;
+        } catch (DamagedObjectException e) {
+            return false;
+        }
+    }
+
+    private static String describe(List<TimelineRange> ranges) {
+        return ranges.stream()
+                .map(range -> "\n  " + range.timeline().name() + ": "
+                        + (range.bases().isEmpty() ? "no base" : range.start() + " to " + range.end())
+                        + (range.problem() == null ? "" : "; " + range.problem()))
+                .collect(Collectors.joining());
+    }
+
+    /**
+     * Derives the ID of a cluster that is restored to this point. Members that were restored to different points get
+     * different cluster IDs, so they reject each other instead of diverging silently.
+     */
+    public long clusterId(long usualId, long bumpRevision) {
+        String identity = usualId + " " + timeline.name() + " " + point.index() + " " + bumpRevision;
+        return ByteBuffer.wrap(Backup.sha256().digest(identity.getBytes(US_ASCII)))
+                .getLong();
+    }
+}

@@ -1,0 +1,56 @@
+package dev.quoin.core.archive.upload;
+
+import dev.quoin.api.host.Meters;
+import dev.quoin.core.archive.Checkpoint;
+import dev.quoin.core.archive.Point;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+/** The metrics of continuous backup. They describe what this member has uploaded itself. */
+final class BackupMeters {
+    private static final double MILLIS_PER_SECOND = 1000;
+
+    private final Meters.Gauge restorableTime;
+    private final Meters.Gauge restorableRevision;
+    private final Meters.Gauge baseTime;
+    private final Meters.Counter gaps;
+
+    BackupMeters(BackupOptions options, Supplier<Optional<TimelineWriter>> writer) {
+        Meters meters = options.host().meters();
+        restorableTime = meters.gauge(
+                "quoin_backup_restorable_timestamp_seconds",
+                "The time of the newest restorable point that this member uploaded, or 0.");
+        restorableRevision = meters.gauge(
+                "quoin_backup_restorable_revision",
+                "The revision of the newest restorable point that this member uploaded, or 0.");
+        baseTime = meters.gauge(
+                "quoin_backup_base_timestamp_seconds", "The time of the newest base that this member knows, or 0.");
+        gaps = meters.counter(
+                "quoin_backup_gaps_total", "The number of times that this member could not continue a timeline.");
+        meters.gauge(
+                "quoin_backup_uploader",
+                "1 if this member is writing to the archive, otherwise 0.",
+                () -> writer.get().isPresent() ? 1 : 0);
+        meters.gauge(
+                "quoin_backup_pending_bytes",
+                "The size of the commands that the uploader has not uploaded yet.",
+                () -> writer.get().map(TimelineWriter::pendingBytes).orElse(0L).doubleValue());
+        meters.counter("quoin_backup_uploaded_bytes_total", "The number of bytes sent to the archive.", () ->
+                (double) options.objects().writtenBytes());
+    }
+
+    void timelineStarted(boolean afterGap) {
+        gaps.add(afterGap ? 1 : 0);
+    }
+
+    /** Records an upload. Nothing in a timeline is restorable until the timeline has a base. */
+    void uploaded(TimelineWriter writer) {
+        Checkpoint base = writer.base();
+        if (base != null) {
+            Point end = writer.previous().end().orLater(base.point());
+            restorableRevision.set((double) end.revision());
+            restorableTime.set(end.time() / MILLIS_PER_SECOND);
+            baseTime.set(base.point().time() / MILLIS_PER_SECOND);
+        }
+    }
+}

@@ -1,0 +1,108 @@
+package dev.quoin.core.archive.upload;
+
+import dev.quoin.core.archive.Checkpoint;
+import dev.quoin.core.archive.ObjectStore;
+import dev.quoin.core.archive.Timeline;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * Deletes the objects that no point after a cutoff needs. Bases go first and segments last, so an interrupted run never
+ * leaves a base without its segments. Timelines of other cluster IDs are never touched.
+ */
+final class Retention {
+    /** The limit for one run, so that a base never waits long for the thread. */
+    private static final int MAX_DELETIONS = 200;
+
+    private final ObjectStore objects;
+    private final long cutoff;
+    private int deletions;
+
+    private Retention(ObjectStore objects, long cutoff) {
+        this.objects = objects;
+        this.cutoff = cutoff;
+    }
+
+    /** Deletes some objects that have expired at a time. Returns true if there may be more. */
+    static boolean run(BackupOptions options, Timeline current, long now) throws IOException {
+        List<Timeline> newestFirst = Timeline.all(options.objects()).reversed().stream()
+                .filter(timeline -> timeline.clusterId() == current.clusterId())
+                .toList();
+        // A clock that jumps ahead would expire the whole history at once. Counting bases does not depend on the clock.
+        long byCount = baseTime(newestFirst, options.retention().dividedBy(options.baseInterval()));
+        Retention retention = new Retention(
+                options.objects(), Math.min(now - options.retention().toMillis(), byCount));
+        retention.expire(newestFirst, current);
+        return retention.deletions == MAX_DELETIONS;
+    }
+
+    /** Returns the time of the base that has a number of newer bases, or {@code Long.MIN_VALUE} if there is none. */
+    private static long baseTime(List<Timeline> newestFirst, long newer) throws IOException {
+        long seen = 0;
+        for (Timeline timeline : newestFirst) {
+            for (Checkpoint base : timeline.bases().reversed()) {
+                if (seen++ == newer) {
+                    return base.point().time();
+                }
+            }
+        }
+        return Long.MIN_VALUE;
+    }
+
+    private void expire(List<Timeline> newestFirst, Timeline current) throws IOException {
+        long newestOldBase = Long.MIN_VALUE;
+        for (Timeline timeline : newestFirst) {
+            if (timeline.started() > cutoff) {
+                continue;
+            }
+            // An ended timeline holds the state at the cutoff, until a base between its end and the cutoff exists.
+            if (timeline.started() <= newestOldBase
+                    && !timeline.name().equals(current.name())
+                    && endsBefore(timeline, newestOldBase)) {
+                deleteBefore(timeline, Long.MAX_VALUE);
+                continue;
+            }
+            List<Checkpoint> old = timeline.bases().stream()
+                    .filter(base -> base.point().time() <= cutoff)
+                    .toList();
+            if (!old.isEmpty()) {
+                deleteBefore(timeline, old.getLast().segment());
+                newestOldBase = Math.max(newestOldBase, old.getLast().point().time());
+            }
+        }
+    }
+
+    private static boolean endsBefore(Timeline timeline, long time) throws IOException {
+        TimelineWriter.Head head = TimelineWriter.Head.read(timeline);
+        return head != null && head.segment().end().time() < time;
+    }
+
+    private void deleteBefore(Timeline timeline, long segment) throws IOException {
+        List<String> names = new ArrayList<>();
+        if (segment == Long.MAX_VALUE) {
+            // The head goes first. Its absence tells readers that the bases are not missing by accident.
+            names.add(timeline.headName());
+        }
+        timeline.bases().stream()
+                .filter(base -> base.segment() < segment)
+                .map(timeline::baseName)
+                .forEach(names::add);
+        timeline.hashes().stream()
+                .filter(hash -> hash.segment() < segment)
+                .map(timeline::hashName)
+                .forEach(names::add);
+
+        timeline.oldest().stream()
+                .filter(number -> number < segment)
+                .map(timeline::segmentName)
+                .forEach(names::add);
+        for (String name : names) {
+            if (deletions == MAX_DELETIONS) {
+                return;
+            }
+            objects.delete(name);
+            deletions++;
+        }
+    }
+}

@@ -1,0 +1,107 @@
+package dev.quoin.core.node;
+
+import com.google.protobuf.ByteString;
+import com.google.protobuf.Message;
+import dev.quoin.api.archive.Archive;
+import dev.quoin.api.host.Sealing;
+import dev.quoin.api.storage.StorageBackend;
+import dev.quoin.api.storage.StorageBackendContext;
+import dev.quoin.core.archive.ObjectStore;
+import dev.quoin.core.archive.StateHash;
+import dev.quoin.core.archive.upload.BackupOptions;
+import dev.quoin.core.audit.AuditHook;
+import dev.quoin.core.fixture.SimulatedNode;
+import dev.quoin.core.peer.PeerHub;
+import dev.quoin.core.snapshot.BackendHome;
+import dev.quoin.core.store.Store;
+import dev.quoin.core.store.StoreView;
+import dev.quoin.protocol.method.EtcdMethods;
+import dev.quoin.protocol.rpc.PutRequest;
+import dev.quoin.testkit.host.SimHost;
+import dev.quoin.testkit.host.Simulation;
+import dev.quoin.testkit.sim.SimNetwork;
+import dev.quoin.testkit.storage.memory.MemoryBackendProvider;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+
+/** A single-member cluster with continuous backup, in virtual time. All instances have the same cluster ID. */
+final class BackupMember implements BackendHome {
+    static final Duration BASE_INTERVAL = Duration.ofMinutes(1);
+    static final Duration RETENTION = Duration.ofMinutes(3);
+    static final int BUFFER_BYTES = 64 << 10;
+
+    final SimHost host;
+    final StorageBackend backend = emptyBackend();
+    private final SimulatedNode node;
+    private ScriptedLog log;
+
+    BackupMember(Simulation simulation, String name, Archive archive) {
+        host = new SimHost(simulation, name);
+        long id = NodeFixture.IDENTITY.memberId();
+        BackupOptions options = new BackupOptions(
+                new ObjectStore(archive, Sealing.NONE),
+                host,
+                Duration.ofSeconds(1),
+                BASE_INTERVAL,
+                RETENTION,
+                BUFFER_BYTES);
+        PeerHub peers = new PeerHub(new SimNetwork(simulation).connect(id));
+        node = new SimulatedNode(
+                host,
+                new Node(
+                        NodeFixture.config(),
+                        new NodeEnvironment(host, this, peers, List.of(), AuditHook.NONE, null, options),
+                        machine -> log = new ScriptedLog(host, machine, id, NodeFixture.FOUNDERS.changes())));
+        node.awaitReady();
+    }
+
+    static StorageBackend emptyBackend() {
+        MemoryBackendProvider provider = new MemoryBackendProvider();
+        return provider.open(
+                provider.configSpec().read(Map.of()), new StorageBackendContext(Path.of("data"), Node.tables()));
+    }
+
+    @Override
+    public StorageBackend open() {
+        return backend;
+    }
+
+    @Override
+    public Staged stage() {
+        throw new UnsupportedOperationException("a single member receives no snapshots");
+    }
+
+    ScriptedLog log() {
+        return log;
+    }
+
+    void call(EtcdMethods method, Message request) {
+        node.call(method, request, Map.of()).response();
+    }
+
+    void put(String key, String value) {
+        call(
+                EtcdMethods.KV_PUT,
+                PutRequest.newBuilder()
+                        .setKey(ByteString.copyFromUtf8(key))
+                        .setValue(ByteString.copyFromUtf8(value))
+                        .build());
+    }
+
+    /** Puts one key per second, and then waits for the upload. */
+    void write(int seconds) {
+        for (int i = 0; i < seconds; i++) {
+            put(host.name() + i % 7, "value" + i);
+            host.simulation().runFor(Duration.ofSeconds(1));
+        }
+        host.simulation().runFor(Duration.ofSeconds(6));
+    }
+
+    static StateHash hash(StorageBackend backend) {
+        try (StoreView view = Store.open(backend).openView()) {
+            return StateHash.of(view, () -> false);
+        }
+    }
+}

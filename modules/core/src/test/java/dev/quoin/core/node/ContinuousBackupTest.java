@@ -1,0 +1,344 @@
+package dev.quoin.core.node;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.quoin.api.consensus.Priority;
+import dev.quoin.api.host.Sealing;
+import dev.quoin.api.storage.ReadView;
+import dev.quoin.api.storage.StorageBackend;
+import dev.quoin.core.archive.Checkpoint;
+import dev.quoin.core.archive.ObjectStore;
+import dev.quoin.core.archive.Point;
+import dev.quoin.core.archive.Segment;
+import dev.quoin.core.archive.StateHash;
+import dev.quoin.core.archive.restore.Replay;
+import dev.quoin.core.archive.restore.RestorePlan;
+import dev.quoin.core.archive.restore.Target;
+import dev.quoin.core.archive.restore.TimelineRange;
+import dev.quoin.core.backup.Backup;
+import dev.quoin.core.backup.EtcdFile;
+import dev.quoin.core.backup.Restored;
+import dev.quoin.core.cluster.ClusterTable;
+import dev.quoin.core.cluster.StateRules;
+import dev.quoin.protocol.internal.InternalRaftRequest;
+import dev.quoin.protocol.membership.ClusterVersionSetRequest;
+import dev.quoin.protocol.method.EtcdMethods;
+import dev.quoin.protocol.rpc.AuthRoleAddRequest;
+import dev.quoin.protocol.rpc.CompactionRequest;
+import dev.quoin.protocol.rpc.LeaseGrantRequest;
+import dev.quoin.testkit.archive.MemoryArchive;
+import dev.quoin.testkit.host.SimHost;
+import dev.quoin.testkit.host.Simulation;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Runs whole members against an archive in memory, and restores what they uploaded. */
+class ContinuousBackupTest {
+    @TempDir
+    Path directory;
+
+    private final Simulation simulation = new Simulation(1);
+    private final FaultyArchive archive = new FaultyArchive();
+    private final ObjectStore objects = new ObjectStore(archive, Sealing.NONE);
+    private final BackupMember member = new BackupMember(simulation, "a", archive);
+
+    private static final class FaultyArchive extends MemoryArchive {
+        boolean rejectsWrites;
+        boolean losesResponses;
+        int deletionsLeft = Integer.MAX_VALUE;
+
+        @Override
+        public void delete(String name) throws IOException {
+            if (deletionsLeft == 0) {
+                throw new IOException("timeout");
+            }
+            deletionsLeft--;
+            super.delete(name);
+        }
+
+        @Override
+        public boolean create(String name, byte[] content) throws IOException {
+            boolean created = !rejectsWrites && super.create(name, content);
+            if (rejectsWrites || losesResponses) {
+                throw new IOException("timeout");
+            }
+            return created;
+        }
+    }
+
+    private List<TimelineRange> ranges() throws IOException {
+        return TimelineRange.all(objects);
+    }
+
+    private StateHash restore(List<TimelineRange> ranges, Target target) throws IOException {
+        RestorePlan plan = RestorePlan.of(ranges, target);
+        // The oldest base needs the longest replay.
+        return restore(plan, plan.bases().getLast(), BackupMember::hash);
+    }
+
+    private <T> T restore(RestorePlan plan, Checkpoint base, Function<StorageBackend, T> result) throws IOException {
+        Path file = Files.write(
+                directory.resolve("base"),
+                objects.open(plan.timeline().baseName(base)).readAllBytes());
+        try (StorageBackend backend = BackupMember.emptyBackend();
+                EtcdFile snapshot = EtcdFile.open(file, Backup.TRAILER)) {
+            Restored.fill(snapshot, backend, NodeFixture.FOUNDERS, 0, bytes -> {});
+            try (Replay replay = new Replay(SimHost.alone(1), backend, plan.timeline(), base, plan.lastSegment())) {
+                replay.advanceTo(plan.point(), index -> {});
+            }
+            return result.apply(backend);
+        }
+    }
+
+    private StateHash restore(Target target) throws IOException {
+        return restore(ranges(), target);
+    }
+
+    private void assertLatestIsLive() throws IOException {
+        assertThat(restore(Target.LATEST)).isEqualTo(BackupMember.hash(member.backend));
+    }
+
+    private Target now() {
+        return new Target(Target.Kind.TIME, member.host.clock().wallMillis());
+    }
+
+    @Test
+    void restoresEveryPointByTimeAndByRevision() throws IOException {
+        member.write(1);
+        Map<Target, StateHash> expected = new LinkedHashMap<>();
+        for (int i = 1; i <= 20; i++) {
+            member.call(
+                    EtcdMethods.LEASE_GRANT,
+                    LeaseGrantRequest.newBuilder()
+                            .setID(i)
+                            .setTTL(i % 2 == 0 ? 1 : 1000)
+                            .build());
+            member.call(
+                    EtcdMethods.AUTH_ROLE_ADD,
+                    AuthRoleAddRequest.newBuilder().setName("role" + i).build());
+            member.put("key" + i % 3, "value" + i);
+            expected.put(new Target(Target.Kind.REVISION, i + 2), BackupMember.hash(member.backend));
+            member.call(
+                    EtcdMethods.KV_COMPACT,
+                    CompactionRequest.newBuilder().setRevision(i).build());
+            simulation.runFor(Duration.ofSeconds(5));
+            expected.put(now(), BackupMember.hash(member.backend));
+            simulation.runFor(Duration.ofMillis(2));
+        }
+        simulation.runFor(Duration.ofSeconds(15));
+        assertThat(ranges().getFirst().bases()).hasSizeGreaterThan(1);
+        for (Map.Entry<Target, StateHash> point : expected.entrySet()) {
+            assertThat(restore(point.getKey())).as("%s", point.getKey()).isEqualTo(point.getValue());
+        }
+        assertThatThrownBy(() -> restore(new Target(Target.Kind.REVISION, 1000)))
+                .hasMessageContaining("revision 1000 is not in the archive");
+    }
+
+    @Test
+    void continuesTheTimelineAfterWritesWithUnknownOutcome() throws IOException {
+        member.write(2);
+        archive.losesResponses = true;
+        member.write(10);
+        archive.losesResponses = false;
+        member.write(2);
+        assertThat(ranges()).hasSize(1);
+        assertLatestIsLive();
+    }
+
+    @Test
+    void recordsAGapAndTakesABaseAfterTheBufferOverflows() throws IOException {
+        member.write(2);
+        archive.rejectsWrites = true;
+        member.write(1);
+        Target inGap = now();
+        for (int i = 0; i < 5; i++) {
+            member.put("big" + i, "x".repeat(BackupMember.BUFFER_BYTES / 3));
+        }
+        archive.rejectsWrites = false;
+        member.write(5);
+        assertThat(ranges())
+                .extracting(TimelineRange::origin)
+                .containsExactly("first backup", "gap: the buffer overflowed");
+        assertThat(member.host.meters().value("quoin_backup_gaps_total")).isEqualTo(1);
+        assertThatThrownBy(() -> restore(inGap)).hasMessageContaining("is not in the archive");
+        assertLatestIsLive();
+    }
+
+    @Test
+    void keepsTwoLiveClustersWithOneIdApart() throws IOException {
+        member.write(2);
+        BackupMember twin = new BackupMember(simulation, "b", archive);
+        for (int i = 0; i < 3; i++) {
+            twin.write(4);
+            member.write(2);
+        }
+        List<TimelineRange> ranges = ranges();
+        assertThat(ranges).hasSize(2);
+        assertThat(restore(ranges.subList(0, 1), Target.LATEST)).isEqualTo(BackupMember.hash(member.backend));
+        assertThat(restore(ranges.subList(1, 2), Target.LATEST)).isEqualTo(BackupMember.hash(twin.backend));
+        assertThatThrownBy(() -> restore(Target.LATEST)).hasMessageContaining("--timeline");
+    }
+
+    @Test
+    void stopsWritingWhenAnotherUploaderIsAheadAndRetentionHasFreedItsSegment() throws IOException {
+        member.write(2);
+        TimelineRange before = ranges().getFirst();
+        member.host.pause();
+        Segment foreign = before.timeline().segment(before.lastSegment());
+        before.timeline()
+                .create(
+                        before.lastSegment() + 1000,
+                        new Segment(
+                                1,
+                                2,
+                                foreign.end(),
+                                new Point(999, 999, foreign.end().time()),
+                                3,
+                                2,
+                                "",
+                                "",
+                                ByteBuffer.allocate(0)));
+        simulation.runFor(BackupMember.RETENTION);
+        member.host.resume();
+        member.write(5);
+
+        assertThat(before.timeline().oldest()).doesNotContain(before.lastSegment() + 2);
+        assertThat(before.timeline().bases()).isEqualTo(before.bases());
+        assertLatestIsLive();
+    }
+
+    @Test
+    void doesNotClaimIdleTimeWithoutAQuorum() throws IOException {
+        member.write(1);
+        member.log().holdBarriers();
+        long isolated = now().value();
+        simulation.runFor(Duration.ofSeconds(30));
+        assertThat(ranges().getFirst().end().time()).isLessThanOrEqualTo(isolated);
+        member.log().releaseBarriers();
+        simulation.runFor(Duration.ofSeconds(11));
+        assertThat(ranges().getFirst().end().time()).isGreaterThan(isolated + 30_000);
+    }
+
+    @Test
+    void keepsTimesMonotonicIfTheClockJumpsBack() throws IOException {
+        member.write(3);
+        Target before = new Target(Target.Kind.TIME, ranges().getFirst().end().time());
+        StateHash expected = BackupMember.hash(member.backend);
+        member.host.skewWallClock(-3_600_000);
+        member.write(3);
+        assertThat(restore(before)).isEqualTo(expected);
+        assertLatestIsLive();
+    }
+
+    @Test
+    void retentionKeepsEveryPointOfItsPeriodAndDeletesTheRest() throws IOException {
+        member.write(2);
+        member.host.kill();
+        simulation.runFor(BackupMember.RETENTION.multipliedBy(2));
+        BackupMember next = new BackupMember(simulation, "b", archive);
+        next.write(100);
+        assertThat(restore(ranges().subList(0, 1), Target.LATEST)).isEqualTo(BackupMember.hash(member.backend));
+
+        next.write(200);
+        Target oldest = now();
+        StateHash expected = BackupMember.hash(next.backend);
+        simulation.runFor(BackupMember.RETENTION);
+        assertThat(ranges()).hasSize(1);
+        assertThat(ranges().getFirst().timeline().oldest().getFirst()).isGreaterThan(100);
+        assertThat(restore(oldest)).isEqualTo(expected);
+    }
+
+    @Test
+    void retentionSurvivesAClockThatJumpsAhead() throws IOException {
+        member.write(250);
+        Target recent = now();
+        simulation.runFor(Duration.ofMillis(2));
+        StateHash expected = BackupMember.hash(member.backend);
+        member.write(70);
+
+        member.host.skewWallClock(Duration.ofDays(365).toMillis());
+        member.write(10);
+        member.host.skewWallClock(Duration.ofDays(730).toMillis());
+        simulation.runFor(Duration.ofSeconds(15));
+
+        assertThat(restore(recent)).isEqualTo(expected);
+    }
+
+    @Test
+    void doesNotReportATimelineAsDamagedWhileRetentionDeletesIt() throws IOException {
+        member.write(20);
+        member.host.kill();
+        TimelineRange ended = ranges().getFirst();
+        archive.deletionsLeft = 5;
+        new BackupMember(simulation, "b", archive).write(400);
+
+        assertThat(ranges().getFirst().bases()).isEmpty();
+        assertThat(ranges())
+                .hasSize(2)
+                .allSatisfy(range -> assertThat(range.problem()).isNull());
+        assertThat(ended.timeline().startsAfter(ended.bases().getFirst())).isTrue();
+    }
+
+    @Test
+    void restoresTheSameClusterStateFromEveryBase() throws IOException {
+        member.write(1);
+        ClusterVersionSetRequest raise = StateRules.raising(
+                ClusterVersionSetRequest.newBuilder().setVer("3.7.0").build());
+        member.log()
+                .propose(
+                        InternalRaftRequest.newBuilder()
+                                .setClusterVersionSet(raise)
+                                .build()
+                                .toByteArray(),
+                        Priority.NORMAL,
+                        reason -> {});
+        member.write(70);
+        RestorePlan plan = RestorePlan.of(ranges(), Target.LATEST);
+        Function<StorageBackend, List<Object>> state = backend -> {
+            try (ReadView view = backend.openView()) {
+                return List.of(new StateRules(view).areNewest(), ClusterTable.version(view));
+            }
+        };
+
+        assertThat(plan.bases()).hasSize(2);
+        assertThat(restore(plan, plan.bases().getLast(), state))
+                .isEqualTo(restore(plan, plan.bases().getFirst(), state));
+    }
+
+    @Test
+    void namesEveryMissingSegmentInsteadOfRestoringLess() throws IOException {
+        member.write(5);
+        TimelineRange range = ranges().getFirst();
+        for (long number = 0; number <= range.lastSegment(); number++) {
+            boolean needed = number == range.lastSegment()
+                    || range.timeline().segment(number).commands().next();
+            String name = range.timeline().segmentName(number);
+            byte[] content = archive.objects().remove(name);
+            if (needed) {
+                assertThatThrownBy(() -> restore(Target.LATEST)).hasMessageContaining(name + " is missing");
+            }
+            archive.objects().put(name, content);
+        }
+    }
+
+    @Test
+    void replacesADeletedBase() throws IOException {
+        member.write(2);
+        TimelineRange range = ranges().getFirst();
+        String base = range.timeline().baseName(range.bases().getFirst());
+        archive.objects().remove(base);
+        assertThatThrownBy(() -> restore(Target.LATEST)).hasMessageContaining(base + " is missing");
+        member.write(70);
+        assertLatestIsLive();
+    }
+}
