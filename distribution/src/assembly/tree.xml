@@ -31,6 +31,8 @@
         <exclude>dev.quoin:quoin-log-kafka</exclude>
         <exclude>dev.quoin:quoin-transport-v2</exclude>
         <exclude>dev.quoin:quoin-transport-grpcjava</exclude>
+        <exclude>dev.quoin:quoin-archive-directory</exclude>
+        <exclude>dev.quoin:quoin-archive-s3</exclude>
       </excludes>
     </dependencySet>
     <dependencySet>
@@ -159,6 +161,22 @@
       <useTransitiveFiltering>true</useTransitiveFiltering>
       <includes>
         <include>dev.quoin:quoin-transport-grpcjava</include>
+      </includes>
+    </dependencySet>
+    <dependencySet>
+      <outputDirectory>plugins/file</outputDirectory>
+      <useProjectArtifact>false</useProjectArtifact>
+      <useTransitiveFiltering>true</useTransitiveFiltering>
+      <includes>
+        <include>dev.quoin:quoin-archive-directory</include>
+      </includes>
+    </dependencySet>
+    <dependencySet>
+      <outputDirectory>plugins/s3</outputDirectory>
+      <useProjectArtifact>false</useProjectArtifact>
+      <useTransitiveFiltering>true</useTransitiveFiltering>
+      <includes>
+        <include>dev.quoin:quoin-archive-s3</include>
       </includes>
     </dependencySet>
   </dependencySets>

@@ -34,6 +34,7 @@ module dev.quoin.distribution {
     exports dev.quoin.server.node to
             dev.quoin.embedded;
 
+    uses dev.quoin.api.archive.ArchiveProvider;
     uses dev.quoin.api.auth.AuthProvider;
     uses dev.quoin.api.consensus.ConsensusProvider;
     uses dev.quoin.api.log.SharedLogProvider;

@@ -62,7 +62,12 @@ class ArchiveIT {
     @Test
     void bundledJavaLoadsEveryPlugin() throws Exception {
         assertThat(plugins(home))
-                .contains("\"name\":\"postgres\"", "\"name\":\"kafka\"", "\"name\":\"grpcjava\"", "\"name\":\"v2\"");
+                .contains(
+                        "\"name\":\"postgres\"",
+                        "\"name\":\"kafka\"",
+                        "\"name\":\"grpcjava\"",
+                        "\"name\":\"v2\"",
+                        "\"name\":\"s3\"");
     }
 
     /** The archive contains the files that are needed to build a container image from the archive. */

@@ -25,6 +25,7 @@ import dev.quoin.ctl.command.migrate.MigrateClusterCommand;
 import dev.quoin.ctl.command.mirror.MirrorCommand;
 import dev.quoin.ctl.command.record.RecordCommand;
 import dev.quoin.ctl.command.record.ReplayCommand;
+import dev.quoin.ctl.command.revert.RevertCommand;
 import dev.quoin.ctl.command.txn.TxnCommand;
 import dev.quoin.ctl.command.view.ContextsCommand;
 import dev.quoin.ctl.command.view.DiffCommand;
@@ -72,6 +73,7 @@ final class Commands {
                 TopCommand.command(),
                 LsCommand.command(),
                 DiffCommand.command(),
+                RevertCommand.command(),
                 ContextsCommand.command(),
                 MigrateClusterCommand.command(),
                 RecordCommand.command(),

@@ -2,6 +2,7 @@ package dev.quoin.seal;
 
 import dev.quoin.api.host.DiskFile;
 import dev.quoin.api.host.Seal;
+import dev.quoin.api.host.Sealing;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
@@ -62,6 +63,11 @@ public final class SealedFile implements DiskFile {
      * @throws IOException if the file needs a different key or is truncated; the message names the file
      */
     public static SealedFile open(Path path, DiskFile file, MasterKeys keys) throws IOException {
+        return open(path, file, KeySealing.off(keys));
+    }
+
+    /** Opens an encrypted file with keys that are already loaded. */
+    public static SealedFile open(Path path, DiskFile file, Sealing keys) throws IOException {
         ByteBuffer head = read(path, file, 0, HEAD_BYTES);
         int version = head.getInt(Long.BYTES);
         int length = head.getInt(Long.BYTES + Integer.BYTES);
@@ -73,7 +79,7 @@ public final class SealedFile implements DiskFile {
             throw new IOException(path + " is damaged: its header has " + length + " bytes");
         }
         byte[] header = read(path, file, HEAD_BYTES, length).array();
-        return new SealedFile(path, file, KeySealing.off(keys).open(path, header, OWNER), HEAD_BYTES + length);
+        return new SealedFile(path, file, keys.open(path, header, OWNER), HEAD_BYTES + length);
     }
 
     private static ByteBuffer read(Path path, DiskFile file, long at, int length) throws IOException {

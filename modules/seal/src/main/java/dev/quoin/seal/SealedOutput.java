@@ -2,6 +2,7 @@ package dev.quoin.seal;
 
 import dev.quoin.api.config.ConfigException;
 import dev.quoin.api.host.Seal;
+import dev.quoin.api.host.Sealing;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.WritableByteChannel;
@@ -29,19 +30,23 @@ public final class SealedOutput {
      */
     public static SealedOutput begin(WritableByteChannel target, Path keyFile) throws IOException {
         try {
-            SealedOutput output = new SealedOutput(
-                    target, KeySealing.on(KeySource.file(keyFile)).create(SealedFile.OWNER));
-            byte[] header = output.seal.header();
-            output.append(ByteBuffer.allocate(SealedFile.HEAD_BYTES + header.length)
-                    .putLong(SealedFile.MAGIC)
-                    .putInt(SealedFile.VERSION)
-                    .putInt(header.length)
-                    .put(header)
-                    .flip());
-            return output;
+            return begin(target, KeySealing.on(KeySource.file(keyFile)));
         } catch (ConfigException e) {
             throw new IOException(e.getMessage(), e);
         }
+    }
+
+    /** Starts an encrypted file with keys that are already loaded. */
+    public static SealedOutput begin(WritableByteChannel target, Sealing keys) throws IOException {
+        SealedOutput output = new SealedOutput(target, keys.create(SealedFile.OWNER));
+        byte[] header = output.seal.header();
+        output.append(ByteBuffer.allocate(SealedFile.HEAD_BYTES + header.length)
+                .putLong(SealedFile.MAGIC)
+                .putInt(SealedFile.VERSION)
+                .putInt(header.length)
+                .put(header)
+                .flip());
+        return output;
     }
 
     /** Writes all remaining bytes of the buffer. */

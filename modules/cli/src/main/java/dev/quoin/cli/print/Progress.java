@@ -37,6 +37,11 @@ public final class Progress implements AutoCloseable {
         return new Progress(out, title, HumanBytes::format, 5 * SECOND);
     }
 
+    /** Creates a reporter that counts items. Without a terminal, it prints a line at most every 5 seconds. */
+    public static Progress count(PrintStream out, String title) {
+        return new Progress(out, title, Long::toString, 5 * SECOND);
+    }
+
     /** Creates a reporter that counts bytes and prints only on a terminal. */
     public static Progress bytesAtTerminal(PrintStream out, String title) {
         return new Progress(out, title, HumanBytes::format, Long.MAX_VALUE);

@@ -39,6 +39,7 @@ public final class NodeKeys {
         plugins(spec, defaults);
         logging(spec);
         ObservabilityOptions.addTo(spec);
+        BackupKeys.addTo(spec);
         AuditOptions.addTo(spec);
         TracingKeys.addTo(spec);
         IgnoredFlags.addTo(spec);

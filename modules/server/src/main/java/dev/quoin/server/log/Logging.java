@@ -32,7 +32,8 @@ public final class Logging {
     public static final Marker FATAL = new BasicMarkerFactory().getMarker("FATAL");
 
     /** Libraries whose info messages are only useful for debugging. */
-    private static final List<String> VERBOSE_LIBRARIES = List.of("io.netty", "io.grpc", "org.apache.kafka");
+    private static final List<String> VERBOSE_LIBRARIES =
+            List.of("io.netty", "io.grpc", "org.apache.kafka", "software.amazon");
 
     private static final Set<String> STREAMS = Set.of("default", "stderr", "stdout");
 

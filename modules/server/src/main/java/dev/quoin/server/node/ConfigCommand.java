@@ -9,7 +9,6 @@ import dev.quoin.server.config.HelpWanted;
 import dev.quoin.server.config.MemoryBudget;
 import dev.quoin.server.config.NodeOptions;
 import dev.quoin.server.config.Settings;
-import dev.quoin.server.config.TracingKeys;
 import dev.quoin.server.config.UsageException;
 import dev.quoin.server.plugin.PluginCatalog;
 import dev.quoin.server.plugin.PluginDirectories;
@@ -50,8 +49,7 @@ public final class ConfigCommand {
         }
         try {
             NodeOptions options = NodeOptions.of(settings.node());
-            Providers providers = Providers.choose(
-                    options.plugins(), TracingKeys.provider(settings.node()), settings.chosenByFlag(), plugins);
+            Providers providers = Providers.choose(options.plugins(), settings, plugins);
             // Read the settings again, because the plugins that were just loaded may declare keys that were unknown in
             // the first pass.
             Settings complete = StartSettings.read(flags, variables, plugins);

@@ -11,7 +11,6 @@ import dev.quoin.api.transport.TransportException;
 import dev.quoin.server.config.MemoryBudget;
 import dev.quoin.server.config.NodeOptions;
 import dev.quoin.server.config.Settings;
-import dev.quoin.server.config.TracingKeys;
 import dev.quoin.server.config.UsageException;
 import dev.quoin.server.plugin.PluginCatalog;
 import java.net.InetSocketAddress;
@@ -93,8 +92,7 @@ public final class EmbeddedNode implements AutoCloseable {
             throw new ConfigException("an embedded node does not support discovery: use --initial-cluster");
         }
         MemoryBudget.ofLauncher().check(values);
-        Providers providers =
-                Providers.choose(options.plugins(), TracingKeys.provider(values), settings.chosenByFlag(), plugins);
+        Providers providers = Providers.choose(options.plugins(), settings, plugins);
         providers.rejectUnusedFlags(settings);
         StartLog.write(settings, options);
         IDLE.stream()

@@ -9,6 +9,7 @@ import dev.quoin.api.consensus.ConsensusProvider;
 import dev.quoin.api.consensus.StateMachine;
 import dev.quoin.api.host.Host;
 import dev.quoin.api.host.KnobSettings;
+import dev.quoin.api.host.Sealing;
 import dev.quoin.api.log.SharedLog;
 import dev.quoin.api.log.SharedLogContext;
 import dev.quoin.api.log.SharedLogProvider;
@@ -24,6 +25,8 @@ import dev.quoin.api.transport.ClientTransportContext;
 import dev.quoin.api.transport.ListenUrl;
 import dev.quoin.api.transport.PageHandler;
 import dev.quoin.api.transport.Pages;
+import dev.quoin.core.archive.ObjectStore;
+import dev.quoin.core.archive.upload.BackupOptions;
 import dev.quoin.core.audit.AuditHook;
 import dev.quoin.core.cluster.InitialMembers;
 import dev.quoin.core.node.CloseStack;
@@ -33,6 +36,7 @@ import dev.quoin.core.peer.PeerHub;
 import dev.quoin.server.audit.AuditLog;
 import dev.quoin.server.auth.Authenticators;
 import dev.quoin.server.config.AuditOptions;
+import dev.quoin.server.config.BackupKeys;
 import dev.quoin.server.config.EncryptionKeys;
 import dev.quoin.server.config.ListenUrls;
 import dev.quoin.server.config.NodeOptions;
@@ -239,8 +243,22 @@ final class NodeAssembly implements AutoCloseable {
         PeerHub hub = new PeerHub(around.peers(peers));
         return new Node(
                 NodeConfigs.node(options, observing, plan.identity(), home.directoryId()),
-                new NodeEnvironment(seen, store, hub, plan.known(), audit, tracing),
+                new NodeEnvironment(seen, store, hub, plan.known(), audit, tracing, backup()),
                 machine -> engine(home, hub, machine));
+    }
+
+    private @Nullable BackupOptions backup() {
+        ArchiveChoice choice = providers.archive();
+        if (choice == null) {
+            return null;
+        }
+        Sealing sealing = BackupKeys.sealing(settings.node(), disk.sealing());
+        ObjectStore objects = new ObjectStore(opened.add(choice.open(settings)), sealing);
+        LOG.atInfo()
+                .addKeyValue("url", choice.url())
+                .addKeyValue("encrypted", sealing.isOn())
+                .log("continuous backup is on");
+        return BackupKeys.options(settings.node(), objects, PluginCalls.host(choice.provider(), seen));
     }
 
     private StorageBackend openBackend(StoreOpener opener, Path dir) {

@@ -9,7 +9,6 @@ import dev.quoin.server.config.ClusterSource;
 import dev.quoin.server.config.MemoryBudget;
 import dev.quoin.server.config.NodeOptions;
 import dev.quoin.server.config.Settings;
-import dev.quoin.server.config.TracingKeys;
 import dev.quoin.server.config.UsageException;
 import dev.quoin.server.data.DataDirectory;
 import dev.quoin.server.discovery.RegistryDiscovery;
@@ -59,8 +58,7 @@ public final class NodeProcess {
         NodeOptions options = NodeOptions.of(values);
         MemoryBudget.ofLauncher().check(values);
         PluginDirectories.requireSeen(values);
-        Providers providers =
-                Providers.choose(options.plugins(), TracingKeys.provider(values), settings.chosenByFlag(), plugins);
+        Providers providers = Providers.choose(options.plugins(), settings, plugins);
         providers.rejectUnusedFlags(settings);
         Logging.start(values);
         StartLog.write(settings, options);

@@ -2,6 +2,7 @@ package dev.quoin.server.node;
 
 import dev.quoin.api.Provider;
 import dev.quoin.api.auth.AuthProvider;
+import dev.quoin.api.config.ConfigValues;
 import dev.quoin.api.consensus.ConsensusProvider;
 import dev.quoin.api.log.SharedLogProvider;
 import dev.quoin.api.peer.PeerTransportProvider;
@@ -12,6 +13,7 @@ import dev.quoin.api.transport.PagesProvider;
 import dev.quoin.net.client.NetOptions;
 import dev.quoin.server.config.NodeOptions;
 import dev.quoin.server.config.Settings;
+import dev.quoin.server.config.TracingKeys;
 import dev.quoin.server.plugin.FoundProvider;
 import dev.quoin.server.plugin.Kind;
 import dev.quoin.server.plugin.PluginCatalog;
@@ -32,6 +34,7 @@ record Providers(
         PeerTransportProvider peers,
         List<AuthProvider> auth,
         @Nullable TracingProvider tracing,
+        @Nullable ArchiveChoice archive,
         PluginCatalog catalog) {
     private static final String NO_AUTH = "none";
 
@@ -39,13 +42,13 @@ record Providers(
      * Selects providers by name. Some providers can also be selected by setting one of their bare flags, which are
      * flags without a provider prefix.
      *
-     * @param tracing the tracing provider, or null for none
-     * @param byFlag the providers for which a bare flag is set. A provider of HTTP pages in this set is always
-     *     selected. An authentication provider in this set is selected only if {@code names} lists no authentication
-     *     provider
+     * <p>A bare flag always selects a provider of HTTP pages. It selects an authentication provider only if
+     * {@code names} lists none.
      */
-    static Providers choose(
-            NodeOptions.Chosen names, @Nullable String tracing, Set<String> byFlag, PluginCatalog plugins) {
+    static Providers choose(NodeOptions.Chosen names, Settings settings, PluginCatalog plugins) {
+        ConfigValues values = settings.node();
+        String tracing = TracingKeys.provider(values);
+        Set<String> byFlag = settings.chosenByFlag();
         return new Providers(
                 plugins.choose(Kind.BACKEND, StorageBackendProvider.class, names.backend()),
                 plugins.choose(Kind.CONSENSUS, ConsensusProvider.class, names.consensus()),
@@ -58,6 +61,7 @@ record Providers(
                         .map(name -> plugins.choose(Kind.AUTH, AuthProvider.class, name))
                         .toList(),
                 tracing == null ? null : plugins.choose(Kind.TRACING, TracingProvider.class, tracing),
+                ArchiveChoice.of(values, plugins),
                 plugins);
     }
 
@@ -114,6 +118,9 @@ record Providers(
         all.addAll(transports);
         if (tracing != null) {
             all.add(tracing);
+        }
+        if (archive != null) {
+            all.add(archive.provider());
         }
         if (log != null) {
             all.add(log);

@@ -7,6 +7,7 @@ import dev.quoin.api.config.ConfigValues;
 import dev.quoin.server.audit.AuditLog;
 import dev.quoin.server.auth.Authenticators;
 import dev.quoin.server.config.AuditOptions;
+import dev.quoin.server.config.BackupKeys;
 import dev.quoin.server.config.EncryptionKeys;
 import dev.quoin.server.config.NodeOptions;
 import dev.quoin.server.config.Settings;
@@ -56,6 +57,11 @@ final class StartCheck {
         certificates(host);
         data();
         options.auth().check(host);
+        ArchiveChoice archive = providers.archive();
+        if (archive != null) {
+            BackupKeys.sealing(values, host.disk().sealing());
+            archive.open(settings).close();
+        }
     }
 
     /** Checks the certificates. If a provider generates certificates, they are written to a temporary directory. */

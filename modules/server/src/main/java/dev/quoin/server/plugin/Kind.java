@@ -1,6 +1,7 @@
 package dev.quoin.server.plugin;
 
 import dev.quoin.api.Provider;
+import dev.quoin.api.archive.ArchiveProvider;
 import dev.quoin.api.auth.AuthProvider;
 import dev.quoin.api.consensus.ConsensusProvider;
 import dev.quoin.api.log.SharedLogProvider;
@@ -26,7 +27,9 @@ public enum Kind {
     /** Authentication providers. */
     AUTH("auth", AuthProvider.class),
     /** Trace exporters. */
-    TRACING("tracing", TracingProvider.class);
+    TRACING("tracing", TracingProvider.class),
+    /** Backup archives, which the scheme of the backup URL selects. */
+    ARCHIVE("archive", ArchiveProvider.class);
 
     private final String flag;
     private final Class<? extends Provider> service;

@@ -321,7 +321,8 @@ public final class PluginCatalog {
                 .filter(f -> f.kind() == kind)
                 .map(FoundProvider::name)
                 .collect(Collectors.joining(", "));
-        return new ConfigException("unknown " + kind.flag() + " \"" + name + "\" for --" + kind.flag() + ": found "
+        String flag = kind == Kind.ARCHIVE ? "backup-url" : kind.flag();
+        return new ConfigException("unknown " + kind.flag() + " \"" + name + "\" for --" + flag + ": found "
                 + (names.isEmpty() ? "none" : names));
     }
 

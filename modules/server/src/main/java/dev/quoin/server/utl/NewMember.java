@@ -20,6 +20,7 @@ import dev.quoin.server.tool.ToolArguments;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Map;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** Atomically and durably creates a member's data directory from imported state. */
@@ -60,13 +61,18 @@ final class NewMember {
     }
 
     void make(MemberIdentity identity, Source source) throws IOException {
+        makeWithScratch(identity, scratch -> source);
+    }
+
+    /** Creates the member from a source that needs a directory for temporary files, which it must delete itself. */
+    void makeWithScratch(MemberIdentity identity, Function<Path, Source> source) throws IOException {
         try (NewDirectory data = NewDirectory.at("--data-dir", dataDir);
                 NewDirectory wal = walDir == null ? null : NewDirectory.at("--wal-dir", walDir)) {
             try (DataDirectory directory = DataDirectory.open(data.path())) {
                 LogSeed seed;
                 long life;
                 try (StorageBackend store = open(directory, backend, sealing, identity)) {
-                    seed = source.fill(store);
+                    seed = source.apply(data.path()).fill(store);
                     life = life(store, identity.memberId());
                 }
                 Path log = wal == null ? directory.log() : wal.path();

@@ -13,6 +13,7 @@ import dev.quoin.server.data.MemberFile;
 import dev.quoin.server.plugin.Kind;
 import dev.quoin.server.tool.ToolArguments;
 import java.io.IOException;
+import java.io.PrintStream;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
@@ -45,20 +46,32 @@ final class SaveCommand {
         StorageBackendProvider backend =
                 with.plugins().choose(Kind.BACKEND, StorageBackendProvider.class, member.backend());
         FileWork.done(() -> {
-            Path part = file.resolveSibling(file.getFileName() + ".part");
             try (DataDirectory directory = DataDirectory.open(dataDir);
                     StorageBackend store =
-                            NewMember.open(directory, backend, MemberFlags.sealing(given), member.identity());
-                    Backup backup = Backup.of(store)) {
-                try (Progress progress = Progress.bytes(with.messages(), "saving " + dataDir)) {
-                    write(backup, part, given.path("encrypt-with"), progress);
-                }
-                Fsync.rename(part, file);
-                with.out().println("Snapshot saved at " + file + ", revision " + backup.revision());
-            } finally {
-                Files.deleteIfExists(part);
+                            NewMember.open(directory, backend, MemberFlags.sealing(given), member.identity())) {
+                save(
+                        store,
+                        file,
+                        given.path("encrypt-with"),
+                        Progress.bytes(with.messages(), "saving " + dataDir),
+                        with.out());
             }
         });
+    }
+
+    /** Writes a snapshot file atomically, and closes the progress bar. */
+    static void save(StorageBackend store, Path file, @Nullable Path keys, Progress progress, PrintStream out)
+            throws IOException {
+        Path part = file.resolveSibling(file.getFileName() + ".part");
+        try (Backup backup = Backup.of(store)) {
+            try (progress) {
+                write(backup, part, keys, progress);
+            }
+            Fsync.rename(part, file);
+            out.println("Snapshot saved at " + file + ", revision " + backup.revision());
+        } finally {
+            Files.deleteIfExists(part);
+        }
     }
 
     private static void write(Backup backup, Path part, @Nullable Path keys, Progress progress) throws IOException {

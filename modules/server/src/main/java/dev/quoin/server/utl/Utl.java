@@ -14,6 +14,9 @@ public final class Utl {
 
     /** Runs a tool. */
     public static void run(List<String> words, PluginCatalog plugins, PrintStream out) {
+        if (words.contains("backup")) {
+            BackupInput.loadPlugins(words, plugins);
+        }
         Command root = commands(plugins, out);
         String program = ExitStyle.name();
         if (words.size() == 1 && List.of("help", "--help", "-h").contains(words.getFirst())) {
@@ -35,6 +38,7 @@ public final class Utl {
                 new Command("log", "", "Shows the consensus log.").with(LogDumpCommand.command(with)),
                 new Command("snapshot", "", "Manages snapshots.")
                         .with(RestoreCommand.command(with), StatusCommand.command(with), SaveCommand.command(with)),
+                BackupCommand.command(with),
                 HashKvCommand.command(with),
                 ImportCommand.command(with),
                 ExportCommand.command(with),

@@ -4,10 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.quoin.server.config.UsageException;
+import dev.quoin.server.plugin.PluginCatalog;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -17,7 +19,8 @@ class UtlTest {
     private static String run(String line) {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         PrintStream out = new PrintStream(bytes, true, StandardCharsets.UTF_8);
-        Utl.run(line.isEmpty() ? List.of() : List.of(line.split(" ")), null, out);
+        PluginCatalog plugins = PluginCatalog.ofProgram(UtlTest.class.getClassLoader(), List.of(), Map.of());
+        Utl.run(line.isEmpty() ? List.of() : List.of(line.split(" ")), plugins, out);
         return bytes.toString(StandardCharsets.UTF_8);
     }
 

@@ -1,6 +1,8 @@
 package dev.quoin.tests.released;
 
 import dev.quoin.api.Provider;
+import dev.quoin.archive.directory.DirectoryArchiveProvider;
+import dev.quoin.archive.s3.S3ArchiveProvider;
 import dev.quoin.auth.oidc.OidcAuthProvider;
 import dev.quoin.auth.tls.TlsAuthProvider;
 import dev.quoin.backend.lmdb.LmdbBackendProvider;
@@ -35,6 +37,8 @@ public final class AllFlags {
             new FolderLogProvider(),
             new PostgresLogProvider(),
             new KafkaLogProvider(),
+            new DirectoryArchiveProvider(),
+            new S3ArchiveProvider(),
             new GrpcClientTransportProvider(),
             new GrpcJavaTransportProvider(),
             new HttpTransportProvider(),

@@ -15,13 +15,14 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Iterates over a key range at a fixed revision, using pagination to keep responses small. */
-final class Pages {
+public final class Pages {
     private static final long PAGE = 1000;
 
     private final Run run;
     private final Client client;
     private final KeyRange range;
     private final boolean keysOnly;
+    private final long pageSize;
     private long revision;
     private ByteString from;
     private Iterator<KeyValue> page = List.<KeyValue>of().iterator();
@@ -33,6 +34,12 @@ final class Pages {
      * @param revision the revision to read, or 0 to pin the latest revision when the first page is read
      */
     Pages(Run run, Client client, KeyRange range, long revision, boolean keysOnly) {
+        this(run, client, range, revision, keysOnly, PAGE);
+    }
+
+    /** Creates an iterator that reads {@code pageSize} keys at a time. */
+    public Pages(Run run, Client client, KeyRange range, long revision, boolean keysOnly, long pageSize) {
+        this.pageSize = pageSize;
         this.run = run;
         this.client = client;
         this.range = range;
@@ -42,8 +49,7 @@ final class Pages {
     }
 
     /** Returns the next key-value pair, or null at the end. */
-    @Nullable
-    KeyValue next() throws RpcException {
+    public @Nullable KeyValue next() throws RpcException {
         if (!page.hasNext() && more) {
             RangeResponse response =
                     client.call(EtcdMethods.KV_RANGE, request(), RangeResponse.class, run.freshLimit());
@@ -61,7 +67,7 @@ final class Pages {
         return RangeRequest.newBuilder()
                 .setKey(from)
                 .setRangeEnd(range.end())
-                .setLimit(PAGE)
+                .setLimit(pageSize)
                 .setRevision(revision)
                 .setKeysOnly(keysOnly)
                 .build();

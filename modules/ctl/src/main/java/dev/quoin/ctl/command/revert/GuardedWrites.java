@@ -1,0 +1,109 @@
+package dev.quoin.ctl.command.revert;
+
+import dev.quoin.ctl.client.Client;
+import dev.quoin.ctl.client.RpcException;
+import dev.quoin.ctl.run.Run;
+import dev.quoin.ctl.text.Bytes;
+import dev.quoin.protocol.error.EtcdError;
+import dev.quoin.protocol.method.EtcdMethods;
+import dev.quoin.protocol.mvcc.KeyValue;
+import dev.quoin.protocol.rpc.Compare;
+import dev.quoin.protocol.rpc.TxnRequest;
+import dev.quoin.protocol.rpc.TxnResponse;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Applies a plan in transactions that compare each key's modification revision. If the server refuses a transaction, it
+ * is split in half. That finds the keys that changed, and adapts to the server's limits.
+ */
+final class GuardedWrites {
+    /** The default of the server's {@code --max-txn-ops}. */
+    private static final int MAX_OPERATIONS = 128;
+
+    private static final int MAX_BYTES = 512 << 10;
+
+    private final Run run;
+    private final Client client;
+    private long written;
+    private long skipped;
+
+    GuardedWrites(Run run, Client client) {
+        this.run = run;
+        this.client = client;
+    }
+
+    /** Applies the plan, and returns the number of keys that were skipped. */
+    long apply(RevertPlan plan) throws RpcException, IOException {
+        RevertPlan.Keys writes = plan.read();
+        List<KeyValue> batch = new ArrayList<>();
+        long bytes = 0;
+        try {
+            for (KeyValue write = writes.next(); write != null; write = writes.next()) {
+                int size = write.getSerializedSize() + write.getKey().size();
+                if (batch.size() == MAX_OPERATIONS || !batch.isEmpty() && bytes + size > MAX_BYTES) {
+                    send(batch);
+                    batch.clear();
+                    bytes = 0;
+                }
+                batch.add(write);
+                bytes += size;
+            }
+            send(batch);
+        } catch (RpcException e) {
+            throw e.prefixed(
+                    "stopped after " + written + " of " + plan.size() + " keys; it is safe to run the command again: ");
+        }
+        run.out().println("reverted " + written + " key(s)");
+        return skipped;
+    }
+
+    private void send(List<KeyValue> batch) throws RpcException {
+        String refusal = attempt(batch);
+        if (refusal == null) {
+            written += batch.size();
+        } else if (batch.size() == 1) {
+            skipped++;
+            run.out().println("! " + Bytes.raw(batch.getFirst().getKey()) + ": skipped, " + refusal);
+        } else {
+            send(batch.subList(0, batch.size() / 2));
+            send(batch.subList(batch.size() / 2, batch.size()));
+        }
+    }
+
+    /** Sends one transaction. Returns null if it was applied, or else the reason why it had no effect. */
+    private @Nullable String attempt(List<KeyValue> batch) throws RpcException {
+        TxnRequest.Builder txn = TxnRequest.newBuilder();
+        for (KeyValue write : batch) {
+            txn.addCompareBuilder()
+                    .setKey(write.getKey())
+                    .setTarget(Compare.CompareTarget.MOD)
+                    .setModRevision(write.getModRevision());
+            if (write.getVersion() == 0) {
+                txn.addSuccessBuilder().getRequestDeleteRangeBuilder().setKey(write.getKey());
+            } else {
+                txn.addSuccessBuilder()
+                        .getRequestPutBuilder()
+                        .setKey(write.getKey())
+                        .setValue(write.getValue())
+                        .setLease(write.getLease());
+            }
+        }
+        try {
+            return client.call(EtcdMethods.KV_TXN, txn.build(), TxnResponse.class, run.freshLimit())
+                            .getSucceeded()
+                    ? null
+                    : "it changed meanwhile";
+        } catch (RpcException e) {
+            if (e.is(EtcdError.LEASE_NOT_FOUND)) {
+                return "its lease is gone";
+            }
+            if (e.is(EtcdError.TOO_MANY_OPS) || e.is(EtcdError.REQUEST_TOO_LARGE)) {
+                return e.text();
+            }
+            throw e;
+        }
+    }
+}

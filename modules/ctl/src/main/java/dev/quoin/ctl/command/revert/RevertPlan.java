@@ -1,0 +1,169 @@
+package dev.quoin.ctl.command.revert;
+
+import com.google.protobuf.ByteString;
+import dev.quoin.cli.text.Raw;
+import dev.quoin.ctl.client.Client;
+import dev.quoin.ctl.client.RpcException;
+import dev.quoin.ctl.run.Run;
+import dev.quoin.ctl.text.Bytes;
+import dev.quoin.protocol.method.EtcdMethods;
+import dev.quoin.protocol.mvcc.KeyValue;
+import dev.quoin.protocol.rpc.LeaseTimeToLiveRequest;
+import dev.quoin.protocol.rpc.LeaseTimeToLiveResponse;
+import java.io.BufferedInputStream;
+import java.io.BufferedOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.nio.channels.Channels;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.StandardOpenOption;
+import java.util.HashMap;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The writes that revert a prefix. They are kept in an unlinked temporary file, so that memory is bounded and exactly
+ * the plan that was shown is applied.
+ *
+ * <p>A write is a {@code KeyValue}. Its modification revision is the one that the key must still have, or 0 if the key
+ * must not exist. Version 0 marks a deletion.
+ */
+final class RevertPlan implements AutoCloseable {
+    private static final int CACHED_LEASES = 100_000;
+
+    private final Run run;
+    private final Client client;
+    private final FileChannel file;
+    private final OutputStream writes;
+    private final Map<Long, Boolean> leases = new HashMap<>();
+    private long created;
+    private long changed;
+    private long deleted;
+    private long withoutLease;
+
+    /** Keys in ascending order. */
+    interface Keys {
+        @Nullable
+        KeyValue next() throws RpcException, IOException;
+    }
+
+    RevertPlan(Run run, Client client) throws IOException {
+        this.run = run;
+        this.client = client;
+        this.file = FileChannel.open(
+                Files.createTempFile("quoinctl-revert", ""),
+                StandardOpenOption.READ,
+                StandardOpenOption.WRITE,
+                StandardOpenOption.DELETE_ON_CLOSE);
+        this.writes = new BufferedOutputStream(Channels.newOutputStream(file));
+    }
+
+    /** Merges the two states, and prints each difference. */
+    void compare(Keys earlier, Keys current) throws RpcException, IOException {
+        KeyValue before = earlier.next();
+        KeyValue now = current.next();
+        while (before != null || now != null) {
+            int order = before == null
+                    ? 1
+                    : now == null
+                            ? -1
+                            : ByteString.unsignedLexicographicalComparator().compare(before.getKey(), now.getKey());
+            add(order <= 0 ? before : null, order >= 0 ? now : null);
+            before = order <= 0 ? earlier.next() : before;
+            now = order >= 0 ? current.next() : now;
+        }
+    }
+
+    private void add(@Nullable KeyValue before, @Nullable KeyValue now) throws RpcException, IOException {
+        if (now != null && run.flags().on("only-deleted")) {
+            return;
+        }
+        if (before != null) {
+            restore(before, now);
+        } else if (now != null) {
+            deleted++;
+            write("- ", now.toBuilder().clearValue().clearVersion());
+        }
+    }
+
+    private void restore(KeyValue before, @Nullable KeyValue now) throws RpcException, IOException {
+        boolean sameValue = now != null && now.getValue().equals(before.getValue());
+        long lease = before.getLease();
+        if (now != null && sameValue && now.getLease() == lease) {
+            return;
+        }
+        if (lease != 0 && !exists(lease)) {
+            if (!run.flags().on("without-lease")) {
+                withoutLease++;
+                run.out()
+                        .println("! " + Bytes.raw(before.getKey()) + ": skipped, its lease " + Raw.hex16(lease)
+                                + " is gone");
+                return;
+            }
+            lease = 0;
+        }
+        if (now == null) {
+            created++;
+        } else if (sameValue && now.getLease() == lease) {
+            return;
+        } else {
+            changed++;
+        }
+        write(
+                now == null ? "+ " : "~ ",
+                before.toBuilder().setLease(lease).setModRevision(now == null ? 0 : now.getModRevision()));
+    }
+
+    private void write(String sign, KeyValue.Builder write) throws IOException {
+        run.out().println(sign + Bytes.raw(write.getKey()));
+        write.build().writeDelimitedTo(writes);
+    }
+
+    private boolean exists(long lease) throws RpcException {
+        Boolean known = leases.get(lease);
+        if (known == null) {
+            LeaseTimeToLiveRequest request =
+                    LeaseTimeToLiveRequest.newBuilder().setID(lease).build();
+            known = client.call(
+                                    EtcdMethods.LEASE_TIME_TO_LIVE,
+                                    request,
+                                    LeaseTimeToLiveResponse.class,
+                                    run.freshLimit())
+                            .getTTL()
+                    >= 0;
+            if (leases.size() == CACHED_LEASES) {
+                leases.clear();
+            }
+            leases.put(lease, known);
+        }
+        return known;
+    }
+
+    long size() {
+        return created + changed + deleted;
+    }
+
+    /** Returns the number of keys that are skipped because their lease is gone. */
+    long withoutLease() {
+        return withoutLease;
+    }
+
+    String summary() {
+        return created + " to create, " + changed + " to change, " + deleted + " to delete, " + withoutLease
+                + " skipped";
+    }
+
+    /** Returns the writes. */
+    Keys read() throws IOException {
+        writes.flush();
+        InputStream in = new BufferedInputStream(Channels.newInputStream(file.position(0)));
+        return () -> KeyValue.parseDelimitedFrom(in);
+    }
+
+    @Override
+    public void close() throws IOException {
+        file.close();
+    }
+}

@@ -1,0 +1,170 @@
+package dev.quoin.server.utl;
+
+import dev.quoin.api.peer.MemberIdentity;
+import dev.quoin.cli.command.Arguments;
+import dev.quoin.cli.command.Command;
+import dev.quoin.cli.command.Flag;
+import dev.quoin.cli.print.Progress;
+import dev.quoin.cli.print.Table;
+import dev.quoin.core.archive.restore.RestorePlan;
+import dev.quoin.core.archive.restore.RestoredStore;
+import dev.quoin.core.archive.restore.TimelineRange;
+import dev.quoin.core.backup.Restored;
+import dev.quoin.server.config.UsageException;
+import dev.quoin.server.tool.ToolArguments;
+import java.io.IOException;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.Collectors;
+
+/** {@code backup}: the tools that read the archive of a continuous backup. None of them writes to it. */
+final class BackupCommand {
+    private BackupCommand() {}
+
+    static Command command(ToolContext with) {
+        return new Command("backup", "", "Reads the archive of a continuous backup.")
+                .with(
+                        tool(with, "list", "", "Shows the restorable time ranges.", BackupCommand::list),
+                        tool(
+                                        with,
+                                        "verify",
+                                        "",
+                                        "Replays the archive and compares it with the cluster's hashes.",
+                                        BackupVerification::run)
+                                .flags(ScratchStore.flags()),
+                        tool(
+                                        with,
+                                        "restore",
+                                        "",
+                                        "Restores a point to the data directory of a member of a new cluster.",
+                                        BackupCommand::restore)
+                                .flags(TargetFlags.flags())
+                                .flags(Flag.bool("dry-run", "shows the point without restoring it"))
+                                .flags(NewCluster.flags())
+                                .flags(NewMember.flags())
+                                .flags(MemberFlags.encryption()),
+                        tool(
+                                        with,
+                                        "save",
+                                        "FILE",
+                                        "Saves a point as an unencrypted etcd snapshot.",
+                                        BackupCommand::save)
+                                .flags(TargetFlags.flags())
+                                .flags(ScratchStore.flags()),
+                        tool(
+                                        with,
+                                        "get",
+                                        "PREFIX",
+                                        "Writes the keys at a point as protobuf, for quoinctl revert.",
+                                        BackupCommand::get)
+                                .flags(Flag.bool("hex", "the prefix is in hexadecimal"))
+                                .flags(TargetFlags.flags())
+                                .flags(ScratchStore.flags()));
+    }
+
+    private static Command tool(ToolContext with, String name, String argument, String summary, BackupInput.Tool tool) {
+        return new Command(name, (argument + " --backup-url URL [flags]").strip(), summary)
+                .flags(BackupInput.flags(with.plugins()))
+                .does(arguments ->
+                        BackupInput.run(with, new ToolArguments(arguments).upTo(argument.isEmpty() ? 0 : 1), tool));
+    }
+
+    private static void list(BackupInput input) throws IOException {
+        List<TimelineRange> ranges = input.ranges();
+        List<List<String>> rows = ranges.stream().map(BackupCommand::row).toList();
+        input.with().out().print(Table.of(List.of("TIMELINE", "FROM", "TO", "REVISIONS", "BASES", "STARTED BY"), rows));
+        String problems = ranges.stream()
+                .map(TimelineRange::problem)
+                .filter(Objects::nonNull)
+                .collect(Collectors.joining("\n"));
+        if (!problems.isEmpty()) {
+            throw new IOException(problems);
+        }
+    }
+
+    private static List<String> row(TimelineRange range) {
+        boolean restorable = !range.bases().isEmpty();
+        return List.of(
+                range.timeline().name(),
+                restorable ? Instant.ofEpochMilli(range.start().time()).toString() : "",
+                restorable ? Instant.ofEpochMilli(range.end().time()).toString() : "",
+                restorable ? range.start().revision() + "-" + range.end().revision() : "",
+                Integer.toString(range.bases().size()),
+                range.origin());
+    }
+
+    private static void restore(BackupInput input) throws IOException {
+        ToolArguments given = input.given();
+        NewCluster cluster = NewCluster.read(given);
+        boolean dryRun = given.on("dry-run");
+        if (cluster.founders().members().size() > 1 && TargetFlags.isRelative(given) && !dryRun) {
+            throw new UsageException(
+                    "a relative --to-time would select a different point on each member: run with --dry-run, and pass the flags that it prints");
+        }
+        NewMember member = new NewMember(input.with().plugins(), cluster.dataDir(), given);
+        RestorePlan plan = input.plan();
+        PrintStream out = input.with().out();
+        out.println("point: " + plan.point());
+        out.println("base: " + plan.timeline().baseName(plan.bases().getFirst()));
+        out.println("restore every member with: --timeline " + plan.timeline().name() + " --to-index "
+                + plan.point().index());
+        if (dryRun) {
+            return;
+        }
+        MemberIdentity usual = cluster.identity();
+        MemberIdentity identity =
+                new MemberIdentity(plan.clusterId(usual.clusterId(), cluster.bumpRevision()), usual.memberId());
+        member.makeWithScratch(identity, scratch -> backend -> {
+            RestoredStore store = input.restore(plan, backend, cluster.founders(), scratch);
+            store.finish(cluster.bumpRevision());
+            if (cluster.bumpRevision() == 0 && store.holdsKubernetes()) {
+                input.with()
+                        .messages()
+                        .println(
+                                "Warning: this is Kubernetes data, and its clients may have cached later revisions;"
+                                        + " restore with --bump-revision 1000000000 --mark-compacted to invalidate their caches");
+            }
+            return Restored.log(cluster.founders());
+        });
+        out.println("restored to " + cluster.dataDir() + " (" + given.text("backend") + "), cluster ID "
+                + Long.toHexString(identity.clusterId()));
+    }
+
+    private static void save(BackupInput input) throws IOException {
+        Path file = input.given().file();
+        RestorePlan plan = input.plan();
+        input.with().out().println("point: " + plan.point());
+        try (ScratchStore scratch = new ScratchStore(input)) {
+            input.restore(plan, scratch.backend(), ScratchStore.FOUNDERS, scratch.path())
+                    .finish(0);
+            SaveCommand.save(
+                    scratch.backend(),
+                    file,
+                    null,
+                    Progress.bytes(input.with().messages(), "saving " + file),
+                    input.with().out());
+        }
+    }
+
+    private static void get(BackupInput input) throws IOException {
+        Arguments arguments = input.given().read();
+        arguments.expect(1, 1, "backup get requires a prefix");
+        byte[] prefix = input.given().on("hex")
+                ? HexFormat.of().parseHex(arguments.word(0))
+                : arguments.word(0).getBytes(StandardCharsets.ISO_8859_1);
+        RestorePlan plan = input.plan();
+        input.with().messages().println("point: " + plan.point());
+        try (ScratchStore scratch = new ScratchStore(input)) {
+            input.restore(plan, scratch.backend(), ScratchStore.FOUNDERS, scratch.path())
+                    .writeKeys(prefix, plan.timeline().clusterId(), input.with().out());
+        }
+        if (input.with().out().checkError()) {
+            throw new IOException("cannot write to the standard output");
+        }
+    }
+}

@@ -1,0 +1,245 @@
+package dev.quoin.server.utl;
+
+import dev.quoin.api.archive.Archive;
+import dev.quoin.api.config.ConfigKey;
+import dev.quoin.api.config.ConfigType;
+import dev.quoin.api.host.DiskFile;
+import dev.quoin.api.host.Host;
+import dev.quoin.api.host.Sealing;
+import dev.quoin.api.storage.StorageBackend;
+import dev.quoin.cli.command.Flag;
+import dev.quoin.cli.print.Progress;
+import dev.quoin.core.archive.Checkpoint;
+import dev.quoin.core.archive.DamagedObjectException;
+import dev.quoin.core.archive.ObjectStore;
+import dev.quoin.core.archive.Timeline;
+import dev.quoin.core.archive.restore.Replay;
+import dev.quoin.core.archive.restore.RestorePlan;
+import dev.quoin.core.archive.restore.RestoredStore;
+import dev.quoin.core.archive.restore.Target;
+import dev.quoin.core.archive.restore.TimelineRange;
+import dev.quoin.core.backup.Backup;
+import dev.quoin.core.backup.EtcdFile;
+import dev.quoin.core.backup.Restored;
+import dev.quoin.core.cluster.InitialMembers;
+import dev.quoin.seal.SealedFile;
+import dev.quoin.seal.SealedOutput;
+import dev.quoin.server.config.BackupKeys;
+import dev.quoin.server.config.EncryptionKeys;
+import dev.quoin.server.config.Settings;
+import dev.quoin.server.config.UsageException;
+import dev.quoin.server.host.FileDisk;
+import dev.quoin.server.host.ThreadHost;
+import dev.quoin.server.node.ArchiveChoice;
+import dev.quoin.server.node.StartSettings;
+import dev.quoin.server.plugin.FoundProvider;
+import dev.quoin.server.plugin.Kind;
+import dev.quoin.server.plugin.PluginCalls;
+import dev.quoin.server.plugin.PluginCatalog;
+import dev.quoin.server.tool.ToolArguments;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.ByteBuffer;
+import java.nio.channels.Channels;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.ArrayList;
+import java.util.Iterator;
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * The archive that a {@code backup} tool reads. The tools take the same flags, variables and configuration file as a
+ * member.
+ */
+final class BackupInput {
+    private static final String CONFIG_FILE = "config-file";
+    private static final String TIMELINE = "timeline";
+
+    private final ToolContext with;
+    private final ToolArguments given;
+    private final ObjectStore objects;
+    private final Sealing sealing;
+    private final Host host;
+
+    private BackupInput(ToolContext with, ToolArguments given, ObjectStore objects, Sealing sealing, Host host) {
+        this.with = with;
+        this.given = given;
+        this.objects = objects;
+        this.sealing = sealing;
+        this.host = host;
+    }
+
+    /** A tool that reads an archive. */
+    interface Tool {
+        void run(BackupInput input) throws IOException;
+    }
+
+    /** Loads the bundled plugins that declare the flags on a command line. */
+    static void loadPlugins(List<String> words, PluginCatalog plugins) {
+        if (words.contains("--help") || words.contains("-h")) {
+            plugins.complete();
+        }
+        words.stream().filter(word -> word.startsWith("--")).forEach(word -> plugins.loadOwner(word.substring(2)));
+    }
+
+    /** Returns the flags that locate the archive and a timeline in it. */
+    static Flag[] flags(PluginCatalog plugins) {
+        return Stream.concat(
+                        settingFlags(plugins).stream(),
+                        Stream.of(Flag.string(TIMELINE, "", "the timeline to use, from backup list")))
+                .toArray(Flag[]::new);
+    }
+
+    private static List<Flag> settingFlags(PluginCatalog plugins) {
+        List<Flag> flags = new ArrayList<>(List.of(
+                Flag.string(BackupKeys.URL, "", "the archive: s3://BUCKET/PATH or file:///PATH"),
+                Flag.string(BackupKeys.KEY_FILE, "", "file with the keys that encrypt the archive"),
+                Flag.string(CONFIG_FILE, "", "a member's configuration file, in place of the archive's flags")));
+        for (FoundProvider plugin : plugins.found()) {
+            if (plugin.kind() == Kind.ARCHIVE) {
+                for (ConfigKey key : plugin.provider().configSpec().keys()) {
+                    String name = key.flag(plugin.name());
+                    flags.add(
+                            key.type() == ConfigType.FLAG
+                                    ? Flag.bool(name, key.description())
+                                    : Flag.string(name, "", key.description()));
+                }
+            }
+        }
+        return flags;
+    }
+
+    /** Opens the archive and runs a tool on it. */
+    static void run(ToolContext with, ToolArguments given, Tool tool) {
+        Settings settings = settings(with.plugins(), given);
+        ArchiveChoice choice = ArchiveChoice.of(settings.node(), with.plugins());
+        if (choice == null) {
+            throw new UsageException("--" + BackupKeys.URL + " must be given");
+        }
+        Sealing sealing = BackupKeys.sealing(settings.node(), EncryptionKeys.read(settings.node()));
+        Host host = PluginCalls.host(choice.provider(), new ThreadHost());
+        try (Archive archive = choice.open(settings)) {
+            BackupInput input = new BackupInput(with, given, new ObjectStore(archive, sealing), sealing, host);
+            PluginCalls.in(choice.provider(), () -> {
+                FileWork.done(() -> tool.run(input));
+                return input;
+            });
+        }
+    }
+
+    private static Settings settings(PluginCatalog plugins, ToolArguments given) {
+        List<String> arguments = settingFlags(plugins).stream()
+                .map(Flag::name)
+                .filter(given.read().flags()::isGiven)
+                .map(name -> "--" + name + "=" + given.text(name))
+                .toList();
+        Settings settings = StartSettings.read(arguments, System.getenv(), plugins);
+        if (settings.file() != null && arguments.stream().anyMatch(flag -> !flag.startsWith("--" + CONFIG_FILE))) {
+            throw new UsageException(
+                    "the archive's flags have no effect with the configuration file " + settings.file());
+        }
+        return settings;
+    }
+
+    ToolContext with() {
+        return with;
+    }
+
+    ToolArguments given() {
+        return given;
+    }
+
+    Sealing sealing() {
+        return sealing;
+    }
+
+    /** Returns the timeline that the flag names, or else all timelines. */
+    List<TimelineRange> ranges() throws IOException {
+        String wanted = given.text(TIMELINE);
+        List<TimelineRange> ranges = TimelineRange.all(objects).stream()
+                .filter(range -> wanted.isEmpty() || range.timeline().name().equals(wanted))
+                .toList();
+        if (ranges.isEmpty()) {
+            throw new IOException(
+                    wanted.isEmpty() ? "the archive holds no backup" : "the archive has no timeline " + wanted);
+        }
+        return ranges;
+    }
+
+    /** Resolves the point that the flags select, and prints any warnings. */
+    RestorePlan plan() throws IOException {
+        Target target = TargetFlags.read(given);
+        RestorePlan plan = RestorePlan.of(ranges(), target);
+        plan.warnings().forEach(warning -> with.messages().println("Warning: " + warning));
+        return plan;
+    }
+
+    /** Fills an empty backend with the state at a point. If a base is damaged, starts from an older one. */
+    RestoredStore restore(RestorePlan plan, StorageBackend backend, InitialMembers founders, Path scratch)
+            throws IOException {
+        Iterator<Checkpoint> bases = plan.bases().iterator();
+        while (true) {
+            Checkpoint base = bases.next();
+            try {
+                load(plan.timeline(), base, backend, founders, scratch);
+            } catch (DamagedObjectException e) {
+                if (!bases.hasNext()) {
+                    throw e;
+                }
+                with.messages().println("Warning: " + e.getMessage() + "; starting from an older base");
+                continue;
+            }
+            try (Replay replay = replay(backend, plan.timeline(), base, plan.lastSegment());
+                    Progress progress = Progress.count(with.messages(), "replaying entries")) {
+                long first = base.point().index();
+                replay.advanceTo(
+                        plan.point(),
+                        index -> progress.show(index - first, plan.point().index() - first));
+            }
+            return new RestoredStore(backend);
+        }
+    }
+
+    Replay replay(StorageBackend backend, Timeline timeline, Checkpoint base, long lastSegment) {
+        return new Replay(host, backend, timeline, base, lastSegment);
+    }
+
+    /** Loads a base. The backend is not touched until the whole base has been downloaded and checked. */
+    void load(Timeline timeline, Checkpoint base, StorageBackend backend, InitialMembers founders, Path scratch)
+            throws IOException {
+        Path file = Files.createTempFile(scratch, "base", ".db");
+        try {
+            download(timeline.baseName(base), file);
+            Path name = Path.of(timeline.baseName(base));
+            try (DiskFile stored = new FileDisk().openForRead(file);
+                    EtcdFile read = EtcdFile.open(
+                            name, sealing.isOn() ? SealedFile.open(name, stored, sealing) : stored, Backup.TRAILER);
+                    Progress progress = Progress.bytes(with.messages(), "loading the base")) {
+                Restored.fill(read, backend, founders, 0, bytes -> progress.show(bytes, read.size()));
+            }
+        } finally {
+            Files.delete(file);
+        }
+    }
+
+    /** Downloads a base, because loading needs random access. The copy of an encrypted base is encrypted too. */
+    private void download(String name, Path file) throws IOException {
+        with.messages().println("downloading " + name);
+        try (InputStream content = objects.open(name);
+                FileChannel target = FileChannel.open(file, StandardOpenOption.WRITE)) {
+            if (!sealing.isOn()) {
+                content.transferTo(Channels.newOutputStream(target));
+                return;
+            }
+            SealedOutput sealed = SealedOutput.begin(target, sealing);
+            byte[] buffer = new byte[1 << 16];
+            for (int count = content.read(buffer); count >= 0; count = content.read(buffer)) {
+                sealed.write(ByteBuffer.wrap(buffer, 0, count));
+            }
+            sealed.finish();
+        }
+    }
+}

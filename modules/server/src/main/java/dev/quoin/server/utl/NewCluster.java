@@ -1,0 +1,51 @@
+package dev.quoin.server.utl;
+
+import dev.quoin.api.peer.MemberIdentity;
+import dev.quoin.cli.command.ExitException;
+import dev.quoin.cli.command.Flag;
+import dev.quoin.core.cluster.InitialMembers;
+import dev.quoin.server.config.InitialCluster;
+import dev.quoin.server.config.Urls;
+import dev.quoin.server.config.UsageException;
+import dev.quoin.server.tool.ToolArguments;
+import java.nio.file.Path;
+import java.util.Objects;
+
+/**
+ * The flags that describe a restored cluster and one of its members. They match etcdutl's.
+ *
+ * @param bumpRevision the amount to add to the revision
+ */
+record NewCluster(InitialMembers founders, MemberIdentity identity, Path dataDir, long bumpRevision) {
+    static Flag[] flags() {
+        return new Flag[] {
+            Flag.string("name", "default", "the member's name"),
+            Flag.string("initial-cluster", "", "all members of the new cluster"),
+            Flag.string("initial-cluster-token", "etcd-cluster", "the cluster's token"),
+            Flag.strings("initial-advertise-peer-urls", "http://localhost:2380", "the member's peer URLs"),
+            Flag.string("data-dir", "", "the new data directory; NAME.quoin if not given"),
+            Flag.number("bump-revision", 0, "the amount to add to the revision"),
+            Flag.toggle("mark-compacted", "marks all history as compacted; needs --bump-revision"),
+        };
+    }
+
+    static NewCluster read(ToolArguments given) {
+        long bumpRevision = given.number("bump-revision");
+        if (bumpRevision < 0) {
+            throw new UsageException(
+                    "invalid value \"" + bumpRevision + "\" for --bump-revision: must not be negative");
+        }
+        if (bumpRevision > 0 != given.on("mark-compacted")) {
+            throw ExitException.badArguments("--mark-compacted required if --revision-bump > 0");
+        }
+        String name = given.text("name");
+        String token = given.text("initial-cluster-token");
+        String cluster = given.text("initial-cluster");
+        InitialCluster initial =
+                InitialCluster.parse(cluster.isEmpty() ? name + "=http://localhost:2380" : cluster, token);
+        initial.checkNew(name, Urls.parse("initial-advertise-peer-urls", given.texts("initial-advertise-peer-urls")));
+        InitialMembers founders = new InitialMembers(initial.texts(), token);
+        Path dataDir = Objects.requireNonNullElse(given.path("data-dir"), Path.of(name + ".quoin"));
+        return new NewCluster(founders, founders.identity(name), dataDir, bumpRevision);
+    }
+}

@@ -1,0 +1,65 @@
+package dev.quoin.server.utl;
+
+import dev.quoin.cli.command.Flag;
+import dev.quoin.cli.text.GoDuration;
+import dev.quoin.core.archive.restore.Target;
+import dev.quoin.server.config.UsageException;
+import dev.quoin.server.tool.ToolArguments;
+import java.time.Instant;
+import java.time.OffsetDateTime;
+import java.time.format.DateTimeParseException;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** The flags that select a point in an archive. */
+final class TargetFlags {
+    private static final String TIME = "to-time";
+    private static final String REVISION = "to-revision";
+    private static final String INDEX = "to-index";
+    private static final String AGO = " ago";
+
+    private TargetFlags() {}
+
+    static Flag[] flags() {
+        return new Flag[] {
+            Flag.string(
+                    TIME, "", "a time in RFC 3339, or a duration such as \"10m ago\"; the default is the latest point"),
+            Flag.number(REVISION, 0, "the revision to restore"),
+            Flag.number(INDEX, 0, "the log index to restore, which identifies a point exactly"),
+        };
+    }
+
+    /** Returns true if the point depends on when the tool runs. */
+    static boolean isRelative(ToolArguments given) {
+        return given.text(TIME).endsWith(AGO);
+    }
+
+    static Target read(ToolArguments given) {
+        List<String> flags = Stream.of(TIME, REVISION, INDEX)
+                .filter(given.read().flags()::isGiven)
+                .toList();
+        if (flags.size() > 1) {
+            throw new UsageException("--" + flags.get(0) + " and --" + flags.get(1) + " are mutually exclusive");
+        }
+        if (flags.isEmpty()) {
+            return Target.LATEST;
+        }
+        return switch (flags.getFirst()) {
+            case TIME -> new Target(Target.Kind.TIME, time(given.text(TIME)));
+            case REVISION -> new Target(Target.Kind.REVISION, given.number(REVISION));
+            default -> new Target(Target.Kind.INDEX, given.number(INDEX));
+        };
+    }
+
+    private static long time(String text) {
+        try {
+            Instant time = text.endsWith(AGO)
+                    ? Instant.now().minus(GoDuration.parse(text.substring(0, text.length() - AGO.length())))
+                    : OffsetDateTime.parse(text).toInstant();
+            return time.toEpochMilli();
+        } catch (DateTimeParseException | IllegalArgumentException | ArithmeticException e) {
+            throw new UsageException("invalid value \"" + text + "\" for --" + TIME
+                    + ": expected a time such as 2026-01-31T12:00:00Z, or \"10m ago\"");
+        }
+    }
+}

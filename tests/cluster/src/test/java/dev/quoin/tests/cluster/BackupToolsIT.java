@@ -1,0 +1,209 @@
+package dev.quoin.tests.cluster;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.google.protobuf.ByteString;
+import com.google.protobuf.Message;
+import dev.quoin.protocol.method.EtcdMethods;
+import dev.quoin.protocol.rpc.DeleteRangeRequest;
+import dev.quoin.protocol.rpc.LeaseGrantRequest;
+import dev.quoin.protocol.rpc.LeaseRevokeRequest;
+import dev.quoin.protocol.rpc.PutRequest;
+import dev.quoin.tests.harness.ApiClient;
+import dev.quoin.tests.harness.BackgroundCommand;
+import dev.quoin.tests.harness.Node;
+import dev.quoin.tests.harness.NodeSpec;
+import dev.quoin.tests.harness.ServerProgram;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.Random;
+import java.util.concurrent.Semaphore;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * Uses {@code quoinutl backup} and {@code quoinctl revert} on the archive of one member.
+ *
+ * <p>{@code -Dquoin.backup.megabytes=2048 -Dquoin.backup.entries=1000000} set the size of the timed restore.
+ */
+class BackupToolsIT {
+    private static final int MEGABYTES = Integer.getInteger("quoin.backup.megabytes", 2);
+    private static final int ENTRIES = Integer.getInteger("quoin.backup.entries", 1000);
+    private static final int IN_FLIGHT = 256;
+
+    @TempDir
+    Path directory;
+
+    private BackupArchive archive;
+    private NodeSpec spec;
+
+    @BeforeEach
+    void configure() {
+        archive = BackupArchive.in(directory);
+        spec = NodeSpec.of(ServerProgram.underTest(), directory.resolve("member"));
+    }
+
+    private static MemberClient client(Node node) {
+        return new MemberClient(node.ports(), Eventually.TIMEOUT);
+    }
+
+    private static void fill(MemberClient client, String prefix, int count, int valueBytes) {
+        Semaphore inFlight = new Semaphore(IN_FLIGHT);
+        Random random = new Random(1);
+        for (int i = 0; i < count; i++) {
+            byte[] value = new byte[valueBytes];
+            random.nextBytes(value);
+            inFlight.acquireUninterruptibly();
+            PutRequest put = PutRequest.newBuilder()
+                    .setKey(ByteString.copyFromUtf8(prefix + i))
+                    .setValue(ByteString.copyFrom(value))
+                    .build();
+            client.api().callAsync(EtcdMethods.KV_PUT, put).whenComplete((response, error) -> inFlight.release());
+        }
+        inFlight.acquireUninterruptibly(IN_FLIGHT);
+        assertThat(client.count(prefix, false)).isEqualTo(count);
+    }
+
+    @Test
+    void restoresABaseAndItsEntriesWithARevisionBump() {
+        if (MEGABYTES > 100) {
+            spec.withBothCompilers().flag("--quota-backend-bytes", Long.toString(8L << 30));
+        }
+        try (Node node = spec.start();
+                MemberClient client = client(node)) {
+            fill(client, "base/", MEGABYTES * 64, 16 << 10);
+            node.terminate();
+        }
+        long revision;
+        try (Node node = archive.enable(spec).start();
+                MemberClient client = client(node)) {
+            fill(client, "entry/", ENTRIES, 256);
+            BackupArchive.awaitCurrent(spec);
+            // This write is uploaded during the shutdown.
+            revision = client.put("last", "write");
+            node.terminate();
+        }
+        long began = System.nanoTime();
+        NodeSpec restored = archive.restore(directory.resolve("restored"), "--bump-revision=1000", "--mark-compacted");
+        System.out.println("restored " + MEGABYTES + " MiB and " + ENTRIES + " entries in "
+                + Duration.ofNanos(System.nanoTime() - began).toMillis() + " ms");
+        try (Node node = restored.start();
+                MemberClient client = client(node)) {
+            assertThat(client.count("base/", false) + client.count("entry/", false))
+                    .isEqualTo(MEGABYTES * 64L + ENTRIES);
+            assertThat(client.put("next", "write")).isEqualTo(revision + 1001);
+            assertThatThrownBy(() -> client.hash(revision)).hasMessageContaining("compacted");
+            // The restored cluster has a new ID, so the archive could just as well belong to an unrelated cluster.
+            assertThat(archive.run(
+                                    "quoinctl",
+                                    "revert",
+                                    "next",
+                                    "--to-revision=" + revision,
+                                    "--yes",
+                                    "--endpoints=" + node.ports().clientEndpoint())
+                            .toString())
+                    .startsWith("exit code 1")
+                    .contains("was written by cluster", "timeline=NAME");
+            assertThat(client.get("next", false)).isEqualTo("write");
+        }
+    }
+
+    @Test
+    void savesASnapshotAndNamesADamagedObject() throws IOException {
+        try (Node node = archive.enable(spec).flag("--backup-interval", "100ms").start();
+                MemberClient client = client(node)) {
+            BackupArchive.awaitCurrent(spec);
+            client.put("key", "value");
+            BackupArchive.awaitCurrent(spec);
+        }
+        assertThat(archive.run(
+                                "quoinutl",
+                                "backup",
+                                "save",
+                                directory.resolve("point.db").toString())
+                        .expectSuccess()
+                        .text())
+                .contains("revision 2");
+        Path segment;
+        try (Stream<Path> files = Files.walk(directory.resolve("archive"))) {
+            segment = files.filter(file -> file.endsWith("001.gz")).findFirst().orElseThrow();
+        }
+        Files.write(segment, Arrays.copyOf(Files.readAllBytes(segment), (int) Files.size(segment) - 1));
+        String problem = directory.resolve("archive").relativize(segment) + " is truncated";
+        assertThat(archive.run("quoinutl", "backup", "verify").toString())
+                .startsWith("exit code 1")
+                .contains(problem);
+        Path dataDir = directory.resolve("restored");
+        assertThat(archive.run("quoinutl", "backup", "restore", "--data-dir=" + dataDir)
+                        .toString())
+                .startsWith("exit code 1")
+                .contains(problem);
+        assertThat(dataDir).doesNotExist();
+    }
+
+    @Test
+    void revertSkipsKeysThatChangedOrLostTheirLease() {
+        try (Node node = spec.flag("--max-txn-ops", "10").start();
+                MemberClient client = client(node)) {
+            ApiClient api = client.api();
+            fill(client, "/app/many/", 200, 10);
+            api.call(
+                    EtcdMethods.LEASE_GRANT,
+                    LeaseGrantRequest.newBuilder().setID(1).setTTL(600).build(),
+                    Message.class);
+            api.call(
+                    EtcdMethods.KV_PUT,
+                    PutRequest.newBuilder()
+                            .setKey(ByteString.copyFromUtf8("/app/leased"))
+                            .setLease(1)
+                            .build(),
+                    Message.class);
+            client.put("/app/contended", "old");
+            long revision = client.put("/app/changed", "old");
+            api.call(
+                    EtcdMethods.LEASE_REVOKE,
+                    LeaseRevokeRequest.newBuilder().setID(1).build(),
+                    Message.class);
+            api.call(
+                    EtcdMethods.KV_DELETE_RANGE,
+                    DeleteRangeRequest.newBuilder()
+                            .setKey(ByteString.copyFromUtf8("/app/many/"))
+                            .setRangeEnd(ByteString.copyFromUtf8("/app/many0"))
+                            .build(),
+                    Message.class);
+            Stream.of("/app/contended", "/app/changed", "/app/added", "/other").forEach(key -> client.put(key, "new"));
+
+            String[] revert = {
+                "revert",
+                "/app/",
+                "--to-revision=" + revision,
+                "--endpoints=" + node.ports().clientEndpoint()
+            };
+            assertThat(archive.command("quoinctl", revert)
+                            .run("n\n", Eventually.TIMEOUT)
+                            .errors())
+                    .contains("nothing was changed");
+            try (BackgroundCommand command = archive.command("quoinctl", revert).background()) {
+                command.output()
+                        .awaitLine(
+                                "200 to create, 2 to change, 1 to delete, 1 skipped"::equals,
+                                Eventually.TIMEOUT,
+                                "the plan");
+                client.put("/app/contended", "newer");
+                command.type("y");
+                assertThat(command.output().toEnd(Eventually.TIMEOUT))
+                        .contains("! /app/leased: skipped, its lease 0000000000000001 is gone", "reverted 202 key(s)")
+                        .anyMatch(line -> line.endsWith("! /app/contended: skipped, it changed meanwhile"));
+            }
+            assertThat(client.count("/app/", false)).isEqualTo(202);
+            assertThat(Stream.of("/app/changed", "/app/contended", "/other").map(key -> client.get(key, false)))
+                    .containsExactly("old", "newer", "new");
+        }
+    }
+}
