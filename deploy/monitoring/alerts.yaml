@@ -119,3 +119,18 @@ groups:
         labels: { severity: warning }
         annotations:
           summary: "{{ $labels.instance }} cannot load its changed TLS files, and still uses the previous ones. See its log for the cause."
+  - name: quoin-backup
+    rules:
+      # Only the leader uploads, so the newest value of all members counts. Members without backup lack the metric.
+      - alert: QuoinBackupStale
+        expr: time() - max by (job) (quoin_backup_restorable_timestamp_seconds{job="quoin"}) > 300
+        for: 5m
+        labels: { severity: critical }
+        annotations:
+          summary: "The newest restorable point of the continuous backup is more than 5 minutes old."
+      - alert: QuoinBackupBaseFails
+        expr: increase(quoin_backup_failures_total{job="quoin",task!="log"}[15m]) > 0
+        for: 30m
+        labels: { severity: warning }
+        annotations:
+          summary: "The backup task {{ $labels.task }} keeps failing on {{ $labels.instance }}."

@@ -21,5 +21,23 @@ issuer:
   name: quoin-ca
   kind: Issuer
 
+# Continuous backup. See docs/backup.md.
+backup:
+  # For example s3://bucket/path. If empty, backup is off.
+  url: ""
+  retention: 168h
+  s3:
+    # If empty, Amazon S3 is used.
+    endpoint: ""
+    region: ""
+    pathStyle: false
+  # A secret with AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY. If empty, the pod's identity is used.
+  credentialsSecret: ""
+  # A secret whose entry "keys" encrypts the backup. Keep a copy outside this Kubernetes cluster.
+  keySecret: ""
+
+# The pods' service account, for example one that may write to the backup bucket.
+serviceAccountName: ""
+
 # Additional flags for each member, such as --auto-compaction-retention=8h. "quoin --help all" lists them.
 flags: []

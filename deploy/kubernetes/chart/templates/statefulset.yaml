@@ -21,6 +21,9 @@ spec:
     metadata:
       labels: { app: {{ .Release.Name }} }
     spec:
+      {{- with .Values.serviceAccountName }}
+      serviceAccountName: {{ . }}
+      {{- end }}
       affinity:
         podAntiAffinity:
           preferredDuringSchedulingIgnoredDuringExecution:
@@ -49,6 +52,28 @@ spec:
               value: /etc/quoin/tls/tls.crt
             - name: ETCDCTL_KEY
               value: /etc/quoin/tls/tls.key
+            {{- $backup := .Values.backup | default dict }}
+            {{- if $backup.url }}
+            # Variables instead of flags, so that "quoinutl backup" and "quoinctl revert" also see them.
+            - { name: QUOIN_BACKUP_URL, value: {{ $backup.url | quote }} }
+            - { name: QUOIN_BACKUP_RETENTION, value: {{ $backup.retention | default "168h" | quote }} }
+            {{- with ($backup.s3).endpoint }}
+            - { name: QUOIN_S3_ENDPOINT, value: {{ . | quote }} }
+            {{- end }}
+            {{- with ($backup.s3).region }}
+            - { name: QUOIN_S3_REGION, value: {{ . | quote }} }
+            {{- end }}
+            {{- if ($backup.s3).pathStyle }}
+            - { name: QUOIN_S3_PATH_STYLE, value: "true" }
+            {{- end }}
+            {{- if $backup.keySecret }}
+            - { name: QUOIN_BACKUP_KEY_FILE, value: /etc/quoin/backup/keys }
+            {{- end }}
+            {{- end }}
+          {{- with $backup.credentialsSecret }}
+          envFrom:
+            - secretRef: { name: {{ . }} }
+          {{- end }}
           command:
             - sh
             - /etc/quoin/start/start
@@ -98,7 +123,14 @@ spec:
             - { name: tls, mountPath: /etc/quoin/tls, readOnly: true }
             - { name: start, mountPath: /etc/quoin/start, readOnly: true }
             - { name: pod, mountPath: /run/quoin }
+            {{- if $backup.keySecret }}
+            - { name: backup-keys, mountPath: /etc/quoin/backup, readOnly: true }
+            {{- end }}
       volumes:
+        {{- with $backup.keySecret }}
+        - name: backup-keys
+          secret: { secretName: {{ . }} }
+        {{- end }}
         - name: pod
           emptyDir: {}
         - name: tls

@@ -50,6 +50,19 @@ class ChartIT {
                 .anyMatch(word -> word.endsWith(",quoin-4=https://quoin-4.quoin:2380"));
     }
 
+    @Test
+    void chartEnablesBackup() {
+        String rendered = render(
+                "--set=backup.url=s3://b/p,backup.s3.endpoint=https://s3.test,backup.s3.pathStyle=true",
+                "--set=backup.credentialsSecret=aws,backup.keySecret=keys");
+        assertThat(Manifest.documents(rendered).toString())
+                .contains(
+                        "{name=QUOIN_BACKUP_URL, value=s3://b/p}",
+                        "{name=QUOIN_S3_PATH_STYLE, value=true}",
+                        "envFrom=[{secretRef={name=aws}}]",
+                        "{name=backup-keys, secret={secretName=keys}}");
+    }
+
     private static String render(String... values) {
         String helm = Programs.onPath("helm").map(Path::toString).orElse("");
         assumeTrue(!helm.isEmpty(), "no helm on PATH: the manifests are not compared with the chart");

@@ -100,3 +100,22 @@ tests:
           - exp_labels: { job: quoin, instance: m1, severity: critical }
             exp_annotations: { summary: "The audit log of m1 dropped entries in the last 5 minutes: its disk is full or too slow." }
       - { eval_time: 20m, alertname: QuoinAuditDropped }
+  # The leader uploads for 20 minutes, and then stops. Its bases fail from the start.
+  - interval: 1m
+    input_series:
+      - { series: 'quoin_backup_restorable_timestamp_seconds{job="quoin",instance="m1"}', values: '0+60x20 1200+0x20' }
+      - { series: 'quoin_backup_restorable_timestamp_seconds{job="quoin",instance="m2"}', values: '0+0x40' }
+      - { series: 'quoin_backup_failures_total{job="quoin",instance="m1",task="base"}', values: '0+1x40' }
+    alert_rule_test:
+      - { eval_time: 25m, alertname: QuoinBackupStale }
+      - { eval_time: 25m, alertname: QuoinBackupBaseFails }
+      - eval_time: 35m
+        alertname: QuoinBackupStale
+        exp_alerts:
+          - exp_labels: { job: quoin, severity: critical }
+            exp_annotations: { summary: "The newest restorable point of the continuous backup is more than 5 minutes old." }
+      - eval_time: 35m
+        alertname: QuoinBackupBaseFails
+        exp_alerts:
+          - exp_labels: { job: quoin, instance: m1, task: base, severity: warning }
+            exp_annotations: { summary: "The backup task base keeps failing on m1." }

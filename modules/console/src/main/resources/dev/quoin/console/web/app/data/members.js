@@ -13,6 +13,9 @@ const NAMES = new Set([
   "quoin_tls_certificate_not_after_seconds",
   "quoin_election_begun_seconds",
   "quoin_key_prefix_requests_total",
+  "quoin_backup_restorable_timestamp_seconds",
+  "quoin_backup_restorable_revision",
+  "quoin_backup_base_timestamp_seconds",
 ]);
 
 /** Formats an ID in hexadecimal, as all tools display it. @param {bigint} id */
@@ -22,7 +25,7 @@ export const hex = (id) => BigInt.asUintN(64, id).toString(16);
  * @typedef {{id: bigint, name: string, learner: boolean, here: boolean, clientUrls: string[], silent: string,
  *   leads: boolean, version: string, term: number | null, applied: number, size: number, inUse: number, quota: number,
  *   certificates: {listener: string, until: Date}[], election: {time: Date, reason: string} | null,
- *   prefixes: {prefix: string, requests: number}[]}} Member
+ *   prefixes: {prefix: string, requests: number}[], backup: {time: number, revision: number, base: number} | null}} Member
  *   silent: the reason why the member is unreachable, or empty
  */
 
@@ -42,7 +45,7 @@ export async function cluster() {
 /** @param {any} member @param {boolean} here @param {any} status @returns {Promise<Member>} */
 async function asked(member, here, status) {
   const base = { ...member, here, silent: "", leads: member.id === status.leader, election: null, certificates: [], prefixes: [] };
-  const unknown = { version: "", term: null, applied: 0, size: 0, inUse: 0, quota: 0 };
+  const unknown = { version: "", term: null, applied: 0, size: 0, inUse: 0, quota: 0, backup: null };
   if (!member.name) return { ...base, ...unknown, silent: "never started" };
   const at = here ? "" : `member/${hex(member.id)}/`;
   try {
@@ -84,5 +87,12 @@ function told(figures) {
     })),
     election: election?.value ? { time: new Date(election.value * 1000), reason: election.labels.reason } : null,
     prefixes: all("quoin_key_prefix_requests_total").map((one) => ({ prefix: one.labels.prefix, requests: one.value })),
+    backup: all("quoin_backup_restorable_revision").length
+      ? {
+          time: value("quoin_backup_restorable_timestamp_seconds") * 1000,
+          revision: value("quoin_backup_restorable_revision"),
+          base: value("quoin_backup_base_timestamp_seconds") * 1000,
+        }
+      : null,
   };
 }

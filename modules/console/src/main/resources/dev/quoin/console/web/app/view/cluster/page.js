@@ -1,7 +1,7 @@
 import { cluster } from "../../data/members.js";
 import { session } from "../../data/session.js";
 import { call } from "../../wire/call.js";
-import { distance, moment } from "../format.js";
+import { distance, moment, number } from "../format.js";
 import { Part, define, html, nothing } from "../part.js";
 import "./alarms.js";
 import "./load.js";
@@ -10,6 +10,8 @@ import "./prefixes.js";
 import "./upkeep.js";
 
 const SECONDS = 5;
+/** The age in milliseconds at which a backup is shown as a problem. The alert uses the same limit. */
+const STALE_BACKUP = 5 * 60 * 1000;
 
 /** The cluster overview: the leader, unreachable members and active alarms. */
 class Cluster extends Part {
@@ -53,7 +55,7 @@ class Cluster extends Part {
       ${this.alarmError ? html`<p class="problem">${this.alarmError}</p>` : nothing}
       <quoin-alarms .alarms=${this.alarms} .members=${now.members} @changed=${again}></quoin-alarms>
       <quoin-members .cluster=${now} @changed=${again}></quoin-members>
-      ${this.election(now)}
+      ${this.backup(now)} ${this.election(now)}
       <quoin-load .members=${now.members}></quoin-load>
       ${session.admin ? html`<quoin-prefixes .members=${now.members}></quoin-prefixes>` : nothing}
       ${session.admin ? html`<quoin-upkeep .revision=${now.revision} @changed=${again}></quoin-upkeep>` : nothing}
@@ -76,6 +78,22 @@ class Cluster extends Part {
           ? `All ${members.length} members are reachable.`
           : "The member is reachable."}
       ${who ? `${who} is the leader.` : "There is no leader, so writes are blocked."}
+    </p>`;
+  }
+
+  /** Renders the newest restorable point, if backup is on. @param {Awaited<ReturnType<typeof cluster>>} now */
+  backup({ members }) {
+    const newest = members.flatMap((member) => member.backup ?? []).sort((one, other) => other.time - one.time)[0];
+    if (!newest) return nothing;
+    if (!newest.time) {
+      return html`<p class="problem">Continuous backup has not reported a restorable point. See the leader's log.</p>`;
+    }
+    const time = new Date(newest.time);
+    const stale = Date.now() - newest.time > STALE_BACKUP;
+    return html`<p class=${stale ? "problem" : "election"}>
+      Continuous backup can restore up to revision ${number(newest.revision)}, as of
+      <time datetime=${time.toISOString()} title=${moment(time)}>${distance(time)}</time>. The newest base was taken
+      ${distance(new Date(newest.base))}. ${stale ? "The backup is behind: see the leader's log." : nothing}
     </p>`;
   }
 
