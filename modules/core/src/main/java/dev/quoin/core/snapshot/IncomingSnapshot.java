@@ -95,6 +95,7 @@ public final class IncomingSnapshot implements SnapshotSink {
         if (state != null) {
             state.abort();
         }
+        ObsoleteBackends.close(staged.backend());
         staged.discard();
     }
 }

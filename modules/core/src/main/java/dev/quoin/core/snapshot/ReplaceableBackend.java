@@ -60,7 +60,7 @@ public final class ReplaceableBackend implements StorageBackend {
             oldest = retired.pollFirst();
         }
         if (oldest != null) {
-            oldest.close();
+            ObsoleteBackends.close(oldest);
             home.forget(oldest);
         }
     }
@@ -124,7 +124,7 @@ public final class ReplaceableBackend implements StorageBackend {
     public void close() {
         retirement.close();
         // The files of the retired backends are removed at the next start.
-        retired.forEach(StorageBackend::close);
+        retired.forEach(ObsoleteBackends::close);
         current.close();
     }
 }
