@@ -81,7 +81,7 @@ final class Services {
         hasher = parts.add(new Readers(host, "hasher", 1));
         state = new LocalState(storage.store, storage.headers, storage.tuning);
         authorizer = new Authorizer(storage.auth.authentication, state.views(), log.reads);
-        writes = new WritePath(log.quota, authorizer, log.proposer);
+        writes = new WritePath(log.quota, storage.heap, authorizer, log.proposer);
         leaderStreams = new LeaderStreams(
                 log.housekeeping,
                 log.consensus,
@@ -90,7 +90,11 @@ final class Services {
         CallObservers observers = new CallObservers(
                 environment.audit(), storage.auth.authentication, environment.tracing(), host.clock());
         methods = new ApiMethods(
-                new CallAdmission(log.consensus, leaderStreams), authorizer, storage.auth.arriving, observers, meters);
+                new CallAdmission(log.consensus, leaderStreams, storage.heap),
+                authorizer,
+                storage.auth.arriving,
+                observers,
+                meters);
         keys();
         leases();
         users();
@@ -172,7 +176,7 @@ final class Services {
         AuthParts auth = storage.auth;
         LoginHandler logIns = new LoginHandler(
                 storage.store, log.reads, auth.authentication, auth.tokens, auth.passwords, log.proposer);
-        new AuthService(log.proposer, auth.passwords, logIns).register(methods);
+        new AuthService(log.proposer, auth.passwords, logIns, auth.rules::now, storage.heap).register(methods);
     }
 
     private void members() {

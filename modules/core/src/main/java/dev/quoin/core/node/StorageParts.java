@@ -1,6 +1,7 @@
 package dev.quoin.core.node;
 
 import dev.quoin.api.host.Host;
+import dev.quoin.core.answer.HeapLimit;
 import dev.quoin.core.answer.ResponseHeaders;
 import dev.quoin.core.audit.AuditedWatches;
 import dev.quoin.core.cluster.MemberInfo;
@@ -30,6 +31,7 @@ final class StorageParts {
     final HashCache hashCache = new HashCache();
     final Lessor lessor;
     final Compactor compactor;
+    final HeapLimit heap;
     final WatchHub watches;
     final AuthParts auth;
 
@@ -53,6 +55,7 @@ final class StorageParts {
                 .withProgressInterval(options.watch().progressInterval());
         WatchRules rules = AuditedWatches.of(
                 auth.authentication::watchRefusal, auth.authentication, environment.audit(), host.clock());
-        watches = parts.add(new WatchHub(store, host, headers, limits, rules));
+        heap = new HeapLimit(options.requests().totalHeapBytes());
+        watches = parts.add(new WatchHub(store, host, headers, limits, rules, heap));
     }
 }

@@ -61,11 +61,6 @@ public final class AuthService {
 
     private final HeapLimit.Resource memory;
 
-    /** Creates a service without a heap limit. */
-    public AuthService(Proposer proposer, Passwords passwords, LoginHandler logIns) {
-        this(proposer, passwords, logIns, () -> Rules.empty(false, Rules.FIRST_REVISION), HeapLimit.unlimited());
-    }
-
     /** Creates the service. */
     public AuthService(
             Proposer proposer, Passwords passwords, LoginHandler logIns, Supplier<Rules> rules, HeapLimit heap) {

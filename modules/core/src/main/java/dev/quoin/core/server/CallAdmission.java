@@ -25,11 +25,6 @@ public final class CallAdmission {
     private final LeaderStreams streams;
     private final OpenStreams open;
 
-    /** Creates a check without a heap limit. */
-    public CallAdmission(ConsensusNode consensus, LeaderStreams streams) {
-        this(consensus, streams, HeapLimit.unlimited());
-    }
-
     /**
      * Creates the check.
      *

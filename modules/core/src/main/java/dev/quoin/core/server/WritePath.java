@@ -12,9 +12,4 @@ import dev.quoin.core.upkeep.Quota;
  * @param authorizer rejects requests that the user may not make
  * @param proposer appends the request to the log
  */
-public record WritePath(Quota quota, HeapLimit heap, Authorizer authorizer, Proposer proposer) {
-    /** Creates a write path without a heap limit. */
-    public WritePath(Quota quota, Authorizer authorizer, Proposer proposer) {
-        this(quota, HeapLimit.unlimited(), authorizer, proposer);
-    }
-}
+public record WritePath(Quota quota, HeapLimit heap, Authorizer authorizer, Proposer proposer) {}

@@ -67,11 +67,6 @@ public final class WatchHub implements AutoCloseable {
 
     private volatile WatchStats stats = new WatchStats(0, 0, 0, 0);
 
-    /** Starts a hub without a heap limit. */
-    public WatchHub(Store store, Host host, ResponseHeaders headers, WatchLimits limits, WatchRules rules) {
-        this(store, host, headers, limits, rules, HeapLimit.unlimited());
-    }
-
     /** Starts the agents. The store must be open for as long as the hub is. */
     public WatchHub(
             Store store, Host host, ResponseHeaders headers, WatchLimits limits, WatchRules rules, HeapLimit heap) {

@@ -48,7 +48,8 @@ final class NodeConfigs {
                         limits.maxRequestBytes(),
                         limits.maxTxnOps(),
                         Math.clamp(Runtime.getRuntime().availableProcessors(), MIN_READERS, MAX_READERS),
-                        budget.ofHeap(4, RequestOptions.DEFAULT.heapBytes())),
+                        budget.ofHeap(4, RequestOptions.DEFAULT.heapBytes()),
+                        budget.ofHeap(1, Long.MAX_VALUE)),
                 new LeaseOptions(minLeaseTtl(options), limits.fastLeaseKeepAlive(), limits.priorityRequest()),
                 new WatchOptions(limits.watchProgressInterval(), budget.ofHeap(5, WatchOptions.DEFAULT.heapBytes())),
                 new StoreOptions(
