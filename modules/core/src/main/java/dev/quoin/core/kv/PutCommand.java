@@ -74,13 +74,16 @@ public final class PutCommand {
     }
 
     /**
-     * Runs the checks that do not need the store. Copies nothing.
+     * Runs the checks that do not need the store. Copies nothing unless the key is very long.
      *
      * @throws RequestException if the request is invalid
      */
     public PutCommand check() {
         if (key.length() == 0) {
             throw new RequestException(EtcdError.EMPTY_KEY);
+        }
+        if (KeyLimit.mayExceed(key.length())) {
+            KeyLimit.check(key());
         }
         if (ignoreValue && value.length() != 0) {
             throw new RequestException(EtcdError.VALUE_PROVIDED);

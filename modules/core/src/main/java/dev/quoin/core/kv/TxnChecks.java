@@ -65,6 +65,9 @@ public final class TxnChecks {
 
     private static void checkPut(PutRequest put) {
         requireKey(put.getKey());
+        if (KeyLimit.mayExceed(put.getKey().size())) {
+            KeyLimit.check(put.getKey().toByteArray());
+        }
         if (put.getIgnoreValue() && !put.getValue().isEmpty()) {
             throw new RequestException(EtcdError.VALUE_PROVIDED);
         }

@@ -17,12 +17,14 @@ import static dev.quoin.protocol.internal.InternalRaftRequest.AUTH_USER_GRANT_RO
 import static dev.quoin.protocol.internal.InternalRaftRequest.AUTH_USER_LIST_FIELD_NUMBER;
 import static dev.quoin.protocol.internal.InternalRaftRequest.AUTH_USER_REVOKE_ROLE_FIELD_NUMBER;
 
+import com.google.protobuf.ByteString;
 import com.google.protobuf.MessageLite;
 import dev.quoin.api.transport.Call;
 import dev.quoin.api.transport.StatusCode;
 import dev.quoin.core.answer.CallResponses;
 import dev.quoin.core.answer.Decoding;
 import dev.quoin.core.answer.HeapLimit;
+import dev.quoin.core.answer.RequestException;
 import dev.quoin.core.auth.password.Passwords;
 import dev.quoin.core.auth.rules.Rules;
 import dev.quoin.core.caller.Caller;
@@ -30,6 +32,7 @@ import dev.quoin.core.propose.Proposal;
 import dev.quoin.core.propose.Proposer;
 import dev.quoin.protocol.error.EtcdError;
 import dev.quoin.protocol.method.EtcdMethods;
+import dev.quoin.protocol.rpc.AuthRoleAddRequest;
 import dev.quoin.protocol.rpc.AuthRoleGrantPermissionRequest;
 import dev.quoin.protocol.rpc.AuthUserAddRequest;
 import dev.quoin.protocol.rpc.AuthUserChangePasswordRequest;
@@ -51,6 +54,8 @@ public final class AuthService {
     private static final int COPIES = 4;
     /** An upper bound on the heap that a request adds, apart from its names and keys. */
     private static final int ENTRY_BYTES = 128;
+    /** A name is a key in the backend, so applying a longer name would make every member exit. */
+    private static final int MAX_NAME_BYTES = 65_535;
 
     private final Proposer proposer;
     private final Passwords passwords;
@@ -101,7 +106,18 @@ public final class AuthService {
     }
 
     private void addRole(Call call, Caller caller, ByteBuffer message) {
+        checkName(Decoding.parse(() -> AuthRoleAddRequest.parseFrom(message.duplicate()))
+                .getNameBytes());
         add(call, caller, AUTH_ROLE_ADD_FIELD_NUMBER, message, 0);
+    }
+
+    private static void checkName(ByteString name) {
+        if (name.size() > MAX_NAME_BYTES) {
+            throw new RequestException(
+                    EtcdError.REQUEST_TOO_LARGE,
+                    EtcdError.REQUEST_TOO_LARGE.text() + ": the name has " + name.size() + " bytes; the limit is "
+                            + MAX_NAME_BYTES);
+        }
     }
 
     private void grantRole(Call call, Caller caller, ByteBuffer message) {
@@ -147,6 +163,7 @@ public final class AuthService {
 
     private void addUser(Call call, Caller caller, ByteBuffer message) {
         AuthUserAddRequest request = Decoding.parse(() -> AuthUserAddRequest.parseFrom(message));
+        checkName(request.getNameBytes());
         AuthUserAddRequest bare = request.toBuilder().clearPassword().build();
         Consumer<MessageLite> add =
                 user -> add(call, caller, AUTH_USER_ADD_FIELD_NUMBER, ByteBuffer.wrap(user.toByteArray()), 0);
