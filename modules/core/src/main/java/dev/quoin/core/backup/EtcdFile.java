@@ -3,6 +3,7 @@ package dev.quoin.core.backup;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.quoin.api.host.DiskFile;
+import dev.quoin.core.wire.WireException;
 import dev.quoin.etcd.files.bbolt.BboltException;
 import dev.quoin.etcd.files.bbolt.BboltFile;
 import dev.quoin.etcd.files.bbolt.Bucket;
@@ -66,6 +67,7 @@ public final class EtcdFile implements Closeable {
          * Reads one row.
          *
          * @throws IllegalArgumentException if the row is invalid
+         * @throws WireException if the value is not a protobuf message
          */
         void row(ByteBuffer key, ByteBuffer value);
     }
@@ -101,7 +103,7 @@ public final class EtcdFile implements Closeable {
     private void read(byte[] name, BucketCursor row, RowReader reader) throws BboltException {
         try {
             reader.row(row.key(), row.value());
-        } catch (IllegalArgumentException e) {
+        } catch (IllegalArgumentException | WireException e) {
             throw damaged(name, row.key(), String.valueOf(e.getMessage()));
         }
     }
