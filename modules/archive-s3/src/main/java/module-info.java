@@ -1,4 +1,5 @@
 /** A backup archive in an S3 bucket. A plugin module: it provides a service and exports nothing. */
+@SuppressWarnings("module") // the name ends in a digit because it names Amazon S3
 module dev.quoin.archive.s3 {
     requires static org.jspecify;
     requires dev.quoin.api;
