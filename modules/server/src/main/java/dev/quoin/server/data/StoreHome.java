@@ -4,6 +4,7 @@ import dev.quoin.api.config.ConfigException;
 import dev.quoin.api.internal.Fsync;
 import dev.quoin.api.storage.StorageBackend;
 import dev.quoin.core.snapshot.BackendHome;
+import dev.quoin.core.snapshot.ObsoleteBackends;
 import dev.quoin.core.snapshot.StoreCopy;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -101,11 +102,11 @@ public final class StoreHome implements BackendHome {
                     .addKeyValue("rows", rows)
                     .log("finished rewriting the store");
         } catch (IOException | RuntimeException e) {
-            fresh.backend().close();
+            ObsoleteBackends.close(fresh.backend());
             old.close();
             throw e;
         }
-        old.close();
+        ObsoleteBackends.close(old);
         forget(old);
         return fresh.backend();
     }
