@@ -29,6 +29,9 @@ import java.util.concurrent.ThreadLocalRandom;
 public final class Operator {
     private static final Duration RETRY_INTERVAL = Duration.ofMillis(500);
 
+    /** The exit codes after an error at startup, and after a fatal error of a running member. */
+    private static final List<Integer> ERROR_EXIT_CODES = List.of(1, 3);
+
     private final Cluster cluster;
     private final Journal journal;
     private volatile String progress = "";
@@ -59,8 +62,8 @@ public final class Operator {
             boolean namesFile =
                     damaged.log().tail().contains(damaged.dataDirectory().toString());
             journal.require(
-                    damaged.exitCode() == 1 && namesFile,
-                    () -> "a member with damaged files must exit with code 1 and name the file, but "
+                    ERROR_EXIT_CODES.contains(damaged.exitCode()) && namesFile,
+                    () -> "a member with damaged files must exit with code 1 or 3 and name the file, but "
                             + damaged.describeExit());
             journal.count("damaged members that exited", 1);
         } else {

@@ -2,6 +2,7 @@ package dev.quoin.tests.torture.traffic;
 
 import com.google.protobuf.Message;
 import dev.quoin.protocol.method.EtcdMethods;
+import dev.quoin.protocol.rpc.WatchResponse;
 import dev.quoin.tests.harness.ApiStream;
 import dev.quoin.tests.torture.cluster.Incarnation;
 import dev.quoin.tests.torture.cluster.Journal;
@@ -44,6 +45,19 @@ final class CheckedStream implements AutoCloseable {
             Thread.currentThread().interrupt();
             throw new Journal.Stopped();
         }
+    }
+
+    /**
+     * Returns the next response of a watch, or empty after the timeout. A member with a failing disk or damaged files
+     * may cancel a watch whose events it cannot read. That counts as a failed call.
+     */
+    Optional<WatchResponse> pollWatch(Duration timeout) {
+        Optional<WatchResponse> polled = poll(WatchResponse.class, timeout);
+        WatchResponse response = polled.orElse(WatchResponse.getDefaultInstance());
+        if (response.getCanceled() && response.getCompactRevision() == 0 && process.mayFail()) {
+            throw new CallFailed(process.toString(), Status.CANCELLED.withDescription(response.getCancelReason()));
+        }
+        return polled;
     }
 
     /** Returns the next response, or fails like a unary call that times out. */

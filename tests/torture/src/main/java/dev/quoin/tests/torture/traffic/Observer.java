@@ -55,7 +55,7 @@ final class Observer implements Runnable {
             stream.send(WatchRequest.newBuilder().setCreateRequest(all).build());
             while (true) {
                 boolean behind = judge.awaited() > 0;
-                Optional<WatchResponse> response = stream.poll(WatchResponse.class, POLL_INTERVAL);
+                Optional<WatchResponse> response = stream.pollWatch(POLL_INTERVAL);
                 if (response.isEmpty() && behind) {
                     return;
                 }

@@ -59,8 +59,7 @@ final class Watches {
             stream.send(WatchRequest.newBuilder().setCreateRequest(create).build());
             boolean canceled = false;
             while (!canceled && session.journal.now() < deadline) {
-                WatchResponse response =
-                        stream.poll(WatchResponse.class, PROGRESS_INTERVAL).orElse(null);
+                WatchResponse response = stream.pollWatch(PROGRESS_INTERVAL).orElse(null);
                 if (response == null) {
                     stream.send(PROGRESS);
                 } else if (!response.getCreated() || response.getCanceled()) {
