@@ -12,6 +12,8 @@ import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.slf4j.Marker;
+import org.slf4j.helpers.BasicMarkerFactory;
 
 /**
  * The production host of a node. Each agent runs on a platform thread, and files are stored in the operating system's
@@ -20,6 +22,9 @@ import org.slf4j.LoggerFactory;
 public final class ThreadHost implements Host {
     /** The exit code after {@link #fatal}. */
     public static final int FATAL_EXIT_CODE = 3;
+
+    /** Marks the last line before the process halts. An asynchronous appender must wait until that line is written. */
+    public static final Marker EXITING = new BasicMarkerFactory().getMarker("EXITING");
 
     private static final Logger LOG = LoggerFactory.getLogger(ThreadHost.class);
 
@@ -123,9 +128,9 @@ public final class ThreadHost implements Host {
         try {
             String line = cause == null ? null : blame.line(cause);
             if (line == null) {
-                LOG.error("exiting after a fatal error: {}", reason, cause);
+                LOG.error(EXITING, "exiting after a fatal error: {}", reason, cause);
             } else {
-                LOG.error("exiting after a fatal error: {}", line);
+                LOG.error(EXITING, "exiting after a fatal error: {}", line);
             }
         } finally {
             halt.accept(FATAL_EXIT_CODE);

@@ -6,6 +6,7 @@ import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.classic.spi.LoggingEvent;
 import ch.qos.logback.core.Appender;
 import ch.qos.logback.core.UnsynchronizedAppenderBase;
+import dev.quoin.server.host.ThreadHost;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CountDownLatch;
@@ -26,11 +27,10 @@ final class DetachedAppender extends UnsynchronizedAppenderBase<ILoggingEvent> {
     private static final int MAX_LINES = 4096;
     private static final long WAIT_MILLIS = 100;
 
-    /**
-     * The longer timeout that applies when writing a fatal error or closing the output, because the process is about to
-     * exit.
-     */
-    private static final long LAST_WAIT_MILLIS = 1000;
+    private static final long CLOSE_WAIT_MILLIS = 1000;
+
+    /** The timeout for the line that explains why the process halts. It may be queued behind many others. */
+    private static final long EXIT_WAIT_MILLIS = 5000;
 
     private final Appender<ILoggingEvent> output;
     private final BlockingQueue<Line> lines = new ArrayBlockingQueue<>(MAX_LINES);
@@ -59,7 +59,7 @@ final class DetachedAppender extends UnsynchronizedAppenderBase<ILoggingEvent> {
     @Override
     public void stop() {
         super.stop();
-        submit(null, LAST_WAIT_MILLIS);
+        submit(null, CLOSE_WAIT_MILLIS);
     }
 
     @Override
@@ -67,8 +67,8 @@ final class DetachedAppender extends UnsynchronizedAppenderBase<ILoggingEvent> {
         event.prepareForDeferredProcessing();
         Line late = overdue;
         boolean hung = late != null && late.written.getCount() > 0;
-        boolean fatal = event.getMarkerList() != null && event.getMarkerList().contains(Logging.FATAL);
-        submit(event, fatal ? LAST_WAIT_MILLIS : hung ? 0 : WAIT_MILLIS);
+        boolean exiting = event.getMarkerList() != null && event.getMarkerList().contains(ThreadHost.EXITING);
+        submit(event, exiting ? EXIT_WAIT_MILLIS : hung ? 0 : WAIT_MILLIS);
     }
 
     private void submit(@Nullable ILoggingEvent event, long waitMillis) {
