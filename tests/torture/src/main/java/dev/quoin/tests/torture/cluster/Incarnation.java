@@ -15,6 +15,9 @@ public final class Incarnation {
     /** The deadline of a call. It is well above the members' request timeout of 7 s. */
     public static final Duration TIMEOUT = Duration.ofSeconds(20);
 
+    /** A new channel for every failed call would take CPU from the member that is starting. */
+    private static final Duration RECONNECT_INTERVAL = Duration.ofMillis(500);
+
     private final String name;
     private final String address;
     private final Node node;
@@ -22,6 +25,7 @@ public final class Incarnation {
     private volatile ApiClient client;
     private volatile boolean mayFail;
     private boolean disconnected;
+    private long connectedAt = System.nanoTime();
 
     Incarnation(String name, String address, Node node, boolean mayFail) {
         this.name = name;
@@ -74,7 +78,8 @@ public final class Incarnation {
 
     /** Replaces a channel that could not connect, because its backoff would delay the detection of a recovery. */
     private synchronized void reconnect(ApiClient failed) {
-        if (client == failed && !disconnected) {
+        if (client == failed && !disconnected && System.nanoTime() - connectedAt > RECONNECT_INTERVAL.toNanos()) {
+            connectedAt = System.nanoTime();
             client = connect();
             failed.close();
         }
