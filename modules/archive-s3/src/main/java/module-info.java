@@ -12,6 +12,7 @@ module dev.quoin.archive.s3 {
     requires software.amazon.awssdk.regions;
     requires software.amazon.awssdk.retries.api;
     requires software.amazon.awssdk.services.s3;
+    requires software.amazon.awssdk.services.sts;
     requires software.amazon.awssdk.utils;
     // The SDK has no module descriptors, so the following line requires the JDK module that it needs.
     requires java.xml;

@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
+import java.util.ServiceConfigurationError;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Function;
@@ -62,7 +63,7 @@ final class S3Archive implements Archive {
             return request.apply(client());
         } catch (NoSuchKeyException e) {
             throw new NoSuchFileException(url(name));
-        } catch (SdkException | UncheckedIOException e) {
+        } catch (SdkException | UncheckedIOException | ServiceConfigurationError e) {
             throw new IOException("cannot " + verb + " " + url(name) + ": " + e.getMessage(), e);
         }
     }

@@ -17,7 +17,11 @@ import java.util.Optional;
 import javax.net.ssl.TrustManager;
 import javax.net.ssl.TrustManagerFactory;
 import org.jspecify.annotations.Nullable;
+import software.amazon.awssdk.auth.credentials.AnonymousCredentialsProvider;
 import software.amazon.awssdk.auth.credentials.AwsBasicCredentials;
+import software.amazon.awssdk.auth.credentials.AwsCredentialsProvider;
+import software.amazon.awssdk.auth.credentials.AwsCredentialsProviderChain;
+import software.amazon.awssdk.auth.credentials.EnvironmentVariableCredentialsProvider;
 import software.amazon.awssdk.auth.credentials.StaticCredentialsProvider;
 import software.amazon.awssdk.core.checksums.RequestChecksumCalculation;
 import software.amazon.awssdk.core.checksums.ResponseChecksumValidation;
@@ -26,6 +30,8 @@ import software.amazon.awssdk.regions.Region;
 import software.amazon.awssdk.retries.api.BackoffStrategy;
 import software.amazon.awssdk.services.s3.S3Client;
 import software.amazon.awssdk.services.s3.S3ClientBuilder;
+import software.amazon.awssdk.services.sts.StsClient;
+import software.amazon.awssdk.services.sts.auth.StsWebIdentityTokenFileCredentialsProvider;
 
 /** The validated settings, from which a client is built. */
 final class S3Settings {
@@ -110,8 +116,28 @@ final class S3Settings {
         if (config.isGiven("access-key-id")) {
             client.credentialsProvider(StaticCredentialsProvider.create(
                     AwsBasicCredentials.create(config.text("access-key-id"), config.text("secret-access-key"))));
+        } else if (System.getenv("AWS_WEB_IDENTITY_TOKEN_FILE") != null) {
+            client.credentialsProvider(AwsCredentialsProviderChain.of(
+                    EnvironmentVariableCredentialsProvider.create(), webIdentity(timeout)));
         }
         return client.build();
+    }
+
+    /**
+     * Builds the STS client explicitly. The SDK's default chain would look up an HTTP client with ServiceLoader, which
+     * its synthetic module descriptor does not allow.
+     */
+    private AwsCredentialsProvider webIdentity(Duration timeout) {
+        StsClient sts = StsClient.builder()
+                .httpClientBuilder(UrlConnectionHttpClient.builder()
+                        .connectionTimeout(timeout.dividedBy(3))
+                        .socketTimeout(timeout))
+                .region(Region.of(region()))
+                .credentialsProvider(AnonymousCredentialsProvider.create())
+                .build();
+        return StsWebIdentityTokenFileCredentialsProvider.builder()
+                .stsClient(sts)
+                .build();
     }
 
     private String region() {

@@ -38,6 +38,7 @@ import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.ServiceConfigurationError;
 import java.util.function.Function;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -55,6 +56,7 @@ class ContinuousBackupTest {
     private static final class FaultyArchive extends MemoryArchive {
         boolean rejectsWrites;
         boolean losesResponses;
+        boolean lacksService;
         int deletionsLeft = Integer.MAX_VALUE;
 
         @Override
@@ -68,6 +70,9 @@ class ContinuousBackupTest {
 
         @Override
         public boolean create(String name, byte[] content) throws IOException {
+            if (lacksService) {
+                throw new ServiceConfigurationError("no HTTP client");
+            }
             boolean created = !rejectsWrites && super.create(name, content);
             if (rejectsWrites || losesResponses) {
                 throw new IOException("timeout");
@@ -152,6 +157,16 @@ class ContinuousBackupTest {
         archive.losesResponses = false;
         member.write(2);
         assertThat(ranges()).hasSize(1);
+        assertLatestIsLive();
+    }
+
+    @Test
+    void retriesAfterAPluginFailsToLoadAService() throws IOException {
+        archive.lacksService = true;
+        member.write(2);
+        archive.lacksService = false;
+        member.write(2);
+
         assertLatestIsLive();
     }
 

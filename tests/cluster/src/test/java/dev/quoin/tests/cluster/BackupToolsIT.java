@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Message;
+import com.sun.net.httpserver.HttpServer;
 import dev.quoin.protocol.method.EtcdMethods;
 import dev.quoin.protocol.rpc.DeleteRangeRequest;
 import dev.quoin.protocol.rpc.LeaseGrantRequest;
@@ -15,13 +16,20 @@ import dev.quoin.tests.harness.BackgroundCommand;
 import dev.quoin.tests.harness.Node;
 import dev.quoin.tests.harness.NodeSpec;
 import dev.quoin.tests.harness.ServerProgram;
+import dev.quoin.tests.harness.s3.S3Server;
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Arrays;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.Semaphore;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -145,6 +153,46 @@ class BackupToolsIT {
                 .startsWith("exit code 1")
                 .contains(problem);
         assertThat(dataDir).doesNotExist();
+    }
+
+    /** Needs the distribution, because the plugin's module layer decides which services the SDK can load. */
+    @Test
+    void readsTheArchiveWithAWebIdentity() throws IOException {
+        String credentials = """
+            <AssumeRoleWithWebIdentityResponse><AssumeRoleWithWebIdentityResult>
+            <Credentials><AccessKeyId>from-sts</AccessKeyId><SecretAccessKey>secret</SecretAccessKey>
+            <SessionToken>session</SessionToken><Expiration>2099-01-01T00:00:00Z</Expiration></Credentials>
+            <AssumedRoleUser><Arn>arn:aws:sts::123456789012:assumed-role/test/test</Arn></AssumedRoleUser>
+            </AssumeRoleWithWebIdentityResult></AssumeRoleWithWebIdentityResponse>""";
+        AtomicReference<String> signature = new AtomicReference<>();
+        HttpServer aws = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+        aws.createContext("/", exchange -> {
+            signature.set(exchange.getRequestHeaders().getFirst("Authorization"));
+            byte[] body = (exchange.getRequestMethod().equals("POST") ? credentials : "<ListBucketResult/>")
+                    .getBytes(StandardCharsets.UTF_8);
+            exchange.sendResponseHeaders(200, body.length);
+            exchange.getResponseBody().write(body);
+            exchange.close();
+        });
+        aws.start();
+        try {
+            String endpoint = "http://127.0.0.1:" + aws.getAddress().getPort();
+            Map<String, String> environment = new HashMap<>(S3Server.environment(endpoint));
+            environment.put("AWS_ACCESS_KEY_ID", "");
+            environment.put("AWS_ENDPOINT_URL_STS", endpoint);
+            environment.put("AWS_ROLE_ARN", "arn:aws:iam::123456789012:role/test");
+            environment.put(
+                    "AWS_WEB_IDENTITY_TOKEN_FILE",
+                    Files.writeString(directory.resolve("token"), "token").toString());
+
+            assertThat(new BackupArchive("s3://bucket/path", environment)
+                            .run("quoinutl", "backup", "list")
+                            .errors())
+                    .contains("the archive holds no backup");
+            assertThat(signature.get()).contains("Credential=from-sts/");
+        } finally {
+            aws.stop(0);
+        }
     }
 
     @Test

@@ -6,6 +6,7 @@ import dev.quoin.api.host.Label;
 import dev.quoin.api.host.Meters;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.ServiceConfigurationError;
 import java.util.function.BooleanSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -45,7 +46,7 @@ final class Failures {
         try {
             operation.run();
             return true;
-        } catch (IOException | RuntimeException | LinkageError e) {
+        } catch (IOException | RuntimeException | LinkageError | ServiceConfigurationError e) {
             consecutive++;
             total.increment();
             if (!stopping.getAsBoolean() && clock.nanoTime() - logged >= LOG_INTERVAL) {
