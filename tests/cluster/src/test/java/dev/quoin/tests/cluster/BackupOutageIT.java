@@ -76,6 +76,8 @@ class BackupOutageIT {
     }
 
     private void runFaults(S3Server s3) throws IOException {
+        // The first call also loads the client's classes.
+        measure("first put", 0, () -> true);
         measure("healthy", SECONDS / 5, () -> true);
         for (String fault : FAULTS.split(",")) {
             switch (fault) {
@@ -138,7 +140,7 @@ class BackupOutageIT {
         List<Long> without = new ArrayList<>();
         long end = System.nanoTime() + Duration.ofSeconds(seconds).toNanos();
         Eventually.until("the end of the phase " + phase, Eventually.TIMEOUT.plusSeconds(seconds), () -> {
-            boolean memberFirst = puts++ % 2 == 0;
+            boolean memberFirst = puts++ % 2 == 1;
             (memberFirst ? with : without).add(micros(memberFirst ? member : control));
             (memberFirst ? without : with).add(micros(memberFirst ? control : member));
             return System.nanoTime() > end && done.getAsBoolean();
