@@ -44,6 +44,7 @@ class BackupToolsIT {
     private static final int MEGABYTES = Integer.getInteger("quoin.backup.megabytes", 2);
     private static final int ENTRIES = Integer.getInteger("quoin.backup.entries", 1000);
     private static final int IN_FLIGHT = 256;
+    private static final String LARGE_QUOTA = Long.toString(8L << 30);
 
     @TempDir
     Path directory;
@@ -81,7 +82,7 @@ class BackupToolsIT {
     @Test
     void restoresABaseAndItsEntriesWithARevisionBump() {
         if (MEGABYTES > 100) {
-            spec.withBothCompilers().flag("--quota-backend-bytes", Long.toString(8L << 30));
+            spec.withBothCompilers().flag("--quota-backend-bytes", LARGE_QUOTA);
         }
         try (Node node = spec.start();
                 MemberClient client = client(node)) {
@@ -101,7 +102,7 @@ class BackupToolsIT {
         NodeSpec restored = archive.restore(directory.resolve("restored"), "--bump-revision=1000", "--mark-compacted");
         System.out.println("restored " + MEGABYTES + " MiB and " + ENTRIES + " entries in "
                 + Duration.ofNanos(System.nanoTime() - began).toMillis() + " ms");
-        try (Node node = restored.start();
+        try (Node node = restored.flag("--quota-backend-bytes", LARGE_QUOTA).start();
                 MemberClient client = client(node)) {
             assertThat(client.count("base/", false) + client.count("entry/", false))
                     .isEqualTo(MEGABYTES * 64L + ENTRIES);
