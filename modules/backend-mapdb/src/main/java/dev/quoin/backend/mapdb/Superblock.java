@@ -48,8 +48,8 @@ record Superblock(long sequence, long length, long appliedIndex, long copiedPage
             return null;
         }
         if (page.getInt(8) != FORMAT) {
-            throw StorageErrors.corrupt(
-                    file, "format " + page.getInt(8) + " is not supported; expected format " + FORMAT);
+            throw StorageErrors.incompatible(
+                    file + ": format " + page.getInt(8) + " is not supported; expected format " + FORMAT);
         }
         long[] directories = new long[page.getInt(12)];
         for (int i = 0; i < directories.length; i++) {

@@ -2,6 +2,7 @@ package dev.quoin.backend.rocksdb;
 
 import dev.quoin.api.storage.StorageException;
 import dev.quoin.api.storage.StorageException.Kind;
+import dev.quoin.backend.support.StorageErrors;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 import org.rocksdb.RocksDBException;
@@ -18,7 +19,14 @@ final class Errors {
         String message = String.valueOf(e.getMessage()).replace('\n', ' ').strip();
         // RocksDB's message names the file if it knows it. Otherwise, add the directory.
         String named = message.contains(directory.toString()) ? message : directory + ": " + message;
-        return new StorageException(kind(e.getStatus(), message), named, e);
+        Status status = e.getStatus();
+        Kind kind = kind(status, message);
+        // RocksDB reports these codes for files of a newer version, and for options that do not fit the files.
+        boolean intact = status != null
+                && (status.getCode() == Status.Code.NotSupported || status.getCode() == Status.Code.InvalidArgument);
+        return kind == Kind.CORRUPT && intact
+                ? StorageErrors.incompatible(named)
+                : new StorageException(kind, named, e);
     }
 
     private static Kind kind(@Nullable Status status, String message) {

@@ -72,8 +72,8 @@ public final class AlternatingMark {
             return null;
         }
         if (buffer.getInt(8) != format) {
-            throw StorageErrors.corrupt(
-                    file, "format " + buffer.getInt(8) + " is not supported; expected format " + format);
+            throw StorageErrors.incompatible(
+                    file + ": format " + buffer.getInt(8) + " is not supported; expected format " + format);
         }
         return new Mark(buffer.getLong(12), buffer.getLong(20));
     }

@@ -1,5 +1,6 @@
 package dev.quoin.backend.support;
 
+import dev.quoin.api.config.ConfigException;
 import dev.quoin.api.storage.StorageException;
 import dev.quoin.api.storage.StorageException.Kind;
 import java.io.IOException;
@@ -18,6 +19,16 @@ public final class StorageErrors {
         boolean full = message.contains("No space left") || message.contains("quota exceeded");
         String named = message.contains(file.toString()) ? message : file + ": " + message;
         return new StorageException(full ? Kind.FULL : Kind.IO, named, e);
+    }
+
+    /**
+     * Creates an exception of kind CORRUPT for a file that may be intact, but needs another version, key or setting.
+     * The cause is a {@link ConfigException}, so that automatic repair leaves the file alone.
+     *
+     * @param message one line that names the file
+     */
+    public static StorageException incompatible(String message) {
+        return new StorageException(Kind.CORRUPT, message, new ConfigException(message));
     }
 
     /** Creates an exception of kind CORRUPT for a damaged file. */

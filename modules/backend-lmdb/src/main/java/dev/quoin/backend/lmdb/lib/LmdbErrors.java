@@ -2,6 +2,7 @@ package dev.quoin.backend.lmdb.lib;
 
 import dev.quoin.api.storage.StorageException;
 import dev.quoin.api.storage.StorageException.Kind;
+import dev.quoin.backend.support.StorageErrors;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -11,6 +12,7 @@ final class LmdbErrors {
     static final int NOT_FOUND = -30798;
     private static final int READERS_FULL = -30790;
     private static final int MAP_FULL = -30792;
+    private static final int VERSION_MISMATCH = -30794;
     private static final int EIO = 5;
     static final int ENOMEM = 12;
     private static final int ENOSPC = 28;
@@ -27,6 +29,7 @@ final class LmdbErrors {
             case READERS_FULL -> tooManyViews(file);
             case ENOMEM -> new StorageException(Kind.IO, text + " (lower --lmdb-max-size)");
             case ENOSPC, EDQUOT -> new StorageException(Kind.FULL, text);
+            case VERSION_MISMATCH -> StorageErrors.incompatible(text);
             case EIO -> inputOutput(file, text);
             // All other LMDB-specific codes, which are negative, indicate a corrupt file.
             default -> new StorageException(code < 0 ? Kind.CORRUPT : Kind.IO, text);

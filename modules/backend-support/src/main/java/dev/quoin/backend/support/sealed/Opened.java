@@ -28,8 +28,8 @@ record Opened(StoreKeys keys, State state, Freed freed) {
             byte[] roots = view.getArray(Layout.STATE, Layout.ROOTS);
             if (keys == null && roots == null && inner.appliedIndex() == 0) {
                 if (!sealing.isOn()) {
-                    throw StorageErrors.corrupt(
-                            directory, "the partly created encrypted store has no key: start with encryption enabled");
+                    throw StorageErrors.incompatible(directory
+                            + ": the partly created encrypted store has no key: start with encryption enabled");
                 }
                 Opened fresh =
                         new Opened(StoreKeys.of(sealing.create(owner)), State.FIRST.arrange(tables), new Freed());

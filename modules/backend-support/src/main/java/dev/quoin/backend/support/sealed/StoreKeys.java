@@ -3,7 +3,6 @@ package dev.quoin.backend.support.sealed;
 import dev.quoin.api.host.Seal;
 import dev.quoin.api.host.Sealing;
 import dev.quoin.api.storage.StorageException;
-import dev.quoin.api.storage.StorageException.Kind;
 import dev.quoin.backend.support.StorageErrors;
 import java.io.IOException;
 import java.nio.BufferUnderflowException;
@@ -70,8 +69,8 @@ record StoreKeys(List<Era> eras) {
         try {
             int format = bytes.getInt();
             if (format != FORMAT) {
-                throw StorageErrors.corrupt(
-                        directory, "encrypted in format " + format + ", but this version supports format " + FORMAT);
+                throw StorageErrors.incompatible(
+                        directory + ": encrypted in format " + format + ", but this version supports format " + FORMAT);
             }
             List<Era> eras = new ArrayList<>();
             for (int left = bytes.getInt(); left > 0; left--) {
@@ -82,7 +81,7 @@ record StoreKeys(List<Era> eras) {
             }
             return new StoreKeys(List.copyOf(eras));
         } catch (IOException e) {
-            throw new StorageException(Kind.CORRUPT, String.valueOf(e.getMessage()), e);
+            throw StorageErrors.incompatible(String.valueOf(e.getMessage()));
         } catch (BufferUnderflowException | NegativeArraySizeException e) {
             throw StorageErrors.corrupt(directory, "the list of its encryption keys is damaged");
         }

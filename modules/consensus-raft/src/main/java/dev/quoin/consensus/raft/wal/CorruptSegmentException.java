@@ -1,5 +1,7 @@
 package dev.quoin.consensus.raft.wal;
 
+import org.jspecify.annotations.Nullable;
+
 /** Thrown if a segment is corrupt at some offset. */
 final class CorruptSegmentException extends Exception {
     private static final long serialVersionUID = 1L;
@@ -7,7 +9,11 @@ final class CorruptSegmentException extends Exception {
     private final long offset;
 
     CorruptSegmentException(long offset, String what) {
-        super(what);
+        this(offset, what, null);
+    }
+
+    CorruptSegmentException(long offset, String what, @Nullable Throwable cause) {
+        super(what, cause);
         this.offset = offset;
     }
 

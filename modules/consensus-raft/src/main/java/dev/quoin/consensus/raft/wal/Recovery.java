@@ -1,5 +1,6 @@
 package dev.quoin.consensus.raft.wal;
 
+import dev.quoin.api.config.ConfigException;
 import dev.quoin.api.host.DiskFile;
 import dev.quoin.api.peer.ClusterException;
 import dev.quoin.api.peer.ClusterException.Reason;
@@ -138,7 +139,7 @@ final class Recovery {
             throws IOException, CorruptSegmentException {
         SegmentHeader header = SegmentHeader.read(in);
         if (!header.identity().equals(files.identity())) {
-            throw new ClusterException(Reason.CORRUPT, foreign(segment.path(), header));
+            throw incompatible(foreign(segment.path(), header));
         }
         header.checkPosition(segment, chain);
         return new OpenSegment(segment, header, in.size());
@@ -173,6 +174,11 @@ final class Recovery {
                         header.identity().memberId(),
                         files.identity().clusterId(),
                         files.identity().memberId());
+    }
+
+    /** Returns the error for a log that may be intact, but needs another key or belongs to another member. */
+    static ClusterException incompatible(String message) {
+        return new ClusterException(Reason.CORRUPT, message, new ConfigException(message));
     }
 
     static ClusterException damaged(Path path, CorruptSegmentException damage) {

@@ -1,8 +1,6 @@
 package dev.quoin.consensus.raft.wal;
 
 import dev.quoin.api.host.Sealing;
-import dev.quoin.api.peer.ClusterException;
-import dev.quoin.api.peer.ClusterException.Reason;
 import dev.quoin.consensus.raft.algorithm.message.EntryType;
 import dev.quoin.consensus.raft.algorithm.message.HardState;
 import java.io.IOException;
@@ -122,7 +120,7 @@ final class Replay {
         try {
             segment.openSeal(sealing, sealHeader);
         } catch (IOException e) {
-            throw new ClusterException(Reason.CORRUPT, String.valueOf(e.getMessage()), e);
+            throw Recovery.incompatible(String.valueOf(e.getMessage()));
         }
     }
 

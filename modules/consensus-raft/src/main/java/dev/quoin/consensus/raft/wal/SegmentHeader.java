@@ -1,5 +1,6 @@
 package dev.quoin.consensus.raft.wal;
 
+import dev.quoin.api.config.ConfigException;
 import dev.quoin.api.peer.MemberIdentity;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -66,7 +67,9 @@ record SegmentHeader(int version, int previousCrc, MemberIdentity identity, long
             throw new IllegalArgumentException("header checksum does not match");
         }
         if (version != VERSION && version != SEALED_VERSION) {
-            throw new IllegalArgumentException("format version " + version + ", this program knows " + SEALED_VERSION);
+            throw new IllegalArgumentException(
+                    "format version " + version + ", this program knows " + SEALED_VERSION,
+                    new ConfigException("the log needs another version of Quoin"));
         }
         return decoded;
     }
@@ -79,7 +82,7 @@ record SegmentHeader(int version, int previousCrc, MemberIdentity identity, long
         try {
             return decode(in.copy(0, BYTES));
         } catch (IllegalArgumentException e) {
-            throw new CorruptSegmentException(0, String.valueOf(e.getMessage()));
+            throw new CorruptSegmentException(0, String.valueOf(e.getMessage()), e.getCause());
         }
     }
 

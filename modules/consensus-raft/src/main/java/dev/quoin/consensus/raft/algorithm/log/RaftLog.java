@@ -1,7 +1,9 @@
 package dev.quoin.consensus.raft.algorithm.log;
 
+import dev.quoin.api.peer.ClusterException;
 import dev.quoin.consensus.raft.algorithm.message.Entry;
 import dev.quoin.consensus.raft.algorithm.message.Snapshot;
+import dev.quoin.consensus.raft.algorithm.trace.InvariantViolation;
 import dev.quoin.consensus.raft.algorithm.trace.Trace;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -109,9 +111,12 @@ public final class RaftLog {
             return;
         }
         if (index > lastIndex()) {
-            throw trace.fatal(
+            InvariantViolation lost = trace.fatal(
                     "cannot commit index %d: the log ends at %d, so it has lost acknowledged entries",
                     index, lastIndex());
+            // The cause identifies this as damage to the member's files, which a restart cannot repair.
+            lost.initCause(new ClusterException(ClusterException.Reason.CORRUPT, String.valueOf(lost.getMessage())));
+            throw lost;
         }
         committed = index;
     }
