@@ -53,6 +53,7 @@ public final class MemberChanges {
             case REMOVE -> ClusterTable.remove(txn.tables(), change.memberId());
             case UPDATE -> update(txn, change);
         }
+        RepairTable.applied(txn.tables(), change);
         return null;
     }
 

@@ -17,7 +17,8 @@ import java.util.List;
  *   <li>{@code ClusterMemberAttrSetRequest}, fixed64: the member's data directory ID
  *   <li>{@code ClusterVersionSetRequest}, varint: the rules that the state machine adopts
  *   <li>{@code AlarmRequest}, varint: present if a member raised the alarm automatically
- *   <li>{@code Member}, varint: the maximum number of learners in the cluster
+ *   <li>{@code Member} in an addition, varint: the maximum number of learners in the cluster
+ *   <li>{@code Member} in an update or a removal, string: the automatic repair that proposed the change
  *   <li>{@code MemberPromoteRequest}, string: the client's token, for a leader that runs etcd
  *   <li>{@code RequestHeader}, bytes: the trace mark of a traced request
  * </ul>

@@ -108,6 +108,54 @@ class MemberChangesTest {
                 .isTrue();
     }
 
+    @Test
+    void recordsOneRepairAtATimeWithoutVetoingAny() {
+        List.of(voter(1), voter(2), voter(3)).forEach(this::apply);
+        assertThat(apply(repair(1, 11).beginning())).isTrue();
+        assertThat(apply(repair(2, 12).beginning())).isTrue();
+        assertThat(activeRepair()).isEqualTo(repair(1, 11));
+        assertThat(members().getFirst()).isEqualTo(withoutLearner(member(1)));
+
+        assertThat(apply(repair(1, 11).removal())).isTrue();
+        assertThat(activeRepair()).isEqualTo(repair(1, 11).afterRemoval());
+        assertThat(apply(repair(1, 13).beginning())).isFalse();
+    }
+
+    @Test
+    void operatorsChangeCancelsRepair() {
+        List.of(voter(1), voter(2), voter(3), repair(1, 11).beginning(), removal(1))
+                .forEach(this::apply);
+        assertThat(activeRepair()).isNull();
+
+        Member sameUrl = withoutLearner(member(2)).toBuilder().setID(4).build();
+        List.of(
+                        repair(2, 12).beginning(),
+                        repair(2, 12).removal(),
+                        new MemberChange(Kind.ADD_VOTER, 4, sameUrl.toByteArray()),
+                        removal(4))
+                .forEach(this::apply);
+        assertThat(activeRepair()).isNull();
+    }
+
+    @Test
+    void ignoresDamagedOrNewerRepairRecord() {
+        String text = repair(1, -11).encode();
+        assertThat(Repair.decode(text)).isEqualTo(repair(1, -11));
+        for (String damaged : List.of("", "2" + text.substring(1), text.replace("f", "x"), text.substring(0, 20))) {
+            assertThat(Repair.decode(damaged)).as(damaged).isNull();
+        }
+    }
+
+    private static Repair repair(long oldId, long newId) {
+        return new Repair(oldId, newId, true, 1, 0, false, member(oldId).getPeerURLsList());
+    }
+
+    private @Nullable Repair activeRepair() {
+        try (StoreView view = store.openView()) {
+            return RepairTable.active(view.backend());
+        }
+    }
+
     private static MemberChange voter(long id) {
         return new MemberChange(Kind.ADD_VOTER, id, withoutLearner(member(id)).toByteArray());
     }
