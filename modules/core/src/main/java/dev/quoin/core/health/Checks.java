@@ -3,6 +3,7 @@ package dev.quoin.core.health;
 import dev.quoin.api.consensus.ConsensusNode;
 import dev.quoin.api.consensus.Priority;
 import dev.quoin.core.cluster.Alarms;
+import dev.quoin.core.membership.MemberRole;
 import dev.quoin.core.read.LinearizableReads;
 import dev.quoin.core.store.Store;
 import dev.quoin.core.store.StoreView;
@@ -18,6 +19,7 @@ final class Checks {
     private final Store store;
     private final ConsensusNode consensus;
     private final LinearizableReads reads;
+    private final MemberRole role;
 
     /** A health check. Its result is null on success, or else a one-line reason. */
     @FunctionalInterface
@@ -26,7 +28,8 @@ final class Checks {
         void check(Executor loop, Consumer<@Nullable String> reply);
     }
 
-    Checks(Store store, ConsensusNode consensus, LinearizableReads reads) {
+    Checks(Store store, ConsensusNode consensus, LinearizableReads reads, MemberRole role) {
+        this.role = role;
         this.store = store;
         this.consensus = consensus;
         this.reads = reads;
@@ -39,7 +42,7 @@ final class Checks {
     }
 
     boolean hasLeader() {
-        return consensus.status().leaderId() != 0;
+        return role.hasLeader(consensus.status());
     }
 
     /** Checks that the local state can be read. */
@@ -72,6 +75,6 @@ final class Checks {
     }
 
     void noLearner(Executor loop, Consumer<@Nullable String> reply) {
-        reply.accept(consensus.status().learner() ? "not supported for learner" : null);
+        reply.accept(role.isRestricted(consensus.status()) ? "not supported for learner" : null);
     }
 }

@@ -8,6 +8,7 @@ import dev.quoin.api.transport.PageRequest;
 import dev.quoin.api.transport.Pages;
 import dev.quoin.core.cluster.ClusterTable;
 import dev.quoin.core.cluster.MemberVersion;
+import dev.quoin.core.membership.MemberRole;
 import dev.quoin.core.read.LinearizableReads;
 import dev.quoin.core.store.Store;
 import dev.quoin.core.store.StoreView;
@@ -28,10 +29,15 @@ public final class HealthPages implements Pages {
 
     /** Creates the endpoints of a member. */
     public HealthPages(
-            Store store, ConsensusNode consensus, LinearizableReads reads, String apiVersion, Meters meters) {
+            Store store,
+            ConsensusNode consensus,
+            LinearizableReads reads,
+            MemberRole role,
+            String apiVersion,
+            Meters meters) {
         this.store = store;
         this.apiVersion = apiVersion;
-        checks = new Checks(store, consensus, reads);
+        checks = new Checks(store, consensus, reads, role);
         pages.put("/health", new HealthPage(checks, meters));
         new CheckList("livez", meters)
                 .add("serializable_read", checks::serializableRead)

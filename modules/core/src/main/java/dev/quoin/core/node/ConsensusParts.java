@@ -21,7 +21,10 @@ import dev.quoin.core.corruption.CorruptionCheck;
 import dev.quoin.core.lease.LeaseProposer;
 import dev.quoin.core.lease.LeaseWrites;
 import dev.quoin.core.membership.ChangeQueue;
+import dev.quoin.core.membership.ClusterOptions;
+import dev.quoin.core.membership.LeaderPriority;
 import dev.quoin.core.membership.LeadershipTransfers;
+import dev.quoin.core.membership.MemberRole;
 import dev.quoin.core.membership.Removal;
 import dev.quoin.core.peer.DirectoryIdGuard;
 import dev.quoin.core.peer.LeaderCalls;
@@ -70,6 +73,8 @@ final class ConsensusParts {
     final CorruptionCheck corruption;
     final AutoCompactor autoCompactor;
     final DirectoryIdGuard directoryIdGuard;
+    final MemberRole role;
+    private final LeaderPriority priority;
     private final @Nullable ContinuousBackup backup;
 
     ConsensusParts(
@@ -159,7 +164,10 @@ final class ConsensusParts {
         VersionGauge gauge =
                 new VersionGauge(host.meters(), storage.store, config.member().apiVersion());
         versions = new VersionMonitor(context, peers, proposer, storage.rules, config.member(), gauge);
+        ClusterOptions cluster = options.cluster();
         corruption = new CorruptionCheck(context, peers, alarms, storage.hashes, options.corruption(), storage.rules);
+        priority = new LeaderPriority(context, peers, moves, cluster, host.meters());
+        role = new MemberRole(context, cluster);
         autoCompactor = new AutoCompactor(context, proposer, options.compaction());
         directoryIdGuard = DirectoryIdGuard.of(storage.store, config.member().directoryId());
         peers.guard(directoryIdGuard);
@@ -187,6 +195,10 @@ final class ConsensusParts {
         versions.start();
         corruption.start();
         autoCompactor.start();
+        maintenance.whenReady(() -> {
+            priority.start();
+            role.start();
+        });
         if (backup != null) {
             backup.start();
         }

@@ -85,12 +85,13 @@ final class Services {
         leaderStreams = new LeaderStreams(
                 log.housekeeping,
                 log.consensus,
+                log.role,
                 config.options().cluster().electionTimeout().toNanos());
         meters = new ApiMeters(host, config.options().metering());
         CallObservers observers = new CallObservers(
                 environment.audit(), storage.auth.authentication, environment.tracing(), host.clock());
         methods = new ApiMethods(
-                new CallAdmission(log.consensus, leaderStreams, storage.heap),
+                new CallAdmission(log.consensus, log.role, leaderStreams, storage.heap),
                 authorizer,
                 storage.auth.arriving,
                 observers,
@@ -110,7 +111,7 @@ final class Services {
         new LockService(contenders).register(methods);
         new ElectionService(contenders).register(methods);
         HealthPages health = new HealthPages(
-                storage.store, log.consensus, log.reads, config.member().apiVersion(), host.meters());
+                storage.store, log.consensus, log.reads, log.role, config.member().apiVersion(), host.meters());
         pages = health;
         peerPages = forPeers(health);
     }

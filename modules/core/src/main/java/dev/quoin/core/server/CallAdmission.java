@@ -8,20 +8,22 @@ import dev.quoin.core.answer.EndedStream;
 import dev.quoin.core.answer.HeapLimit;
 import dev.quoin.core.answer.RequestException;
 import dev.quoin.core.kv.RangeQuery;
+import dev.quoin.core.membership.MemberRole;
 import dev.quoin.protocol.error.EtcdError;
 import dev.quoin.protocol.method.EtcdMethods;
 import java.nio.ByteBuffer;
 
 /**
- * The admission check that runs before every handler. On a learner, the check admits only requests for the status and
- * for local data. If a client requires a leader and this member knows no leader, the check rejects the call. The check
- * costs one status read and one header lookup.
+ * The admission check that runs before every handler. On a learner that is not a read replica, the check admits only
+ * requests for the status and for local data. If a client requires a leader and this member knows no leader, the check
+ * rejects the call. The check costs one status read and one header lookup.
  */
 public final class CallAdmission {
     private static final String HAS_LEADER = "hasleader";
     private static final String YES = "true";
 
     private final ConsensusNode consensus;
+    private final MemberRole role;
     private final LeaderStreams streams;
     private final OpenStreams open;
 
@@ -31,7 +33,8 @@ public final class CallAdmission {
      * @param streams tracks the streams that require a leader, and closes them when the leader is lost
      * @param heap limits the number of open streams
      */
-    public CallAdmission(ConsensusNode consensus, LeaderStreams streams, HeapLimit heap) {
+    public CallAdmission(ConsensusNode consensus, MemberRole role, LeaderStreams streams, HeapLimit heap) {
+        this.role = role;
         this.open = new OpenStreams(heap);
         this.consensus = consensus;
         this.streams = streams;
@@ -44,10 +47,10 @@ public final class CallAdmission {
      */
     void admit(EtcdMethods method, Call call, ByteBuffer request) {
         ConsensusStatus status = consensus.status();
-        if (status.learner() && !isForLearners(method, request)) {
+        if (role.isRestricted(status) && !isForLearners(method, request)) {
             throw new RequestException(EtcdError.NOT_SUPPORTED_FOR_LEARNER);
         }
-        if (status.leaderId() == 0 && needsLeader(call)) {
+        if (!role.hasLeader(status) && needsLeader(call)) {
             throw new RequestException(EtcdError.NO_LEADER);
         }
     }
@@ -61,10 +64,10 @@ public final class CallAdmission {
         return call -> {
             ConsensusStatus status = consensus.status();
             boolean needsLeader = needsLeader(call);
-            if (status.learner() && method != EtcdMethods.MAINTENANCE_SNAPSHOT) {
+            if (role.isRestricted(status) && method != EtcdMethods.MAINTENANCE_SNAPSHOT) {
                 return EndedStream.with(call, EtcdError.NOT_SUPPORTED_FOR_LEARNER);
             }
-            if (needsLeader && status.leaderId() == 0) {
+            if (needsLeader && !role.hasLeader(status)) {
                 return EndedStream.with(call, EtcdError.NO_LEADER);
             }
             return needsLeader ? streams.open(call, counted) : counted.open(call);

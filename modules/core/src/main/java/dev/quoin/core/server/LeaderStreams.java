@@ -5,6 +5,7 @@ import dev.quoin.api.host.Agent;
 import dev.quoin.api.transport.Call;
 import dev.quoin.api.transport.CallListener;
 import dev.quoin.api.transport.StreamHandler;
+import dev.quoin.core.membership.MemberRole;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -18,6 +19,7 @@ public final class LeaderStreams {
     private static final int MAX_LEADERLESS_CHECKS = 3;
 
     private final ConsensusNode consensus;
+    private final MemberRole role;
     private final long electionNanos;
     private final Agent agent;
     private final Set<LeaderBoundCall> open = ConcurrentHashMap.newKeySet();
@@ -31,7 +33,8 @@ public final class LeaderStreams {
      *
      * @param agent checks for a leader once per election timeout while a stream is open
      */
-    public LeaderStreams(Agent agent, ConsensusNode consensus, long electionNanos) {
+    public LeaderStreams(Agent agent, ConsensusNode consensus, MemberRole role, long electionNanos) {
+        this.role = role;
         this.consensus = consensus;
         this.electionNanos = electionNanos;
         this.agent = agent;
@@ -57,7 +60,7 @@ public final class LeaderStreams {
             leaderlessChecks = 0;
             return;
         }
-        leaderlessChecks = consensus.status().leaderId() == 0 ? leaderlessChecks + 1 : 0;
+        leaderlessChecks = role.hasLeader(consensus.status()) ? 0 : leaderlessChecks + 1;
         if (leaderlessChecks >= MAX_LEADERLESS_CHECKS) {
             open.forEach(LeaderBoundCall::leaderLost);
         }
