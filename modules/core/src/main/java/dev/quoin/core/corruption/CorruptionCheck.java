@@ -23,7 +23,7 @@ import org.slf4j.LoggerFactory;
 /**
  * Periodically compares the members' hashes while this member is the leader, and raises a CORRUPT alarm for members
  * that differ. Hashing reads the whole store, so the pause between comparisons is at least 20 times the duration of the
- * last hash.
+ * last hash. With automatic repair, a member that a majority of the voters contradicts is told to stop instead.
  */
 public final class CorruptionCheck {
     private static final Logger LOG = LoggerFactory.getLogger(CorruptionCheck.class);
@@ -38,10 +38,14 @@ public final class CorruptionCheck {
     /** The timeout of a comparison. Members that have no hash by then are skipped. */
     private static final long TIMEOUT_NANOS = 600 * SECOND;
 
+    /** How long a comparison confirms this member's hash for a repair. */
+    private static final long CONFIRMED_NANOS = 30 * SECOND;
+
     private final Store store;
     private final ConsensusNode consensus;
     private final PeerTransport peers;
     private final AlarmRaiser alarms;
+    private final DivergentMembers divergent;
     private final HashKeeper hashes;
     private final long ownId;
     private final CorruptionOptions options;
@@ -54,6 +58,10 @@ public final class CorruptionCheck {
     private long lastAtCompaction;
     private long lastAtPresent;
     private long pausedUntil;
+    private boolean roundIsAtPresent;
+    private boolean confirmationWanted;
+    /** The time at which a majority of the voters last had this leader's current hash, or null. */
+    private @Nullable Long confirmedAt;
 
     /**
      * Creates a check that runs on the member's shared agent. The agent only polls and sends requests; it never
@@ -63,6 +71,7 @@ public final class CorruptionCheck {
             MemberContext context,
             PeerTransport peers,
             AlarmRaiser alarms,
+            DivergentMembers divergent,
             HashKeeper hashes,
             CorruptionOptions options,
             StateRules rules) {
@@ -73,10 +82,13 @@ public final class CorruptionCheck {
         this.ownId = context.id();
         this.peers = peers;
         this.alarms = alarms;
+        this.divergent = divergent;
         this.hashes = hashes;
         this.options = options;
         this.rules = rules;
-        this.pollNanos = Math.clamp(shortestPeriod(options) / TICKS_PER_PERIOD, TICK, MAX_TICK_NANOS);
+        this.pollNanos = divergent.isEnabled()
+                ? TICK
+                : Math.clamp(shortestPeriod(options) / TICKS_PER_PERIOD, TICK, MAX_TICK_NANOS);
     }
 
     private static long shortestPeriod(CorruptionOptions options) {
@@ -97,10 +109,20 @@ public final class CorruptionCheck {
         });
     }
 
+    /**
+     * Returns true if a recent comparison showed that a majority of the voters has this leader's hash. Otherwise,
+     * requests such a comparison. Must be called on the member's shared agent.
+     */
+    public boolean confirmOwnHash() {
+        confirmationWanted = confirmedAt == null || now() - confirmedAt >= CONFIRMED_NANOS;
+        return !confirmationWanted;
+    }
+
     private void tick() {
         agent.schedule(round == null ? pollNanos : TICK, this::tick);
         if (!consensus.status().leader()) {
             round = null;
+            confirmedAt = null;
         } else if (round != null) {
             proceed(round);
         } else if (now() - pausedUntil >= 0) {
@@ -109,15 +131,18 @@ public final class CorruptionCheck {
     }
 
     private void beginIfDue() {
-        if (isDue(options.atCompactions().toNanos(), lastAtCompaction)) {
+        if (!confirmationWanted && isDue(options.atCompactions().toNanos(), lastAtCompaction)) {
             lastAtCompaction = now();
             HashPoint compaction = compaction();
             if (compaction.revision() > 0 && !compaction.equals(complete)) {
+                roundIsAtPresent = false;
                 begin(compaction);
                 return;
             }
         }
-        if (isDue(options.atPresent().toNanos(), lastAtPresent)) {
+        if (confirmationWanted || isDue(options.atPresent().toNanos(), lastAtPresent)) {
+            confirmationWanted = false;
+            roundIsAtPresent = true;
             lastAtPresent = now();
             begin(present());
         }
@@ -165,13 +190,34 @@ public final class CorruptionCheck {
             end();
         } else if (own.state() == State.KNOWN && (current.isOver() || late)) {
             end();
-            judge(current, current.verdict(ownId, own.hash()));
+            if (!divergent.isEnabled() || !stopOutvoted(current, own.hash())) {
+                judge(current, current.verdict(ownId, own.hash()));
+            }
         }
     }
 
     private void end() {
         round = null;
         pausedUntil = now() + PAUSE_FACTOR * hashes.lastNanos();
+    }
+
+    /** Stops the members that a majority of the voters contradicts. Returns false if there are none. */
+    private boolean stopOutvoted(HashRound over, int ownHash) {
+        List<Long> outvoted = HashVerdict.outvoted(
+                over.hashes(ownId, ownHash), consensus.status().membership().voters());
+        if (outvoted == null || outvoted.contains(ownId)) {
+            confirmedAt = null;
+        } else if (roundIsAtPresent) {
+            confirmedAt = now();
+        }
+        if (outvoted == null) {
+            return false;
+        }
+        HashPoint point = over.point();
+        for (long member : outvoted) {
+            divergent.tell(member, over.urls(member), point.revision(), () -> agent.offer(() -> raise(member, point)));
+        }
+        return !outvoted.isEmpty();
     }
 
     private void judge(HashRound over, HashVerdict verdict) {

@@ -95,6 +95,11 @@ final class HashRound {
         return others.keySet();
     }
 
+    /** Returns the URLs of a peer, or an empty list for this member. */
+    List<URI> urls(long member) {
+        return others.getOrDefault(member, List.of());
+    }
+
     /** Returns the final responses received so far. */
     synchronized Map<Long, HashReply> replies() {
         return Map.copyOf(replies);
@@ -102,6 +107,11 @@ final class HashRound {
 
     /** Returns the verdict, given this member's own hash. */
     synchronized HashVerdict verdict(long ownId, int ownHash) {
+        return HashVerdict.of(hashes(ownId, ownHash), others.size() + 1);
+    }
+
+    /** Returns the known hashes by member ID, including this member's own. */
+    synchronized Map<Long, Integer> hashes(long ownId, int ownHash) {
         Map<Long, Integer> hashes = new HashMap<>();
         hashes.put(ownId, ownHash);
         replies.forEach((id, reply) -> {
@@ -109,6 +119,6 @@ final class HashRound {
                 hashes.put(id, reply.hash());
             }
         });
-        return HashVerdict.of(hashes, others.size() + 1);
+        return hashes;
     }
 }

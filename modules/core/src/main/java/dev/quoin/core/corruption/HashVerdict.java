@@ -2,8 +2,10 @@ package dev.quoin.core.corruption;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The result of comparing hashes. As in etcd, a member is corrupt if its hash differs from the hash that a majority of
@@ -39,5 +41,21 @@ record HashVerdict(boolean complete, List<Long> corrupt) {
                         .flatMap(List::stream)
                         .sorted(Long::compareUnsigned)
                         .toList());
+    }
+
+    /**
+     * Returns the members whose hash differs from the hash that a majority of the voters shares, or null if there is no
+     * such majority. Learners do not count toward it, because several of them may have copied the same corrupt leader.
+     */
+    static @Nullable List<Long> outvoted(Map<Long, Integer> hashes, Set<Long> voters) {
+        for (Integer candidate : hashes.values()) {
+            if (voters.stream().map(hashes::get).filter(candidate::equals).count() > voters.size() / 2) {
+                return hashes.keySet().stream()
+                        .filter(id -> !candidate.equals(hashes.get(id)))
+                        .sorted(Long::compareUnsigned)
+                        .toList();
+            }
+        }
+        return null;
     }
 }

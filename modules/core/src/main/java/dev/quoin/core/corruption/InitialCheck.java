@@ -18,6 +18,9 @@ import org.slf4j.LoggerFactory;
  * compacted further are skipped.
  */
 public final class InitialCheck {
+    /** The end of the reason that is reported for a different hash. */
+    public static final String INCONSISTENT = " found data inconsistency with peers";
+
     private static final Logger LOG = LoggerFactory.getLogger(InitialCheck.class);
     private static final int INBOX = 64;
     private static final long TICK = 200_000_000L;
@@ -94,7 +97,7 @@ public final class InitialCheck {
                     .addKeyValue("local-member-id", ownName)
                     .log("initial corruption checking passed; no corruption");
         }
-        done.accept(differs ? ownName + " found data inconsistency with peers" : null);
+        done.accept(differs ? ownName + INCONSISTENT : null);
     }
 
     private static String why(State state) {

@@ -18,6 +18,7 @@ import dev.quoin.core.cluster.AlarmRaiser;
 import dev.quoin.core.cluster.MemberChanges;
 import dev.quoin.core.cluster.MemberContext;
 import dev.quoin.core.corruption.CorruptionCheck;
+import dev.quoin.core.corruption.DivergentMembers;
 import dev.quoin.core.lease.LeaseProposer;
 import dev.quoin.core.lease.LeaseWrites;
 import dev.quoin.core.membership.ChangeQueue;
@@ -37,6 +38,8 @@ import dev.quoin.core.propose.Proposer;
 import dev.quoin.core.read.ConfirmedReads;
 import dev.quoin.core.read.LinearizableReads;
 import dev.quoin.core.record.Recorder;
+import dev.quoin.core.repair.RepairCoordinator;
+import dev.quoin.core.repair.RepairSteps;
 import dev.quoin.core.upkeep.AutoCompactor;
 import dev.quoin.core.upkeep.LogTrimmer;
 import dev.quoin.core.upkeep.PeriodicMaintenance;
@@ -73,8 +76,10 @@ final class ConsensusParts {
     final CorruptionCheck corruption;
     final AutoCompactor autoCompactor;
     final DirectoryIdGuard directoryIdGuard;
+    final DivergentMembers divergent;
     final MemberRole role;
     private final LeaderPriority priority;
+    private final RepairCoordinator repairs;
     private final @Nullable ContinuousBackup backup;
 
     ConsensusParts(
@@ -165,7 +170,11 @@ final class ConsensusParts {
                 new VersionGauge(host.meters(), storage.store, config.member().apiVersion());
         versions = new VersionMonitor(context, peers, proposer, storage.rules, config.member(), gauge);
         ClusterOptions cluster = options.cluster();
-        corruption = new CorruptionCheck(context, peers, alarms, storage.hashes, options.corruption(), storage.rules);
+        divergent = new DivergentMembers(peers, ownId, cluster.repairs(), host.meters());
+        corruption = new CorruptionCheck(
+                context, peers, alarms, divergent, storage.hashes, options.corruption(), storage.rules);
+        RepairSteps steps = new RepairSteps(context, peers, changes, storage.rules, cluster, host.meters());
+        repairs = new RepairCoordinator(context, peers, reads, steps, corruption, cluster, host.meters());
         priority = new LeaderPriority(context, peers, moves, cluster, host.meters());
         role = new MemberRole(context, cluster);
         autoCompactor = new AutoCompactor(context, proposer, options.compaction());
@@ -195,6 +204,7 @@ final class ConsensusParts {
         versions.start();
         corruption.start();
         autoCompactor.start();
+        repairs.start();
         maintenance.whenReady(() -> {
             priority.start();
             role.start();

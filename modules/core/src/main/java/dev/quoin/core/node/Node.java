@@ -167,6 +167,16 @@ public final class Node implements AutoCloseable {
     }
 
     /**
+     * Runs a task when a majority of the voters contradicts this member's hash, if automatic repair is enabled. The
+     * caller must then stop the member.
+     *
+     * @param task receives a one-line reason; must not block
+     */
+    public void whenDiverged(Consumer<String> task) {
+        log.divergent.whenDiverged(task);
+    }
+
+    /**
      * Runs a task when this member learns of a data directory ID mismatch. In a mismatch, peers have recorded an ID for
      * this member that differs from its current ID. Those peers drop this member's messages.
      */

@@ -16,7 +16,8 @@ import java.util.concurrent.CompletableFuture;
 
 /** The peer RPC with which a joining member fetches the cluster ID and the member list. */
 public final class MembersRpc {
-    private static final String METHOD = "members";
+    /** The name of the RPC. */
+    public static final String METHOD = "members";
 
     private MembersRpc() {}
 

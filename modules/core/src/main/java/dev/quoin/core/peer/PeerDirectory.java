@@ -87,7 +87,8 @@ public final class PeerDirectory {
         return others;
     }
 
-    static List<URI> urls(KnownMember member) {
+    /** Returns a member's peer URLs, skipping invalid ones. */
+    public static List<URI> urls(KnownMember member) {
         List<URI> urls = new ArrayList<>();
         for (String text : member.peerUrls()) {
             try {

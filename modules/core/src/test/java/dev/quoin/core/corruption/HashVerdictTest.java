@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 class HashVerdictTest {
@@ -27,6 +28,16 @@ class HashVerdictTest {
         assertThat(HashVerdict.of(Map.of(1L, 7, 2L, 8), 2).corrupt()).containsExactly(0L);
         assertThat(HashVerdict.of(Map.of(1L, 7, 2L, 8), 3).corrupt()).containsExactly(0L);
         assertThat(HashVerdict.of(Map.of(1L, 7, 2L, 8, 3L, 9), 3).corrupt()).containsExactly(0L);
+    }
+
+    @Test
+    void onlyVotersOutvoteAMember() {
+        Set<Long> voters = Set.of(1L, 2L, 3L);
+        assertThat(HashVerdict.outvoted(Map.of(1L, 9, 2L, 7, 3L, 7, 4L, 9, 5L, 9), voters))
+                .containsExactly(1L, 4L, 5L);
+        assertThat(HashVerdict.outvoted(Map.of(1L, 7, 2L, 7), voters)).isEmpty();
+        assertThat(HashVerdict.outvoted(Map.of(1L, 9, 2L, 7, 4L, 9, 5L, 9), voters))
+                .isNull();
     }
 
     @Test

@@ -1,0 +1,22 @@
+package dev.quoin.core.repair;
+
+import dev.quoin.api.peer.MemberIdentity;
+import dev.quoin.core.cluster.KnownMember;
+import java.util.List;
+
+/** The result of a {@link Rejoin}. */
+public sealed interface Admission {
+    /** All initial members are empty, so the process founds the cluster together with them. */
+    record Found() implements Admission {}
+
+    /**
+     * The process joins the cluster with an empty data directory.
+     *
+     * @param identity an identity that no process has used
+     * @param others the other members
+     */
+    record Join(MemberIdentity identity, List<KnownMember> others) implements Admission {}
+
+    /** The member stays removed. */
+    record Removed() implements Admission {}
+}

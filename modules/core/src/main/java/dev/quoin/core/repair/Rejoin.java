@@ -1,0 +1,274 @@
+package dev.quoin.core.repair;
+
+import dev.quoin.api.host.Agent;
+import dev.quoin.api.host.Host;
+import dev.quoin.api.peer.ClusterException;
+import dev.quoin.api.peer.Completion;
+import dev.quoin.api.peer.MemberIdentity;
+import dev.quoin.api.peer.PeerTransport;
+import dev.quoin.api.transport.TransportException;
+import dev.quoin.core.cluster.KnownCluster;
+import dev.quoin.core.cluster.KnownMember;
+import dev.quoin.core.peer.MembersRpc;
+import dev.quoin.core.peer.PeerDirectory;
+import dev.quoin.core.repair.Applicant.State;
+import dev.quoin.core.repair.RepairResponse.Kind;
+import java.net.URI;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Obtains a member ID for a process that has no usable data. It polls the other members in rounds until it has a
+ * result, and changes nothing on disk. Confined to its own agent.
+ *
+ * <p>Without a leader's decision, the process needs a response from every other member. A majority is not enough:
+ * members that have lost their data look like new ones, and the member that does not respond may hold the last copy.
+ */
+public final class Rejoin implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(Rejoin.class);
+    private static final long RETRY_NANOS = 250_000_000L;
+    private static final long REPEAT_LOG_NANOS = 30_000_000_000L;
+    /** A removed member exits if no leader has taken up its request for this long. */
+    private static final long REMOVED_TIMEOUT_NANOS = 10_000_000_000L;
+
+    private static final int INBOX = 4;
+    private static final String QUORUM_LOSS = "; if a majority of the members has lost its data, follow \"Recover from"
+            + " quorum loss\" in docs/recovery.md";
+
+    private final Host host;
+    private final PeerTransport transport;
+    private final Applicant applicant;
+    private final RepairRequest request;
+    private final Agent agent;
+    private final CompletableFuture<Admission> result = new CompletableFuture<>();
+
+    /** The URLs in the last member lists. The initial cluster may be out of date. */
+    private List<URI> learnedUrls = List.of();
+
+    private volatile boolean mayFound;
+    private boolean listening;
+    private long heardLeaderAt;
+    private String logged = "";
+    private long loggedAt;
+
+    /**
+     * Starts polling.
+     *
+     * @param transport a transport without an identity, which has not been started. The caller closes it, after it has
+     *     closed this object
+     */
+    public Rejoin(Host host, PeerTransport transport, Applicant applicant) {
+        this.host = host;
+        this.transport = transport;
+        this.applicant = applicant;
+        MemberIdentity former = applicant.former();
+        request = new RepairRequest(
+                host.random("member-id").nextLong(1, Long.MAX_VALUE),
+                former == null ? 0 : former.memberId(),
+                applicant.peerUrls(),
+                applicant.reason());
+        mayFound = applicant.state() == State.NEW;
+        heardLeaderAt = host.clock().nanoTime();
+        agent = host.startAgent("rejoin", INBOX, () -> {});
+        agent.offer(this::poll);
+    }
+
+    /** Returns the result. It fails with a {@link TransportException} if the peer port cannot be bound. */
+    public CompletableFuture<Admission> result() {
+        return result;
+    }
+
+    private void poll() {
+        Set<URI> urls = new LinkedHashSet<>(learnedUrls);
+        applicant.others().forEach(urls::addAll);
+        askAll(urls, url -> MembersRpc.query(transport, url), this::onMemberLists);
+    }
+
+    private void onMemberLists(Map<URI, KnownCluster> responses) {
+        MemberIdentity former = applicant.former();
+        Map<URI, KnownCluster> lists = new LinkedHashMap<>(responses);
+        lists.values().removeIf(list -> list.members().isEmpty() || former != null && list.id() != former.clusterId());
+        if (lists.isEmpty()) {
+            foundIfAllAreEmpty(responses);
+            return;
+        }
+        if (lists.values().stream().map(this::self).anyMatch(self -> self != null && self.hasStarted())) {
+            mayFound = false;
+        }
+        learnedUrls = lists.values().stream()
+                .flatMap(list -> others(list).stream())
+                .flatMap(member -> PeerDirectory.urls(member).stream())
+                .distinct()
+                .toList();
+        String obstacle =
+                lists.values().stream().map(KnownCluster::id).distinct().count() > 1
+                        ? "the members at " + lists.keySet() + " belong to different clusters"
+                        : applicant.obstacle().get();
+        if (obstacle != null) {
+            retry(obstacle);
+        } else {
+            askAll(lists.keySet(), this::askForRepair, verdicts -> onVerdicts(responses, lists, verdicts));
+        }
+    }
+
+    private void foundIfAllAreEmpty(Map<URI, KnownCluster> responses) {
+        List<List<URI>> missing = missing(applicant.others(), responses, Rejoin::isEmptyMember);
+        if (!mayFound) {
+            retry("no member of this member's cluster responds" + QUORUM_LOSS);
+        } else if (!missing.isEmpty()) {
+            retry("a new cluster needs all initial members, and those at " + missing
+                    + " do not respond; if the cluster existed before, start them" + QUORUM_LOSS);
+        } else {
+            result.complete(new Admission.Found());
+        }
+    }
+
+    private void onVerdicts(
+            Map<URI, KnownCluster> responses, Map<URI, KnownCluster> lists, Map<URI, RepairResponse> verdicts) {
+        URI decider = verdicts.entrySet().stream()
+                .min(Comparator.comparing(entry -> entry.getValue().kind()))
+                .map(Map.Entry::getKey)
+                .orElse(lists.keySet().iterator().next());
+        RepairResponse verdict = verdicts.getOrDefault(decider, RepairResponse.of(Kind.NO_OPINION));
+        KnownCluster cluster =
+                lists.getOrDefault(decider, lists.values().iterator().next());
+        KnownMember self = self(cluster);
+        if (verdict.kind() == Kind.JOIN) {
+            join(cluster, verdict.memberId());
+        } else if (verdict.kind() == Kind.WAIT) {
+            heardLeaderAt = host.clock().nanoTime();
+            retry(verdict.reason());
+        } else if (verdict.kind() == Kind.NOT_A_MEMBER && applicant.former() != null) {
+            result.complete(new Admission.Removed());
+        } else if (verdict.kind() == Kind.NOT_A_MEMBER) {
+            retry("the cluster has no member with the peer URLs " + applicant.peerUrls()
+                    + "; it was removed or never added: add it with quoinctl member add");
+        } else if (verdict.kind() == Kind.NO_OPINION && self != null && isUnusedEverywhere(cluster, self, responses)) {
+            join(cluster, self.id());
+        } else {
+            retry("no leader with --auto-repair responds, and a repair needs a healthy majority of the members"
+                    + QUORUM_LOSS);
+        }
+    }
+
+    /**
+     * Returns true if every other member is empty, or lists this member as never started. This lets a member join if
+     * the cluster has no quorum without it, or if the leader does not support repairs.
+     */
+    private boolean isUnusedEverywhere(KnownCluster cluster, KnownMember self, Map<URI, KnownCluster> responses) {
+        if (self.hasStarted() || self.id() == request.formerId()) {
+            return false;
+        }
+        List<List<URI>> members = new ArrayList<>();
+        others(cluster).forEach(other -> members.add(PeerDirectory.urls(other)));
+        if (cluster.members().stream().noneMatch(KnownMember::hasStarted)) {
+            // The list may be incomplete, because its sender is still applying the first entries of the log.
+            members.addAll(applicant.others());
+        }
+        return missing(members, responses, list -> isEmptyMember(list) || self.equals(self(list)))
+                .isEmpty();
+    }
+
+    /** Returns the URLs of the members that have not sent an acceptable response. */
+    private static List<List<URI>> missing(
+            List<List<URI>> members, Map<URI, KnownCluster> responses, Predicate<KnownCluster> acceptable) {
+        return members.stream()
+                .filter(urls ->
+                        urls.stream().map(responses::get).noneMatch(list -> list != null && acceptable.test(list)))
+                .toList();
+    }
+
+    private void join(KnownCluster cluster, long memberId) {
+        result.complete(new Admission.Join(new MemberIdentity(cluster.id(), memberId), others(cluster)));
+    }
+
+    private void retry(String reason) {
+        long now = host.clock().nanoTime();
+        if (!reason.equals(logged) || now - loggedAt >= REPEAT_LOG_NANOS) {
+            logged = reason;
+            loggedAt = now;
+            LOG.atWarn().addKeyValue("reason", reason).log("waiting to join the cluster");
+        }
+        if (applicant.state() == State.REMOVED && now - heardLeaderAt >= REMOVED_TIMEOUT_NANOS) {
+            result.complete(new Admission.Removed());
+            return;
+        }
+        try {
+            if (mayFound && !listening) {
+                listening = true;
+                transport.start(new EmptyMember(() -> mayFound));
+            }
+            agent.schedule(RETRY_NANOS, this::poll);
+        } catch (TransportException e) {
+            result.completeExceptionally(e);
+        }
+    }
+
+    private static boolean isEmptyMember(KnownCluster response) {
+        return response.id() == 0;
+    }
+
+    private @Nullable KnownMember self(KnownCluster cluster) {
+        return cluster.members().stream()
+                .filter(member -> request.isAt(member.peerUrls()))
+                .findFirst()
+                .orElse(null);
+    }
+
+    private List<KnownMember> others(KnownCluster cluster) {
+        List<KnownMember> others = new ArrayList<>(cluster.members());
+        others.removeIf(member -> request.isAt(member.peerUrls()));
+        return others;
+    }
+
+    private CompletableFuture<RepairResponse> askForRepair(URI url) {
+        CompletableFuture<RepairResponse> response = new CompletableFuture<>();
+        transport.call(url, RepairRequest.METHOD, request.encode(), new Completion<>() {
+            @Override
+            public void done(byte[] bytes) {
+                response.complete(RepairResponse.decode(bytes));
+            }
+
+            @Override
+            public void failed(ClusterException cause) {
+                response.completeExceptionally(cause);
+            }
+        });
+        return response;
+    }
+
+    /** Sends an RPC to each URL, and passes on the successful responses after all RPCs have ended or timed out. */
+    private <T> void askAll(Collection<URI> urls, Function<URI, CompletableFuture<T>> rpc, Consumer<Map<URI, T>> next) {
+        Map<URI, CompletableFuture<T>> calls = new LinkedHashMap<>();
+        urls.forEach(url -> calls.put(url, rpc.apply(url)));
+        CompletableFuture.allOf(calls.values().toArray(CompletableFuture<?>[]::new))
+                .whenComplete((_, _) -> agent.offer(() -> {
+                    Map<URI, T> responses = new LinkedHashMap<>();
+                    calls.forEach((url, call) -> {
+                        if (!call.isCompletedExceptionally()) {
+                            responses.put(url, call.resultNow());
+                        }
+                    });
+                    next.accept(responses);
+                }));
+    }
+
+    /** Stops polling. */
+    @Override
+    public void close() {
+        agent.close();
+    }
+}

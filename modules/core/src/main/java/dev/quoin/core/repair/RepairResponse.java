@@ -1,0 +1,57 @@
+package dev.quoin.core.repair;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+/**
+ * The response to a {@link RepairRequest}.
+ *
+ * @param memberId the ID to use, or 0 unless the kind is {@code JOIN}
+ * @param reason the reason to wait, or empty unless the kind is {@code WAIT}
+ */
+record RepairResponse(Kind kind, long memberId, String reason) {
+    private static final int FIELDS = 3;
+
+    /** The kinds of response, from the most to the least decisive. The names are part of the wire format. */
+    enum Kind {
+        /** The process may start with an empty data directory under the given ID. */
+        JOIN,
+        /** The repair is in progress or cannot begin yet. */
+        WAIT,
+        /** The process is not a member of the cluster. */
+        NOT_A_MEMBER,
+        /** Only a leader can decide, and the listed ID is not available to the process. */
+        NEEDS_LEADER,
+        /** The responding member is not the leader and has no objection. */
+        NO_OPINION
+    }
+
+    static RepairResponse of(Kind kind) {
+        return new RepairResponse(kind, 0, "");
+    }
+
+    static RepairResponse join(long memberId) {
+        return new RepairResponse(Kind.JOIN, memberId, "");
+    }
+
+    static RepairResponse waitBecause(String reason) {
+        return new RepairResponse(Kind.WAIT, 0, reason);
+    }
+
+    byte[] encode() {
+        return String.join("\n", kind.name(), Long.toHexString(memberId), reason)
+                .getBytes(UTF_8);
+    }
+
+    /** Decodes a response. A response that this version does not understand makes the process wait. */
+    static RepairResponse decode(byte[] bytes) {
+        String[] fields = new String(bytes, UTF_8).split("\n", FIELDS);
+        try {
+            if (fields.length == FIELDS) {
+                return new RepairResponse(Kind.valueOf(fields[0]), Long.parseUnsignedLong(fields[1], 16), fields[2]);
+            }
+        } catch (IllegalArgumentException e) {
+            return waitBecause("a member sent an unknown response: " + e.getMessage());
+        }
+        return waitBecause("a member sent an invalid response of " + bytes.length + " bytes");
+    }
+}

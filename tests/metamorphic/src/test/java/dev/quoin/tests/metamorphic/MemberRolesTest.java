@@ -1,0 +1,94 @@
+package dev.quoin.tests.metamorphic;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.google.protobuf.ByteString;
+import dev.quoin.core.fixture.RecordedCall;
+import dev.quoin.core.membership.ClusterOptions;
+import dev.quoin.core.membership.LeaderPriority;
+import dev.quoin.protocol.method.EtcdMethods;
+import dev.quoin.protocol.rpc.MemberAddRequest;
+import dev.quoin.protocol.rpc.RangeRequest;
+import dev.quoin.protocol.rpc.RangeResponse;
+import dev.quoin.protocol.rpc.WatchCreateRequest;
+import dev.quoin.protocol.rpc.WatchRequest;
+import dev.quoin.tests.metamorphic.RepairingCluster.Machine;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/** Tests leader priority and read replicas in virtual time. */
+class MemberRolesTest {
+    private static final ByteString KEY = ByteString.copyFromUtf8("key");
+    private static final RangeRequest GET =
+            RangeRequest.newBuilder().setKey(KEY).build();
+    private static final WatchRequest WATCH = WatchRequest.newBuilder()
+            .setCreateRequest(WatchCreateRequest.newBuilder().setKey(KEY))
+            .build();
+
+    @Test
+    void healthyVoterWithHighestPriorityLeads() {
+        RepairingCluster cluster = new RepairingCluster(3, options(LeaderPriority.MAX, false));
+        Machine low = cluster.machines.get(0);
+        Machine middle = cluster.machines.get(1);
+        Machine high = cluster.machines.get(2);
+        low.options = options(0, false);
+        middle.options = options(50, false);
+        cluster.start().runUntil("the highest priority leads", high::leads);
+
+        high.kill();
+        cluster.runUntil("the middle priority leads", middle::leads);
+        long term = middle.status().term();
+        cluster.run(Duration.ofSeconds(20));
+        assertThat(middle.status().term()).isEqualTo(term);
+
+        high.restart();
+        cluster.runUntil("the highest priority leads again", high::leads);
+    }
+
+    @Test
+    void readReplicaServesClientsAndNoticesIsolation() throws Exception {
+        RepairingCluster cluster = new RepairingCluster(1, options(LeaderPriority.MAX, false)).start();
+        Machine leader = cluster.leader();
+        Machine replica = addLearner(cluster, true);
+        RecordedCall watch = replica.streamRequiringLeader(EtcdMethods.WATCH, WATCH);
+        assertThat(replica.put("key", "forwarded").isOk()).isTrue();
+        assertThat(leader.put("key", "direct").isOk()).isTrue();
+        RangeResponse read =
+                RangeResponse.parseFrom(replica.call(EtcdMethods.KV_RANGE, GET).response());
+        assertThat(read.getKvs(0).getValue().toStringUtf8()).isEqualTo("direct");
+
+        cluster.run(Duration.ofSeconds(10));
+        assertThat(replica.status().learner()).isTrue();
+        assertThat(watch.isEnded()).isFalse();
+        assertThat(watch.messages().getLast().toStringUtf8()).contains("direct");
+
+        cluster.network.isolate(replica.id(), List.of(leader.id()));
+        cluster.runUntil("the watch ends", watch::isEnded);
+        assertThat(watch.text()).isEqualTo("etcdserver: no leader");
+        assertThat(replica.call(EtcdMethods.KV_RANGE, GET).isOk()).isFalse();
+    }
+
+    @Test
+    void learnerWithoutFlagRefusesClients() {
+        RepairingCluster cluster = new RepairingCluster(1, options(LeaderPriority.MAX, false)).start();
+        assertThat(addLearner(cluster, false).call(EtcdMethods.KV_RANGE, GET).text())
+                .isEqualTo("etcdserver: rpc not supported for learner");
+    }
+
+    private static Machine addLearner(RepairingCluster cluster, boolean readReplica) {
+        Machine learner = cluster.new Machine("learner", options(LeaderPriority.MAX, readReplica));
+        MemberAddRequest add = MemberAddRequest.newBuilder()
+                .addPeerURLs(learner.url.toString())
+                .setIsLearner(true)
+                .build();
+        assertThat(cluster.leader().call(EtcdMethods.MEMBER_ADD, add).isOk()).isTrue();
+        learner.startEmpty();
+        cluster.runUntil("the learner is ready", () -> learner.ready);
+        return learner;
+    }
+
+    private static ClusterOptions options(int priority, boolean readReplica) {
+        return new ClusterOptions(1, true, Duration.ofSeconds(1), 0, priority, readReplica);
+    }
+}

@@ -1,0 +1,303 @@
+package dev.quoin.tests.metamorphic;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.google.protobuf.ByteString;
+import com.google.protobuf.InvalidProtocolBufferException;
+import dev.quoin.api.consensus.Membership;
+import dev.quoin.core.membership.ClusterOptions;
+import dev.quoin.core.membership.LeaderPriority;
+import dev.quoin.core.repair.Admission;
+import dev.quoin.core.repair.Applicant.State;
+import dev.quoin.protocol.method.EtcdMethods;
+import dev.quoin.protocol.rpc.MemberAddRequest;
+import dev.quoin.protocol.rpc.MemberRemoveRequest;
+import dev.quoin.protocol.rpc.RangeRequest;
+import dev.quoin.protocol.rpc.RangeResponse;
+import dev.quoin.tests.metamorphic.RepairingCluster.Data;
+import dev.quoin.tests.metamorphic.RepairingCluster.Machine;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Tests the decisions of automatic repair in virtual time. */
+@Tag("full")
+class RepairTest {
+    private static final int ATTEMPTS = 2;
+    private static final ClusterOptions REPAIR = repairWithLearners(2);
+    /** Several times as long as a repair takes. */
+    private static final Duration LONG = Duration.ofSeconds(30);
+
+    private static final String CORRUPT = "etcdserver: corrupt cluster";
+
+    @Test
+    void foundsClusterOnlyWithAllInitialMembers() {
+        RepairingCluster cluster = new RepairingCluster(3, REPAIR);
+        cluster.machines.subList(0, 2).forEach(Machine::startEmpty);
+        cluster.run(LONG);
+        assertThat(cluster.machines).allMatch(machine -> machine.admission == null);
+        cluster.machines.get(2).startEmpty();
+        cluster.awaitVoters(3);
+        assertThat(cluster.leader().metric(steps("begin"))).isZero();
+    }
+
+    @Test
+    void replacesWipedLeaderUnderNewId() throws Exception {
+        RepairingCluster cluster = startWithKey(3, REPAIR);
+        Machine wiped = cluster.leader();
+        long oldId = wiped.id();
+        wiped.startEmpty();
+        cluster.awaitVoters(3);
+        assertThat(wiped.status().membership().voters()).contains(wiped.id()).doesNotContain(oldId);
+        assertThat(value(wiped)).isEqualTo("value");
+        for (String step : List.of("begin", "remove", "add", "promote")) {
+            assertThat(cluster.leader().metric(steps(step))).as(step).isEqualTo(1);
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"begin", "remove", "add"})
+    void resumesAfterAllMembersCrashAtStep(String step) throws Exception {
+        RepairingCluster cluster = startWithKey(3, REPAIR);
+        Machine leader = cluster.leader();
+        List<Machine> followers = cluster.followers();
+        followers.getFirst().startEmpty();
+        cluster.runUntil(step, () -> leader.metric(steps(step)) == 1);
+        leader.restart();
+        followers.getLast().restart();
+        followers.getFirst().startEmpty();
+        cluster.awaitVoters(3);
+        assertThat(value(followers.getFirst())).isEqualTo("value");
+    }
+
+    @Test
+    void neitherRepairsNorFoundsWithoutMajority() {
+        RepairingCluster cluster = startWithKey(3, REPAIR);
+        Machine survivor = cluster.leader();
+        List<Machine> wiped = cluster.followers();
+        Membership before = survivor.status().membership();
+        wiped.forEach(Machine::startEmpty);
+        cluster.run(LONG);
+        assertThat(wiped).allMatch(machine -> machine.admission == null);
+
+        survivor.kill();
+        wiped.forEach(Machine::startEmpty);
+        cluster.run(LONG);
+        survivor.restart();
+        cluster.run(LONG);
+        assertThat(wiped).allMatch(machine -> machine.admission == null);
+        assertThat(survivor.status().membership()).isEqualTo(before);
+    }
+
+    @Test
+    void repairsOneMemberAtATime() {
+        RepairingCluster cluster = startWithKey(5, REPAIR);
+        Machine leader = cluster.leader();
+        cluster.followers().subList(0, 2).forEach(Machine::startEmpty);
+        cluster.runUntil("two promotions", () -> {
+            assertThat(leader.status().membership().voters()).hasSizeGreaterThanOrEqualTo(4);
+            return leader.metric(steps("promote")) == 2;
+        });
+        cluster.awaitVoters(5);
+    }
+
+    @Test
+    void memberThatOperatorRemovedStaysRemovedUntilAddedAgain() {
+        RepairingCluster cluster = startWithKey(3, REPAIR);
+        Machine leader = cluster.leader();
+        Machine removed = cluster.followers().getFirst();
+        remove(leader, removed.id());
+        cluster.runUntil("the member gives up", () -> removed.admission instanceof Admission.Removed);
+
+        removed.startEmpty();
+        cluster.run(LONG);
+        assertThat(removed.admission).isNull();
+        assertThat(leader.status().membership().learners()).isEmpty();
+
+        MemberAddRequest add = MemberAddRequest.newBuilder()
+                .addPeerURLs(removed.url.toString())
+                .build();
+        assertThat(leader.call(EtcdMethods.MEMBER_ADD, add).isOk()).isTrue();
+        cluster.awaitVoters(3);
+        assertThat(leader.metric(steps("begin"))).isZero();
+    }
+
+    @Test
+    void operatorCancelsRepairByRemovingReplacement() {
+        RepairingCluster cluster = startWithKey(3, REPAIR);
+        Machine leader = cluster.leader();
+        Machine wiped = cluster.followers().getFirst();
+        wiped.startEmpty();
+        cluster.runUntil("a learner", () -> leader.metric(steps("add")) == 1);
+        wiped.kill();
+        remove(leader, leader.status().membership().learners().iterator().next());
+        wiped.startEmpty();
+        cluster.run(LONG);
+        assertThat(wiped.admission).isNull();
+        assertThat(leader.metric("quoin_repair_in_progress")).isZero();
+    }
+
+    @Test
+    void joinsClusterThatHasNoQuorumWithoutNewMember() {
+        RepairingCluster cluster = startWithKey(1, REPAIR);
+        Machine added = cluster.new Machine("added", REPAIR);
+        cluster.machines.add(added);
+        MemberAddRequest add =
+                MemberAddRequest.newBuilder().addPeerURLs(added.url.toString()).build();
+        assertThat(cluster.leader().call(EtcdMethods.MEMBER_ADD, add).isOk()).isTrue();
+        cluster.run(LONG);
+        added.startEmpty();
+        cluster.awaitVoters(2);
+    }
+
+    @Test
+    void repairsAgainIfReplacedDataReturns() throws Exception {
+        RepairingCluster cluster = startWithKey(3, REPAIR);
+        Machine machine = cluster.followers().getFirst();
+        machine.kill();
+        Data unmounted = machine.data;
+        machine.startEmpty();
+        cluster.awaitVoters(3);
+        long replacement = machine.id();
+
+        machine.kill();
+        machine.data = unmounted;
+        machine.restart();
+        cluster.runUntil("a third ID", () -> machine.data != unmounted);
+        cluster.awaitVoters(3);
+        assertThat(machine.id()).isNotEqualTo(replacement);
+        assertThat(value(machine)).isEqualTo("value");
+    }
+
+    @Test
+    void doesNotReplaceConnectedMember() {
+        RepairingCluster cluster = startWithKey(3, REPAIR);
+        Machine original = cluster.followers().getFirst();
+        Machine duplicate = cluster.new Machine(original.name, REPAIR);
+        duplicate.rejoin(State.LOST);
+        cluster.network.locate(original.url, original.id());
+        cluster.run(LONG);
+        assertThat(duplicate.admission).isNull();
+        assertThat(cluster.leader().metric(steps("begin"))).isZero();
+    }
+
+    @Test
+    void limitsAttemptsUntilOneDayHasPassed() {
+        RepairingCluster cluster = startWithKey(3, REPAIR);
+        Machine leader = cluster.leader();
+        Machine faulty = cluster.followers().getFirst();
+        for (int i = 0; i < ATTEMPTS; i++) {
+            faulty.startEmpty();
+            cluster.awaitVoters(3);
+        }
+        faulty.startEmpty();
+        cluster.run(LONG);
+        assertThat(faulty.admission).isNull();
+        assertThat(leader.metric("quoin_repair_refusals_total")).isPositive();
+
+        leader.data.host.skewWallClock(Duration.ofDays(1).toMillis());
+        cluster.awaitVoters(3);
+    }
+
+    @Test
+    void keepsOldIdIfNoLearnerCanBeAdded() {
+        RepairingCluster cluster = startWithKey(3, repairWithLearners(1));
+        Machine leader = cluster.leader();
+        MemberAddRequest add = MemberAddRequest.newBuilder()
+                .addPeerURLs("http://replica:2380")
+                .setIsLearner(true)
+                .build();
+        assertThat(leader.call(EtcdMethods.MEMBER_ADD, add).isOk()).isTrue();
+        cluster.followers().getFirst().startEmpty();
+        cluster.run(LONG);
+        assertThat(leader.status().membership().voters()).hasSize(3);
+        assertThat(leader.metric("quoin_repair_refusals_total")).isPositive();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void replacesMemberWithWrongHashWithoutAlarm(boolean leads) throws Exception {
+        RepairingCluster cluster = startWithKey(3, REPAIR);
+        Machine wrong = leads ? cluster.leader() : cluster.followers().getFirst();
+        Machine right = cluster.followers().getLast();
+        wrong.alter("key", "value", 'V');
+        assertThat(right.put("other", "").isOk()).isTrue();
+        cluster.runUntil("the member stops", () -> !wrong.ready);
+        assertThat(cluster.leader().put("during", "repair").isOk()).isTrue();
+        cluster.awaitVoters(3);
+        assertThat(value(wrong)).isEqualTo("value");
+        assertThat(right.put("after", "repair").isOk()).isTrue();
+    }
+
+    @Test
+    void raisesAlarmIfNoMajorityAgrees() {
+        RepairingCluster cluster = startWithKey(3, REPAIR);
+        cluster.followers().getFirst().alter("key", "value", 'A');
+        cluster.followers().getLast().alter("key", "value", 'B');
+        assertThat(cluster.leader().put("other", "").isOk()).isTrue();
+        cluster.run(LONG);
+        assertThat(cluster.machines).allMatch(machine -> machine.ready);
+        assertThat(cluster.leader().put("key", "").text()).isEqualTo(CORRUPT);
+    }
+
+    @Test
+    void doesNotCopyLeaderThatNoMajorityConfirms() {
+        RepairingCluster cluster = startWithKey(3, REPAIR);
+        Machine wiped = cluster.followers().getFirst();
+        wiped.kill();
+        // Let a comparison show the difference, which it cannot attribute to either member.
+        cluster.leader().alter("key", "value", 'V');
+        assertThat(cluster.leader().put("other", "").isOk()).isTrue();
+        cluster.run(LONG);
+        wiped.startEmpty();
+        cluster.run(LONG);
+        assertThat(wiped.admission).isNull();
+        assertThat(cluster.leader().metric(steps("begin"))).isZero();
+    }
+
+    @Test
+    void raisesAlarmForMemberThatDoesNotRepairItself() {
+        RepairingCluster cluster = startWithKey(3, REPAIR);
+        Machine wrong = cluster.followers().getFirst();
+        wrong.options = ClusterOptions.DEFAULT;
+        wrong.restart();
+        cluster.awaitVoters(3);
+        wrong.alter("key", "value", 'V');
+        assertThat(cluster.leader().put("other", "").isOk()).isTrue();
+        cluster.run(LONG);
+        assertThat(cluster.leader().put("key", "").text()).isEqualTo(CORRUPT);
+    }
+
+    private static ClusterOptions repairWithLearners(int maxLearners) {
+        return new ClusterOptions(maxLearners, true, Duration.ofSeconds(1), ATTEMPTS, LeaderPriority.MAX, false);
+    }
+
+    private static RepairingCluster startWithKey(int size, ClusterOptions options) {
+        RepairingCluster cluster = new RepairingCluster(size, options).start();
+        assertThat(cluster.leader().put("key", "value").isOk()).isTrue();
+        cluster.run(Duration.ofMillis(200));
+        return cluster;
+    }
+
+    private static void remove(Machine via, long id) {
+        MemberRemoveRequest request = MemberRemoveRequest.newBuilder().setID(id).build();
+        assertThat(via.call(EtcdMethods.MEMBER_REMOVE, request).isOk()).isTrue();
+    }
+
+    private static String value(Machine machine) throws InvalidProtocolBufferException {
+        RangeRequest request =
+                RangeRequest.newBuilder().setKey(ByteString.copyFromUtf8("key")).build();
+        return RangeResponse.parseFrom(
+                        machine.call(EtcdMethods.KV_RANGE, request).response())
+                .getKvs(0)
+                .getValue()
+                .toStringUtf8();
+    }
+
+    private static String steps(String step) {
+        return "quoin_repair_steps_total{step=\"" + step + "\"}";
+    }
+}

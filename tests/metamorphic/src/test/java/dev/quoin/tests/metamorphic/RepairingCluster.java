@@ -1,0 +1,313 @@
+package dev.quoin.tests.metamorphic;
+
+import com.google.protobuf.ByteString;
+import com.google.protobuf.Message;
+import dev.quoin.api.consensus.Bootstrap;
+import dev.quoin.api.consensus.ConsensusContext;
+import dev.quoin.api.consensus.ConsensusStatus;
+import dev.quoin.api.peer.MemberIdentity;
+import dev.quoin.api.storage.StorageBackend;
+import dev.quoin.api.storage.StorageBackendContext;
+import dev.quoin.api.storage.WriteTxn;
+import dev.quoin.consensus.raft.runtime.RaftProvider;
+import dev.quoin.core.cluster.InitialMembers;
+import dev.quoin.core.cluster.KnownMember;
+import dev.quoin.core.cluster.MemberInfo;
+import dev.quoin.core.corruption.CorruptionOptions;
+import dev.quoin.core.fixture.RecordedCall;
+import dev.quoin.core.fixture.SimulatedNode;
+import dev.quoin.core.membership.ClusterOptions;
+import dev.quoin.core.node.FeatureOptions;
+import dev.quoin.core.node.Node;
+import dev.quoin.core.node.NodeConfig;
+import dev.quoin.core.node.NodeEnvironment;
+import dev.quoin.core.peer.PeerHub;
+import dev.quoin.core.repair.Admission;
+import dev.quoin.core.repair.Applicant;
+import dev.quoin.core.repair.Applicant.State;
+import dev.quoin.core.repair.Rejoin;
+import dev.quoin.core.snapshot.BackendHome;
+import dev.quoin.core.store.Keys;
+import dev.quoin.core.store.Tables;
+import dev.quoin.protocol.method.EtcdMethods;
+import dev.quoin.protocol.rpc.PutRequest;
+import dev.quoin.testkit.host.SimHost;
+import dev.quoin.testkit.host.Simulation;
+import dev.quoin.testkit.sim.SimNetwork;
+import dev.quoin.testkit.storage.memory.MemoryBackendProvider;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.BooleanSupplier;
+
+/**
+ * Complete members in virtual time, which obtain their IDs and react to a wrong hash or a removal as the launcher does
+ * with {@code --auto-repair}.
+ */
+final class RepairingCluster {
+    private static final Path LOG = Path.of("/member/wal");
+
+    final Simulation simulation = new Simulation(1);
+    final SimNetwork network = new SimNetwork(simulation);
+    final List<Machine> machines = new ArrayList<>();
+    private final InitialMembers founders;
+    private int hosts;
+
+    /** Creates the machines of the initial members without starting them. */
+    RepairingCluster(int size, ClusterOptions options) {
+        Map<String, List<String>> urls = new TreeMap<>();
+        for (int i = 0; i < size; i++) {
+            Machine machine = new Machine("m" + i, options);
+            machines.add(machine);
+            urls.put(machine.name, List.of(machine.url.toString()));
+        }
+        founders = new InitialMembers(urls, "repair");
+    }
+
+    RepairingCluster start() {
+        machines.forEach(Machine::startEmpty);
+        awaitVoters(machines.size());
+        return this;
+    }
+
+    void run(Duration time) {
+        simulation.runFor(time);
+    }
+
+    void runUntil(String what, BooleanSupplier condition) {
+        simulation.runUntil(what, condition, Duration.ofMinutes(2));
+    }
+
+    /** Waits until this many machines serve clients, and are the only voters. */
+    void awaitVoters(int count) {
+        runUntil(
+                count + " healthy voters",
+                () -> machines.stream()
+                                .filter(machine -> machine.ready
+                                        && !machine.status().learner()
+                                        && machine.status().leaderId() != 0
+                                        && machine.status()
+                                                        .membership()
+                                                        .voters()
+                                                        .size()
+                                                == count)
+                                .count()
+                        == count);
+    }
+
+    Machine leader() {
+        runUntil("a leader", () -> machines.stream().anyMatch(Machine::leads));
+        return machines.stream().filter(Machine::leads).findFirst().orElseThrow();
+    }
+
+    /** Returns the running machines that do not lead. */
+    List<Machine> followers() {
+        Machine leader = leader();
+        return machines.stream()
+                .filter(machine -> machine != leader && machine.ready)
+                .toList();
+    }
+
+    /** A member's data directory. */
+    final class Data implements BackendHome {
+        final MemberIdentity identity;
+        final SimHost host = new SimHost(simulation, "host" + hosts++);
+        private final MemoryBackendProvider backends = new MemoryBackendProvider();
+        private StorageBackend backend;
+
+        Data(MemberIdentity identity) {
+            this.identity = identity;
+            try {
+                host.disk().createDirectories(LOG);
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            }
+            host.disk().settle();
+        }
+
+        @Override
+        public StorageBackend open() {
+            backend = backends.open(
+                    backends.configSpec().read(Map.of()), new StorageBackendContext(Path.of("store"), Tables.ALL));
+            return backend;
+        }
+
+        @Override
+        public Staged stage() {
+            throw new UnsupportedOperationException("the log is never compacted in these tests");
+        }
+    }
+
+    /** A machine, which keeps its peer URL when its member is replaced. */
+    final class Machine {
+        final String name;
+        final URI url;
+        ClusterOptions options;
+        /** The data directory, or null if it is empty. */
+        Data data;
+        /** The result of the last request for an ID, or null while the machine waits. */
+        Admission admission;
+
+        boolean ready;
+        private SimHost process;
+        private long address;
+        private Node node;
+        private SimulatedNode running;
+
+        Machine(String name, ClusterOptions options) {
+            this.name = name;
+            this.url = URI.create("http://" + name + ":2380");
+            this.options = options;
+        }
+
+        /** Restarts with an empty data directory, configured to found a cluster. */
+        void startEmpty() {
+            data = null;
+            rejoin(State.NEW);
+        }
+
+        void rejoin(State state) {
+            kill();
+            admission = null;
+            SimHost host = new SimHost(simulation, "host" + hosts++);
+            connect(host, -hosts);
+            List<List<URI>> others = founders.members().stream()
+                    .map(member -> List.of(URI.create(member.getPeerURLs(0))))
+                    .filter(urls -> !urls.contains(url))
+                    .toList();
+            MemberIdentity former = data == null ? null : data.identity;
+            Applicant applicant = new Applicant(List.of(url.toString()), others, state, former, "test", () -> null);
+            new Rejoin(host, network.connect(address), applicant)
+                    .result()
+                    .thenAccept(result -> later(host, () -> admitted(result)));
+        }
+
+        private void admitted(Admission result) {
+            kill();
+            admission = result;
+            if (result instanceof Admission.Join join) {
+                data = new Data(join.identity());
+                start(join.others());
+            } else if (result instanceof Admission.Found) {
+                data = new Data(founders.identity(name));
+                start(List.of());
+            }
+        }
+
+        void restart() {
+            kill();
+            start(List.of());
+        }
+
+        private void start(List<KnownMember> known) {
+            SimHost host = data.host;
+            MemberIdentity identity = data.identity;
+            connect(host, identity.memberId());
+            RaftProvider raft = new RaftProvider();
+            PeerHub peers = new PeerHub(network.connect(address));
+            Bootstrap bootstrap = new Bootstrap(founders.include(identity) ? founders.changes() : List.of());
+            node = new Node(
+                    config(),
+                    new NodeEnvironment(host, data, peers, known),
+                    machine -> raft.open(
+                            raft.configSpec().read(Map.of()),
+                            new ConsensusContext(host, LOG, identity, bootstrap, machine, peers)));
+            node.whenReady(() -> ready = true);
+            node.whenDiverged(reason -> later(host, () -> rejoin(State.LOST)));
+            node.whenRemoved(() -> later(host, () -> rejoin(State.REMOVED)));
+            running = new SimulatedNode(host, node);
+        }
+
+        private NodeConfig config() {
+            FeatureOptions usual = FeatureOptions.DEFAULT;
+            return new NodeConfig(
+                    new MemberInfo(data.identity, name, List.of("http://" + name + ":2379"), "3.7.1", id()),
+                    new FeatureOptions(
+                            usual.requests(),
+                            usual.leases(),
+                            usual.watch(),
+                            usual.store(),
+                            options,
+                            new CorruptionOptions(Duration.ofMinutes(1), Duration.ofSeconds(5)),
+                            usual.compaction()));
+        }
+
+        private void connect(SimHost host, long id) {
+            process = host;
+            address = id;
+            network.locate(url, id);
+        }
+
+        /** Runs a task outside the process's agents, unless the process ends first. */
+        private void later(SimHost of, Runnable task) {
+            simulation.after(Duration.ZERO, () -> {
+                if (process == of) {
+                    task.run();
+                }
+            });
+        }
+
+        void kill() {
+            if (process != null) {
+                process.kill();
+                network.disconnect(address);
+            }
+            if (data != null) {
+                data.backends.medium().crash();
+            }
+            process = null;
+            ready = false;
+        }
+
+        long id() {
+            return data.identity.memberId();
+        }
+
+        boolean leads() {
+            return ready && status().leader();
+        }
+
+        ConsensusStatus status() {
+            return node.consensus();
+        }
+
+        double metric(String figure) {
+            return data.host.meters().value(figure);
+        }
+
+        RecordedCall call(EtcdMethods method, Message request) {
+            return running.call(method, request, Map.of());
+        }
+
+        RecordedCall streamRequiringLeader(EtcdMethods method, Message request) {
+            return running.begin(method, request, Map.of("hasleader", "true"));
+        }
+
+        RecordedCall put(String key, String value) {
+            return call(
+                    EtcdMethods.KV_PUT,
+                    PutRequest.newBuilder()
+                            .setKey(ByteString.copyFromUtf8(key))
+                            .setValue(ByteString.copyFromUtf8(value))
+                            .build());
+        }
+
+        /** Changes the first letter of a key's stored value, without the member's knowledge. */
+        void alter(String key, String value, char letter) {
+            byte[] row = key.getBytes(StandardCharsets.UTF_8);
+            try (WriteTxn txn = data.backend.begin()) {
+                byte[] record = Keys.copy(txn.get(Tables.HEAD, row));
+                record[new String(record, StandardCharsets.ISO_8859_1).indexOf(value)] = (byte) letter;
+                txn.put(Tables.HEAD, row, record);
+                txn.commit(data.backend.appliedIndex());
+            }
+        }
+    }
+}
