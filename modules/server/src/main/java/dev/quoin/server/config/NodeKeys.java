@@ -34,6 +34,7 @@ public final class NodeKeys {
         member(spec);
         limits(spec);
         clustering(spec);
+        ClusterFeatures.addTo(spec);
         users(spec);
         EncryptionKeys.addTo(spec);
         plugins(spec, defaults);
@@ -228,7 +229,7 @@ public final class NodeKeys {
                         ConfigType.DURATION,
                         "0s",
                         "Interval at which the leader compares the members' hashes at its own revision; 0 for"
-                                + " never.")
+                                + " never. With --auto-repair, the default is 5m.")
                 .key(
                         "feature-gates",
                         ConfigType.TEXT,

@@ -16,6 +16,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The node's typed and validated configuration.
  *
+ * @param features automatic repair, leader priority and read replicas
  * @param corruption the corruption checks between members
  * @param compaction automatic compaction
  * @param auth user authentication
@@ -27,6 +28,7 @@ public record NodeOptions(
         Identity identity,
         Joining joining,
         Reconfiguration reconfiguration,
+        ClusterFeatures features,
         Timing timing,
         Durability durability,
         CorruptionOptions corruption,
@@ -36,6 +38,8 @@ public record NodeOptions(
         ListenUrls urls,
         Chosen plugins) {
     private static final int MAX_HASHING = 8;
+    /** The default of {@code --corrupt-check-time} with automatic repair, which can only repair what is detected. */
+    private static final Duration CHECK_TIME_WITH_REPAIR = Duration.ofMinutes(5);
 
     /**
      * The member's name and directories.
@@ -125,6 +129,7 @@ public record NodeOptions(
                 ? new InitialCluster(Map.of(name, urls.advertisePeer()), registry.token())
                 : cluster(values, name, urls.advertisePeer());
         Timing timing = Timing.read(values);
+        ClusterFeatures features = ClusterFeatures.read(values, source != null);
         return new NodeOptions(
                 new Identity(
                         name,
@@ -136,12 +141,13 @@ public record NodeOptions(
                         values.text("initial-cluster-state").equals("existing"),
                         values.flag("force-new-cluster")),
                 new Reconfiguration((int) values.number("max-learners"), values.flag("strict-reconfig-check")),
+                features,
                 timing,
                 new Durability(
                         values.number("snapshot-count"),
                         values.number("store-sync-bytes"),
                         values.flag("unsafe-no-fsync")),
-                corruption(values),
+                corruption(values, features),
                 CompactionKeys.read(values),
                 auth(values),
                 NodeLimits.read(values),
@@ -168,6 +174,7 @@ public record NodeOptions(
                 identity,
                 new Joining(found, joining.source, joining.existing, joining.forceNew),
                 reconfiguration,
+                features,
                 timing,
                 durability,
                 corruption,
@@ -178,13 +185,15 @@ public record NodeOptions(
                 plugins);
     }
 
-    private static CorruptionOptions corruption(ConfigValues values) {
+    private static CorruptionOptions corruption(ConfigValues values, ClusterFeatures features) {
         Duration atCompactions = values.duration("compact-hash-check-time");
         if (atCompactions.isZero() || atCompactions.isNegative()) {
             throw new ConfigException(
                     "--compact-hash-check-time must be >0 (set to " + atCompactions.toSeconds() + "s)");
         }
-        Duration atPresent = values.duration("corrupt-check-time");
+        Duration atPresent = features.repairs() && !values.isGiven("corrupt-check-time")
+                ? CHECK_TIME_WITH_REPAIR
+                : values.duration("corrupt-check-time");
         FeatureGates gates = FeatureGates.parse(values.text("feature-gates"));
         return new CorruptionOptions(
                 gates.isOn(FeatureGates.COMPACT_HASH_CHECK) ? atCompactions : Duration.ZERO,

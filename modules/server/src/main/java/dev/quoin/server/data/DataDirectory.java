@@ -22,6 +22,7 @@ public final class DataDirectory implements AutoCloseable {
     static final String MEMBER = "member";
     static final String IDENTITY = "identity";
     static final String LOG = "wal";
+    static final String STORE = "store";
     static final String IDENTITY_DRAFT = "identity.new";
     static final String LOCK = "lock";
 
@@ -117,7 +118,7 @@ public final class DataDirectory implements AutoCloseable {
         }
         try {
             if (Files.size(file) > MemberFile.MAX_BYTES) {
-                throw new ConfigException(file + " is damaged (it is too long)");
+                throw Damage.asConfigError(file + " is damaged (it is too long)");
             }
             return Optional.of(MemberFile.decode(file, Files.readAllBytes(file)));
         } catch (IOException e) {
@@ -151,7 +152,7 @@ public final class DataDirectory implements AutoCloseable {
 
     /** Returns the directory of the storage backend, creating it if necessary. */
     public Path store() {
-        return inside("store");
+        return inside(STORE);
     }
 
     /** Returns the default directory of the consensus log, creating it if necessary. */

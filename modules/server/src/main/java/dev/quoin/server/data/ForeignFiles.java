@@ -44,7 +44,7 @@ final class ForeignFiles {
     private static void check(Path path, List<String> names) throws IOException {
         Path member = path.resolve(DataDirectory.MEMBER);
         List<String> others = names.stream()
-                .filter(n -> !HARMLESS.contains(n) && !n.equals(DataDirectory.MEMBER))
+                .filter(n -> !HARMLESS.contains(n) && !n.equals(DataDirectory.MEMBER) && !DamagedFiles.isKept(n))
                 .toList();
         if (Files.exists(member.resolve(DataDirectory.IDENTITY))) {
             warn(path, others);
@@ -55,9 +55,11 @@ final class ForeignFiles {
                     + (names.contains("proxy") ? "proxy" : "member/snap")
                     + "): choose another --data-dir, or import its data with quoinutl import --from-etcd");
         }
+        // A repair has moved the member's files aside. The files that were beside them are not a reason to stop now.
+        boolean repaired = names.stream().anyMatch(DamagedFiles::isKept);
         List<String> data = new ArrayList<>();
         for (String name : names) {
-            if (!isHarmless(path.resolve(name))) {
+            if ((!repaired || name.equals(DataDirectory.MEMBER)) && !isHarmless(path.resolve(name))) {
                 data.add(name);
             }
         }
@@ -76,7 +78,7 @@ final class ForeignFiles {
     }
 
     /** Returns true if the file cannot hold data: a hidden file, a settings file, or a directory of only such files. */
-    private static boolean isHarmless(Path file) throws IOException {
+    static boolean isHarmless(Path file) throws IOException {
         String name = file.getFileName().toString();
         if (name.startsWith(".") || HARMLESS.contains(name) || BEGINNINGS.contains(name)) {
             return true;

@@ -97,7 +97,7 @@ public record MemberFile(MemberIdentity identity, String backend, String consens
     }
 
     private static ConfigException damaged(Path file, String why) {
-        return new ConfigException(file + " is damaged (" + why
+        return Damage.asConfigError(file + " is damaged (" + why
                 + "): start with an empty data directory, or restore this one from a copy");
     }
 

@@ -7,6 +7,7 @@ import dev.quoin.api.host.Host;
 import dev.quoin.server.metrics.PrometheusMeters;
 import java.security.SecureRandom;
 import java.util.SplittableRandom;
+import java.util.function.Consumer;
 import java.util.function.IntConsumer;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
@@ -33,6 +34,7 @@ public final class ThreadHost implements Host {
     private final PrometheusMeters meters;
     private final IntConsumer halt;
     private volatile FailureExplainer blame = thrown -> null;
+    private volatile Consumer<@Nullable Throwable> beforeHalt = cause -> {};
 
     /** Translates a failure into a more helpful message for the operator. */
     @FunctionalInterface
@@ -123,6 +125,11 @@ public final class ThreadHost implements Host {
         blame = known;
     }
 
+    /** Sets a task that receives the cause of a fatal error before the process halts. */
+    public void beforeHalt(Consumer<@Nullable Throwable> task) {
+        beforeHalt = task;
+    }
+
     @Override
     public void fatal(String reason, @Nullable Throwable cause) {
         try {
@@ -132,6 +139,7 @@ public final class ThreadHost implements Host {
             } else {
                 LOG.error(EXITING, "exiting after a fatal error: {}", line);
             }
+            beforeHalt.accept(cause);
         } finally {
             halt.accept(FATAL_EXIT_CODE);
         }

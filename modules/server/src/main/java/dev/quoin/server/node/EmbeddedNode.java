@@ -91,6 +91,9 @@ public final class EmbeddedNode implements AutoCloseable {
         if (options.joining().source() != null) {
             throw new ConfigException("an embedded node does not support discovery: use --initial-cluster");
         }
+        if (options.features().repairs()) {
+            throw new ConfigException("an embedded node does not support --auto-repair, which restarts the node");
+        }
         MemoryBudget.ofLauncher().check(values);
         Providers providers = Providers.choose(options.plugins(), settings, plugins);
         providers.rejectUnusedFlags(settings);
@@ -98,7 +101,7 @@ public final class EmbeddedNode implements AutoCloseable {
         IDLE.stream()
                 .filter(values::isGiven)
                 .forEach(name -> StartLog.withoutEffect(name, "the embedding application configures logging"));
-        return NodeAssembly.start(options, settings, providers, around);
+        return NodeAssembly.start(options, settings, providers, around, null);
     }
 
     private static <T> T inOneLine(Supplier<T> step) {

@@ -55,9 +55,8 @@ final class MemberBootstrap implements Supplier<BootstrapPlan> {
     private BootstrapPlan join() {
         KnownCluster there = lookUp(lookup -> {
             KnownCluster found = lookup.patiently();
-            String misfit = found == null ? null : lookup.misfit(NodeConfigs.API_VERSION);
-            if (misfit != null) {
-                throw new ConfigException("incompatible with current running cluster: " + misfit);
+            if (found != null) {
+                requireCompatible(lookup);
             }
             return found;
         });
@@ -89,6 +88,18 @@ final class MemberBootstrap implements Supplier<BootstrapPlan> {
         }
         MemberIdentity identity = new MemberIdentity(there.id(), self.id());
         return new BootstrapPlan(identity, new Bootstrap(List.of()), members);
+    }
+
+    /**
+     * Checks the versions of the running members.
+     *
+     * @throws ConfigException if this member cannot join them
+     */
+    static void requireCompatible(ClusterLookup lookup) {
+        String misfit = lookup.misfit(NodeConfigs.API_VERSION);
+        if (misfit != null) {
+            throw new ConfigException("incompatible with current running cluster: " + misfit);
+        }
     }
 
     /**

@@ -3,6 +3,7 @@ package dev.quoin.server.node;
 import dev.quoin.api.config.ConfigException;
 import dev.quoin.core.cluster.InitialMembers;
 import dev.quoin.server.config.NodeOptions;
+import dev.quoin.server.data.DamagedFiles;
 import dev.quoin.server.data.DataDirectory;
 import dev.quoin.server.data.DiskReserve;
 import dev.quoin.server.data.DurableDirectories;
@@ -57,6 +58,8 @@ record MemberHome(DataDirectory directory, BootstrapPlan plan, Path log, long di
             directory.record(member);
         }
         EtcdGuardFile.place(log);
+        // A marker that is still here is ignored on purpose. It must not start a repair at some later time.
+        new DamagedFiles(options.identity().dataDir(), options.identity().walDir()).unmark();
         return new MemberHome(directory, plan, log, member.directoryId());
     }
 

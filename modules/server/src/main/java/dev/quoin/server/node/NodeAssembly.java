@@ -29,6 +29,7 @@ import dev.quoin.core.archive.ObjectStore;
 import dev.quoin.core.archive.upload.BackupOptions;
 import dev.quoin.core.audit.AuditHook;
 import dev.quoin.core.cluster.InitialMembers;
+import dev.quoin.core.corruption.InitialCheck;
 import dev.quoin.core.node.CloseStack;
 import dev.quoin.core.node.Node;
 import dev.quoin.core.node.NodeEnvironment;
@@ -62,6 +63,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -100,7 +102,12 @@ final class NodeAssembly implements AutoCloseable {
     private final Pages pages;
     private final List<ClientTransports.Serving> transports;
 
-    private NodeAssembly(NodeOptions options, Settings settings, Providers providers, Embedding around) {
+    private NodeAssembly(
+            NodeOptions options,
+            Settings settings,
+            Providers providers,
+            Embedding around,
+            @Nullable AutoRepair repair) {
         this.around = around;
         this.options = options;
         this.settings = settings;
@@ -118,7 +125,7 @@ final class NodeAssembly implements AutoCloseable {
             authenticator = opened.add(authenticator());
             requireTls(options.urls(), authenticator);
             LibraryPreload.BASICS.await();
-            MemberHome home = opened.add(memberHome());
+            MemberHome home = opened.add(memberHome(repair));
             memberId = home.plan().identity().memberId();
             StoreHome store = store(home);
             PeerTransport peers = opened.add(peers(home.plan().identity()));
@@ -126,6 +133,7 @@ final class NodeAssembly implements AutoCloseable {
             pages = pages();
             ServerMetrics.prefixes(host.meters(), node.calls().prefixes());
             host.meters().beforeFirstScrape(node.calls()::register);
+            ServerMetrics.damagedCopies(host.meters(), options.identity());
             ServerMetrics.features(host.meters(), settings.node());
             ClientTransports clients =
                     new ClientTransports(settings, options.urls(), clientContext(), providers.transports());
@@ -140,14 +148,18 @@ final class NodeAssembly implements AutoCloseable {
         }
     }
 
-    /** Assembles and starts a node. It participates in its cluster but does not serve clients yet. */
-    static NodeAssembly start(NodeOptions options, Settings settings, Providers providers) {
-        return start(options, settings, providers, new OwnProcess());
-    }
-
-    /** Assembles and starts a node in the given embedding. */
-    static NodeAssembly start(NodeOptions options, Settings settings, Providers providers, Embedding around) {
-        NodeAssembly assembly = new NodeAssembly(options, settings, providers, around);
+    /**
+     * Assembles and starts a node. It participates in its cluster but does not serve clients yet.
+     *
+     * @param repair the state of automatic repair, or null if it is off
+     */
+    static NodeAssembly start(
+            NodeOptions options,
+            Settings settings,
+            Providers providers,
+            Embedding around,
+            @Nullable AutoRepair repair) {
+        NodeAssembly assembly = new NodeAssembly(options, settings, providers, around, repair);
         try {
             assembly.requireSound();
             assembly.node.start();
@@ -166,13 +178,17 @@ final class NodeAssembly implements AutoCloseable {
      * Runs the initial corruption check.
      *
      * @throws ClusterException if this member's data differs from that of its peers
+     * @throws ConfigException if its membership does
      */
     private void requireSound() {
         CompletableFuture<@Nullable String> checked = new CompletableFuture<>();
         node.check(checked::complete);
         String wrong = checked.join();
         if (wrong != null) {
-            throw new ClusterException(ClusterException.Reason.CORRUPT, wrong);
+            // A conflict of memberships needs an operator, so it must not count as damage.
+            throw wrong.endsWith(InitialCheck.INCONSISTENT)
+                    ? new ClusterException(ClusterException.Reason.CORRUPT, wrong)
+                    : new ConfigException(wrong);
         }
     }
 
@@ -220,10 +236,15 @@ final class NodeAssembly implements AutoCloseable {
         }
     }
 
-    private MemberHome memberHome() {
+    private MemberHome memberHome(@Nullable AutoRepair repair) {
         InitialMembers founders = new InitialMembers(
                 options.joining().cluster().texts(), options.joining().cluster().token());
-        MemberBootstrap bootstrap = new MemberBootstrap(options, founders, () -> peers(new MemberIdentity(0, 0)));
+        Supplier<PeerTransport> anonymous = () -> peers(new MemberIdentity(0, 0));
+        if (repair == null) {
+            return MemberHome.open(options, founders, new MemberBootstrap(options, founders, anonymous));
+        }
+        Supplier<BootstrapPlan> bootstrap = repair.prepare(seen, founders, anonymous);
+        host.beforeHalt(repair::beforeHalt);
         return MemberHome.open(options, founders, bootstrap);
     }
 

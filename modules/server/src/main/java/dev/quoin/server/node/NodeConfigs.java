@@ -61,7 +61,10 @@ final class NodeConfigs {
                 new ClusterOptions(
                         options.reconfiguration().maxLearners(),
                         options.reconfiguration().strict(),
-                        options.timing().election()),
+                        options.timing().election(),
+                        options.features().repairAttempts(),
+                        options.features().leaderPriority(),
+                        options.features().readReplica()),
                 options.corruption(),
                 options.compaction(),
                 options.auth(),

@@ -23,6 +23,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -114,38 +115,79 @@ public final class NodeProcess {
                 });
     }
 
-    /** Runs the node until it stops. Returns true if it stopped because it was removed from its cluster. */
+    /**
+     * Runs the node until it stops for good. With automatic repair, the node is assembled again after it has found
+     * damage or lost its member ID. Returns true if it stopped because it was removed from its cluster.
+     */
     private static boolean run(NodeOptions options, Settings settings, Providers providers, StopSignal signal) {
-        try (NodeAssembly node = NodeAssembly.start(options, settings, providers)) {
-            signal.install();
-            CompletableFuture<Void> ready = new CompletableFuture<>();
-            CompletableFuture<Void> removed = new CompletableFuture<>();
-            node.whenReady(() -> ready.complete(null));
-            node.whenRemoved(() -> removed.complete(null));
-            node.whenDirectoryIdMismatch(
-                    () -> removed.completeExceptionally(MemberBootstrap.stranger(node.memberId())));
-            // Also wait for a signal, so that a node can be stopped while it is still waiting for its cluster.
-            awaitAny(ready, removed, signal.received());
-            List<InetSocketAddress> addresses = ready.isDone() ? node.serve() : List.of();
-            if (!addresses.isEmpty()) {
-                ServiceManager.ready();
+        AutoRepair repair = options.features().repairs() ? new AutoRepair(options, signal.received()) : null;
+        while (true) {
+            try (NodeAssembly node = NodeAssembly.start(options, settings, providers, new OwnProcess(), repair)) {
+                Ending ending = serve(node, signal, repair);
+                if (ending != Ending.REPAIR) {
+                    return ending == Ending.REMOVED;
+                }
+            } catch (AutoRepair.NotStarted e) {
+                return end(signal) == Ending.REMOVED;
+            } catch (RuntimeException e) {
+                if (repair == null || signal.received().isDone() || !repair.recoversFrom(e)) {
+                    throw e;
+                }
             }
-            awaitAny(removed, signal.received());
-            ServiceManager.stopping();
-            if (signal.received().isDone()) {
-                LOG.atInfo().addKeyValue("signal", signal.await()).log("received signal; shutting down");
-                return false;
-            }
-            LOG.atWarn()
-                    .addKeyValue("error", "the member has been permanently removed from the cluster")
-                    .log("server error");
-            LOG.warn("data-dir used by this member must be removed");
-            // If a client asked this member to remove itself, let the response go out first.
-            CompletableFuture<Void> responded =
-                    new CompletableFuture<Void>().completeOnTimeout(null, REMOVED_GRACE_SECONDS, TimeUnit.SECONDS);
-            CompletableFuture.anyOf(signal.received(), responded).join();
-            return true;
         }
+    }
+
+    private enum Ending {
+        SIGNAL,
+        REMOVED,
+        REPAIR
+    }
+
+    private static Ending serve(NodeAssembly node, StopSignal signal, @Nullable AutoRepair repair) {
+        signal.install();
+        CompletableFuture<Void> ready = new CompletableFuture<>();
+        CompletableFuture<Void> removed = new CompletableFuture<>();
+        CompletableFuture<String> diverged = new CompletableFuture<>();
+        node.whenReady(() -> ready.complete(null));
+        node.whenRemoved(() -> removed.complete(null));
+        node.node().whenDiverged(diverged::complete);
+        node.whenDirectoryIdMismatch(() -> removed.completeExceptionally(MemberBootstrap.stranger(node.memberId())));
+        // Also wait for a signal, so that a node can be stopped while it is still waiting for its cluster.
+        awaitAny(ready, removed, diverged, signal.received());
+        List<InetSocketAddress> addresses = ready.isDone() && !diverged.isDone() ? node.serve() : List.of();
+        if (!addresses.isEmpty()) {
+            ServiceManager.ready();
+        }
+        awaitAny(removed, diverged, signal.received());
+        if (repair != null && diverged.isDone()) {
+            repair.diverged(diverged.join());
+            return Ending.REPAIR;
+        }
+        Ending ending = Ending.REPAIR;
+        if (repair == null || signal.received().isDone()) {
+            ending = end(signal);
+        } else {
+            repair.removed();
+        }
+        // If a client asked this member to remove itself, let the response go out first.
+        CompletableFuture<Void> responded =
+                new CompletableFuture<Void>().completeOnTimeout(null, REMOVED_GRACE_SECONDS, TimeUnit.SECONDS);
+        CompletableFuture.anyOf(signal.received(), responded).join();
+        return ending;
+    }
+
+    /** Reports that the process is about to exit, after a signal or the member's removal. */
+    private static Ending end(StopSignal signal) {
+        ServiceManager.stopping();
+        if (signal.received().isDone()) {
+            LOG.atInfo().addKeyValue("signal", signal.await()).log("received signal; shutting down");
+            return Ending.SIGNAL;
+        }
+        LOG.atWarn()
+                .addKeyValue("error", "the member has been permanently removed from the cluster")
+                .log("server error");
+        LOG.warn("data-dir used by this member must be removed");
+        return Ending.REMOVED;
     }
 
     private static void awaitAny(CompletableFuture<?>... events) {

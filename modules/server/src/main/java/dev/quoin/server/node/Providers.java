@@ -11,6 +11,7 @@ import dev.quoin.api.trace.TracingProvider;
 import dev.quoin.api.transport.ClientTransportProvider;
 import dev.quoin.api.transport.PagesProvider;
 import dev.quoin.net.client.NetOptions;
+import dev.quoin.server.config.ClusterFeatures;
 import dev.quoin.server.config.NodeOptions;
 import dev.quoin.server.config.Settings;
 import dev.quoin.server.config.TracingKeys;
@@ -107,6 +108,7 @@ record Providers(
      */
     void rejectUnusedFlags(Settings settings) {
         settings.requireOwners(all());
+        ClusterFeatures.requireSupport(settings.node(), consensus);
         for (String key : List.of("snapshot-catchup-entries", "max-wals", "initial-election-tick-advance")) {
             settings.requireTaken(key, consensus);
         }

@@ -2,8 +2,11 @@ package dev.quoin.server.node;
 
 import dev.quoin.api.config.ConfigValues;
 import dev.quoin.api.host.Label;
+import dev.quoin.api.host.Meters;
 import dev.quoin.core.server.KeyPrefixes;
 import dev.quoin.server.config.FeatureGates;
+import dev.quoin.server.config.NodeOptions;
+import dev.quoin.server.data.DamagedFiles;
 import dev.quoin.server.metrics.PrometheusMeters;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -42,5 +45,13 @@ final class ServerMetrics {
                         () -> gates.isOn(name) ? 1 : 0,
                         new Label("name", name),
                         new Label("stage", stage)));
+    }
+
+    /** Registers the number of repairs whose old files are still in the data directory. */
+    static void damagedCopies(Meters meters, NodeOptions.Identity identity) {
+        DamagedFiles files = new DamagedFiles(identity.dataDir(), identity.walDir());
+        // Count once, because a scrape must not wait for the disk.
+        meters.gauge("quoin_repair_kept_copies", "Damaged copies in the data directory when this member started.")
+                .set((double) files.keptCount());
     }
 }

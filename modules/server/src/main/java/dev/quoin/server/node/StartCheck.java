@@ -11,6 +11,7 @@ import dev.quoin.server.config.BackupKeys;
 import dev.quoin.server.config.EncryptionKeys;
 import dev.quoin.server.config.NodeOptions;
 import dev.quoin.server.config.Settings;
+import dev.quoin.server.data.DamagedFiles;
 import dev.quoin.server.data.DataDirectory;
 import dev.quoin.server.data.EtcdGuardFile;
 import dev.quoin.server.data.MemberFile;
@@ -98,6 +99,9 @@ final class StartCheck {
     }
 
     private void data() {
+        if (options.features().repairs()) {
+            new DamagedFiles(options.identity().dataDir(), options.identity().walDir()).requireVolumes();
+        }
         Optional<MemberFile> member = DataDirectory.check(options.identity().dataDir());
         if (member.isPresent()) {
             MemberHome.requireSame(options, member.get());

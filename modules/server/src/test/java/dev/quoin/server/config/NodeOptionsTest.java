@@ -168,6 +168,28 @@ class NodeOptionsTest {
                 .withMessage(message);
     }
 
+    @Test
+    void automaticRepairComparesHashesByDefault() {
+        assertThat(options("").features()).isEqualTo(new ClusterFeatures(0, 100, false));
+        assertThat(options("").corruption().atPresent()).isZero();
+        NodeOptions options = options("--auto-repair --leader-priority=5 --read-replica");
+        assertThat(options.features()).isEqualTo(new ClusterFeatures(3, 5, true));
+        assertThat(options.corruption().atPresent()).hasMinutes(5);
+        assertThat(options("--auto-repair --corrupt-check-time=0s").corruption().atPresent())
+                .isZero();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "--auto-repair-attempts=5, would have no effect without --auto-repair",
+        "--auto-repair --max-learners=0, does not work with --max-learners=0",
+        "--auto-repair --discovery-srv=example.com, does not work with discovery",
+        "--leader-priority=101, leader-priority",
+    })
+    void rejectsInvalidClusterFeatures(String arguments, String message) {
+        assertThatThrownBy(() -> options(arguments)).hasMessageContaining(message);
+    }
+
     private static CompactionOptions compaction(String mode, String retention) {
         return options("--auto-compaction-mode=" + mode + " --auto-compaction-retention=" + retention)
                 .compaction();
