@@ -34,6 +34,7 @@ public final class ClusterRun {
     private final RandomGenerator random;
     private final Roster roster;
     private final Nemesis nemesis;
+    private @Nullable LostDisks lostDisks;
     private int founders;
     private final List<WatchClient> watchers = new ArrayList<>();
     private final List<Client> users = new ArrayList<>();
@@ -125,8 +126,15 @@ public final class ClusterRun {
         }
         checkConfigurations();
         nemesis.start();
+        if (world.factory.repairs() && world.scenario.losesDisks()) {
+            lostDisks = new LostDisks(world, roster, users.stream().anyMatch(MembershipClient.class::isInstance));
+            lostDisks.start();
+        }
         world.simulation.runFor(Duration.ofMillis(faultMillis()));
         nemesis.stop();
+        if (lostDisks != null) {
+            lostDisks.stop();
+        }
         world.simulation.runFor(Duration.ofMillis(random.nextInt(1500)));
         if (world.scenario == Scenario.FAULTY_MEMBER) {
             serveWithFaultyMember();
@@ -232,7 +240,7 @@ public final class ClusterRun {
         if (members.size() < roster.voters().size() + roster.learners().size() || world.leader() == null) {
             return false;
         }
-        if (!members.stream().allMatch(ClusterMember::isReady)) {
+        if (!members.stream().allMatch(ClusterMember::isReady) || lostDisks != null && !lostDisks.areRepaired()) {
             return false;
         }
         // An engine may skip indexes, so the log's last index may be higher than that of the last entry in the ledger.

@@ -1,9 +1,12 @@
 package dev.quoin.testkit.cluster;
 
 import dev.quoin.api.consensus.StateMachine;
+import dev.quoin.api.host.Host;
 import dev.quoin.api.peer.MemberIdentity;
+import dev.quoin.api.peer.PeerTransport;
 import dev.quoin.api.storage.Table;
 import java.util.List;
+import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 
 /**
@@ -36,4 +39,25 @@ public interface MemberFactory {
      * @param tap wraps the state machine before it is passed to the consensus engine
      */
     RunningMember open(MemberSite site, UnaryOperator<StateMachine> tap);
+
+    /** Returns true if members repair themselves. The simulator then wipes disks, and calls {@link #rejoin}. */
+    default boolean repairs() {
+        return false;
+    }
+
+    /**
+     * Starts a process whose disk is empty, and which must obtain a member ID from its cluster.
+     *
+     * @param transport a transport without a member ID
+     * @param others the other members, as they appear in the process's configuration
+     * @param admitted receives the identity with which the machine may join; not called if it stays removed
+     */
+    default void rejoin(
+            Host host,
+            PeerTransport transport,
+            KnownPeer self,
+            List<KnownPeer> others,
+            Consumer<MemberIdentity> admitted) {
+        throw new UnsupportedOperationException("these members do not repair themselves");
+    }
 }

@@ -114,7 +114,9 @@ final class MembershipClient extends Client {
         long id = !learners.isEmpty() && (voters <= MIN_VOTERS || random.nextBoolean())
                 ? learners.getFirst()
                 : roster.voters().get(random.nextInt(voters));
-        remove(member, id);
+        // Removing a healthy voter while another has lost its disk could cost the cluster its quorum.
+        List<Long> lost = roster.lostVoters();
+        remove(member, lost.isEmpty() || learners.contains(id) ? id : lost.getFirst());
     }
 
     private void remove(ClusterMember member, long id) {

@@ -8,12 +8,16 @@ import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.BiConsumer;
 import java.util.random.RandomGenerator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Tracks the cluster's membership. A change is recorded as soon as the first member applies it. This class also acts as
@@ -26,6 +30,10 @@ final class Roster {
     private final RandomGenerator random;
     private final long clusterId;
     private final Map<Long, MemberEntry> entries = new TreeMap<>();
+    /** The URLs of the machines that obtain their member IDs by themselves. */
+    private final Set<URI> selfRepairing = new HashSet<>();
+
+    private BiConsumer<MemberChange, URI> listener = (change, url) -> {};
 
     /** A member's address and role. */
     record MemberEntry(KnownPeer peer, boolean learner) {}
@@ -58,6 +66,43 @@ final class Roster {
                 .toList();
     }
 
+    /** Returns the voters that have lost their disk. */
+    List<Long> lostVoters() {
+        return voters().stream()
+                .filter(id -> world.members.stream().anyMatch(member -> member.id() == id && member.isRetired()))
+                .toList();
+    }
+
+    /** Returns the address of a current member, or null. */
+    @Nullable
+    KnownPeer peer(long id) {
+        MemberEntry entry = entries.get(id);
+        return entry == null ? null : entry.peer;
+    }
+
+    @Nullable
+    URI url(long id) {
+        KnownPeer peer = peer(id);
+        return peer == null ? null : peer.url();
+    }
+
+    List<KnownPeer> peersOtherThan(URI url) {
+        return entries.values().stream()
+                .map(MemberEntry::peer)
+                .filter(peer -> !peer.url().equals(url))
+                .toList();
+    }
+
+    /** Sets a listener that receives each accepted change, and the URL of the affected member. */
+    void onChange(BiConsumer<MemberChange, URI> wanted) {
+        listener = wanted;
+    }
+
+    /** Stops creating machines for new members with this URL. */
+    void leaveToRepair(URI url) {
+        selfRepairing.add(url);
+    }
+
     /** Starts and retires machines until they match the membership. */
     void settle() {
         for (Map.Entry<Long, MemberEntry> entry : entries.entrySet()) {
@@ -67,6 +112,8 @@ final class Roster {
     }
 
     private void changed(MemberChange change) {
+        URI known = url(change.memberId());
+        listener.accept(change, known == null ? peer(change).url() : known);
         switch (change.kind()) {
             case ADD_VOTER, ADD_LEARNER -> added(change);
             case REMOVE -> {
@@ -119,19 +166,27 @@ final class Roster {
             return;
         }
         ClusterMember member = world.byId(id);
-        if (member == null) {
-            world.network.locate(entry.peer.url(), id);
-            List<KnownPeer> known = new ArrayList<>();
-            entries.values().forEach(other -> known.add(other.peer));
-            member = world.add(new MemberSite(
-                    entry.peer.name(),
-                    new MemberIdentity(clusterId, id),
-                    List.of(),
-                    known,
-                    world.simulation,
-                    world.network));
+        if (member != null) {
+            start(member);
+        } else if (!selfRepairing.contains(entry.peer.url())) {
+            startAs(id, entry.peer.name());
         }
+    }
+
+    /** Starts a new member on an empty disk. Returns null if the member has been removed in the meantime. */
+    @Nullable
+    ClusterMember startAs(long id, String name) {
+        MemberEntry entry = entries.get(id);
+        if (entry == null) {
+            return null;
+        }
+        world.network.locate(entry.peer.url(), id);
+        List<KnownPeer> known = new ArrayList<>();
+        entries.values().forEach(other -> known.add(other.peer));
+        ClusterMember member = world.add(new MemberSite(
+                name, new MemberIdentity(clusterId, id), List.of(), known, world.simulation, world.network));
         start(member);
+        return member;
     }
 
     /** Starts a member, unless it is running or retired. */

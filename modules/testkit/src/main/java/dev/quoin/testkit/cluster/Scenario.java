@@ -52,6 +52,11 @@ public enum Scenario {
         return new Simulation(seed).random("snapshot files").nextInt(4) == 0;
     }
 
+    /** Returns true if disks are wiped when members repair themselves. The other scenarios need fixed members. */
+    boolean losesDisks() {
+        return this == MIXED || this == LARGE_REQUESTS || this == OVERTAKING_SNAPSHOTS || this == INSTALLING_LEADER;
+    }
+
     /** Returns the factor by which members must raise their heartbeat interval and their timeouts. */
     public int timeoutFactor() {
         return this == SLOW_LINKS ? 10 : 1;

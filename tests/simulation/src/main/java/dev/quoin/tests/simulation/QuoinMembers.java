@@ -5,7 +5,9 @@ import dev.quoin.api.consensus.ConsensusContext;
 import dev.quoin.api.consensus.ConsensusNode;
 import dev.quoin.api.consensus.ConsensusProvider;
 import dev.quoin.api.consensus.StateMachine;
+import dev.quoin.api.host.Host;
 import dev.quoin.api.peer.MemberIdentity;
+import dev.quoin.api.peer.PeerTransport;
 import dev.quoin.api.storage.Table;
 import dev.quoin.core.cluster.InitialMembers;
 import dev.quoin.core.cluster.KnownMember;
@@ -13,11 +15,15 @@ import dev.quoin.core.cluster.MemberInfo;
 import dev.quoin.core.corruption.CorruptionOptions;
 import dev.quoin.core.lease.LeaseOptions;
 import dev.quoin.core.membership.ClusterOptions;
+import dev.quoin.core.membership.LeaderPriority;
 import dev.quoin.core.node.FeatureOptions;
 import dev.quoin.core.node.Node;
 import dev.quoin.core.node.NodeConfig;
 import dev.quoin.core.node.NodeEnvironment;
 import dev.quoin.core.peer.PeerHub;
+import dev.quoin.core.repair.Admission;
+import dev.quoin.core.repair.Applicant;
+import dev.quoin.core.repair.Rejoin;
 import dev.quoin.core.server.RequestOptions;
 import dev.quoin.core.upkeep.CompactionOptions;
 import dev.quoin.core.upkeep.StoreOptions;
@@ -33,6 +39,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import java.util.random.RandomGenerator;
 
@@ -49,7 +56,11 @@ public final class QuoinMembers implements MemberFactory {
      */
     private static final Set<String> MEMBER_LOCAL_TABLES = Set.of("history", "log", "meta");
 
+    /** With repair, the limits leave room for the operator's learners and for repeated wipes. */
+    private static final int REPAIR_LIMIT = 100;
+
     private final Engine engine;
+    private final boolean repairs;
 
     /** Creates a factory for members that use Raft. */
     public QuoinMembers() {
@@ -57,7 +68,41 @@ public final class QuoinMembers implements MemberFactory {
     }
 
     QuoinMembers(Engine engine) {
+        this(engine, false);
+    }
+
+    QuoinMembers(Engine engine, boolean repairs) {
         this.engine = engine;
+        this.repairs = repairs;
+    }
+
+    @Override
+    public boolean repairs() {
+        return repairs;
+    }
+
+    /** Starts the process as if it were configured to found a cluster, which it must never do. */
+    @Override
+    public void rejoin(
+            Host host,
+            PeerTransport transport,
+            KnownPeer self,
+            List<KnownPeer> others,
+            Consumer<MemberIdentity> admitted) {
+        Applicant applicant = new Applicant(
+                List.of(self.url().toString()),
+                others.stream().map(other -> List.of(other.url())).toList(),
+                Applicant.State.NEW,
+                null,
+                "the disk is empty",
+                () -> null);
+        new Rejoin(host, transport, applicant).result().thenAccept(admission -> {
+            if (admission instanceof Admission.Join join) {
+                admitted.accept(join.identity());
+            } else {
+                host.fatal("an empty member did not join its cluster", new AssertionError(admission));
+            }
+        });
     }
 
     @Override
@@ -122,7 +167,7 @@ public final class QuoinMembers implements MemberFactory {
                 : new WatchOptions(progressInterval, 1L << random.nextInt(10, 18));
     }
 
-    private static NodeConfig config(MemberSite site) {
+    private NodeConfig config(MemberSite site) {
         return new NodeConfig(
                 new MemberInfo(
                         site.identity(),
@@ -137,9 +182,12 @@ public final class QuoinMembers implements MemberFactory {
                         watchOptions(site),
                         new StoreOptions(2L << 30, 25, 64L << 10, Duration.ofSeconds(1), Duration.ZERO),
                         new ClusterOptions(
-                                1,
+                                repairs ? REPAIR_LIMIT : 1,
                                 true,
-                                Duration.ofMillis(300L * site.scenario().timeoutFactor())),
+                                Duration.ofMillis(300L * site.scenario().timeoutFactor()),
+                                repairs ? REPAIR_LIMIT : 0,
+                                LeaderPriority.MAX,
+                                false),
                         new CorruptionOptions(Duration.ofSeconds(1), Duration.ofMillis(800)),
                         CompactionOptions.OFF));
     }

@@ -48,6 +48,9 @@ public final class Sim implements Callable<Integer> {
             description = "The consensus engine: raft or shared-log (default: raft).")
     private Engine engine = Engine.RAFT;
 
+    @Option(names = "--auto-repair", description = "Turns automatic repair on, and wipes the disks of members.")
+    private boolean repair;
+
     @Option(
             names = "--threads",
             paramLabel = "T",
@@ -97,6 +100,10 @@ public final class Sim implements Callable<Integer> {
         requirePositive("--seeds", seeds);
         requirePositive("--threads", threads);
         requirePositive("--trace-lines", traceLines);
+        if (repair && engine != Engine.RAFT) {
+            throw new CommandLine.ParameterException(
+                    Objects.requireNonNull(spec).commandLine(), "--auto-repair needs --consensus raft");
+        }
         AtomicLong next = new AtomicLong(first);
         AtomicLong violations = new AtomicLong();
         try (ExecutorService workers = Executors.newFixedThreadPool(threads)) {
@@ -113,7 +120,7 @@ public final class Sim implements Callable<Integer> {
     }
 
     private void work(AtomicLong next, AtomicLong violations) {
-        MemberFactory members = new QuoinMembers(engine);
+        MemberFactory members = new QuoinMembers(engine, repair);
         long seed;
         while ((seed = next.getAndIncrement()) < first + seeds) {
             SeedResult result = ClusterRun.run(seed, members, trace ? traceLines : 0);
@@ -134,7 +141,8 @@ public final class Sim implements Callable<Integer> {
         out.println("seed " + result.seed() + ": " + result.figures() + ", fingerprint "
                 + Long.toHexString(result.fingerprint()));
         if (result.violation() != null) {
-            out.println("replay it with: ./quoin sim --seeds 1 --first-seed " + result.seed() + engine.flag());
+            out.println("replay it with: ./quoin sim --seeds 1 --first-seed " + result.seed() + engine.flag()
+                    + (repair ? " --auto-repair" : ""));
         }
     }
 }

@@ -34,6 +34,24 @@ class SeedsTest {
     }
 
     @Test
+    @Tag("full")
+    void seedsFindNothingWithAutomaticRepair() {
+        long seeds = Math.ceilDiv(SEEDS, 4);
+        int exit = run("--auto-repair", "--seeds", "" + seeds, "--first-seed", "" + FIRST_SEED);
+        assertThat(bytes.toString(StandardCharsets.UTF_8)).endsWith("seeds " + seeds + ", violations 0\n");
+        assertThat(exit).isZero();
+    }
+
+    @Test
+    void automaticRepairReplacesWipedMembers() {
+        SeedResult result = ClusterRun.run(8, new QuoinMembers(Engine.RAFT, true), Integer.MAX_VALUE);
+        assertThat(result.violation()).isNull();
+        assertThat(result.trace())
+                .anyMatch(line -> line.contains("wipes the disk of"))
+                .anyMatch(line -> line.contains("rejoins as"));
+    }
+
+    @Test
     void seedsFindNothingOnASharedLog() {
         long seeds = Math.ceilDiv(SEEDS, 4);
         int exit = run("--consensus", "shared-log", "--seeds", "" + seeds, "--first-seed", "" + FIRST_SEED);
