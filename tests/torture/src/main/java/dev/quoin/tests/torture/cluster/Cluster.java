@@ -94,6 +94,15 @@ public final class Cluster implements AutoCloseable {
         return setup.log() == Setup.Log.RAFT ? setup.size() / 2 + 1 : 1;
     }
 
+    /** Returns true if the members run with {@code --auto-repair}. */
+    public boolean repairsItself() {
+        return Boolean.parseBoolean(setup.flags().get("--auto-repair"));
+    }
+
+    boolean isEncrypted() {
+        return setup.encrypted();
+    }
+
     /** Returns the network. The cluster must have one. */
     public Network network() {
         return Objects.requireNonNull(network);
@@ -179,6 +188,10 @@ public final class Cluster implements AutoCloseable {
             flags.put(
                     "--encryption-key-file",
                     secretFile("keys", "torture " + Base64.getEncoder().encodeToString(key) + "\n"));
+        }
+        if (repairsItself()) {
+            flags.put("--auto-repair-attempts", "1000000");
+            flags.put("--corrupt-check-time", "10s");
         }
         flags.putAll(setup.flags());
         return flags;

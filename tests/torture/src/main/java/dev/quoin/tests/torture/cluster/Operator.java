@@ -16,6 +16,8 @@ import dev.quoin.protocol.rpc.RangeRequest;
 import dev.quoin.tests.torture.machine.Shell;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -28,6 +30,7 @@ import java.util.concurrent.ThreadLocalRandom;
  */
 public final class Operator {
     private static final Duration RETRY_INTERVAL = Duration.ofMillis(500);
+    private static final int FATAL_EXIT_CODE = 3;
 
     /** The exit codes after an error at startup, and after a fatal error of a running member. */
     private static final List<Integer> ERROR_EXIT_CODES = List.of(1, 3);
@@ -75,6 +78,57 @@ public final class Operator {
         add(damaged, others, false);
     }
 
+    /** Lists the current members in a member's flags, as the manual recommends for automatic repair. */
+    public void updateInitialCluster(Member member) {
+        member.spec().flag("--initial-cluster", Cluster.initialCluster(cluster.members()));
+    }
+
+    /**
+     * Waits until a member with damaged files has repaired itself, and changes no membership. A member that has not
+     * noticed the damage loses its data directory instead, because the damage could later coincide with another fault.
+     */
+    public void awaitAutomaticRepair(Member damaged) {
+        superviseUntilVoting(damaged);
+        // The first repair keeps its files here. They are deleted below, so every repair is the first.
+        Path kept = damaged.dataDirectory().resolve("damaged-1");
+        if (Files.exists(kept)) {
+            journal.count("automatic repairs of damaged files", 1);
+        } else {
+            wipeAndRestart(damaged);
+            superviseUntilVoting(damaged);
+        }
+        Shell.run("rm -rf \"$1\"/damaged-*", damaged.dataDirectory());
+        damaged.setMayFail(false);
+    }
+
+    /** Restarts a member after each fatal error, as a service manager does, until it serves as a voter. */
+    private void superviseUntilVoting(Member member) {
+        retry("wait for the automatic repair of " + member, () -> {
+            if (member.hasExited() && member.exitCode() == FATAL_EXIT_CODE) {
+                member.kill();
+                member.start();
+            } else if (member.hasExited()) {
+                // A damaged encryption header cannot be told from a wrong key, so it needs an operator.
+                journal.require(cluster.isEncrypted(), () -> "with automatic repair, " + member.describeExit());
+                wipeAndRestart(member);
+            }
+            // A learner refuses both requests. A hash reads all keys and their history.
+            read(member);
+            call(member, EtcdMethods.MAINTENANCE_HASH_KV, HashKVRequest.getDefaultInstance());
+        });
+    }
+
+    private void wipeAndRestart(Member member) {
+        member.kill();
+        wipe(member);
+        journal.count("automatic repairs of wiped directories", 1);
+        member.start();
+    }
+
+    private static void wipe(Member member) {
+        Shell.run("rm -rf \"$1\" && sync \"$(dirname \"$1\")\"", member.dataDirectory());
+    }
+
     /**
      * Adds a member on the spare machine, and then removes another member. The caller must call {@link #retire}
      * afterwards. This method does not touch the process of the leaving member, so other faults can.
@@ -96,7 +150,7 @@ public final class Operator {
     }
 
     private void add(Member joining, List<Member> others, boolean asLearner) {
-        Shell.run("rm -rf \"$1\" && sync \"$(dirname \"$1\")\"", joining.dataDirectory());
+        wipe(joining);
         MemberAddRequest request = MemberAddRequest.newBuilder()
                 .addPeerURLs(joining.peerUrl())
                 .setIsLearner(asLearner)

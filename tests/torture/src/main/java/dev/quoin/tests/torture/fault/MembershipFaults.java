@@ -14,13 +14,18 @@ final class MembershipFaults {
     static Runnable flipBytes(Round round, Member victim) {
         round.impaired.add(victim);
         victim.kill();
+        if (round.cluster.repairsItself()) {
+            round.operator.updateInitialCluster(victim);
+            round.repairs.add(() -> round.operator.awaitAutomaticRepair(victim));
+        } else {
+            round.repairs.add(() -> round.operator.repair(victim));
+        }
         Path directory = victim.dataDirectory().resolve(round.any(List.of("member/wal", "member/store")));
         for (int flips = round.random.nextInt(1, 4); flips > 0; flips--) {
             round.journal.event("  damaged " + DataFiles.flipByte(directory, round.random));
         }
         victim.setMayFail(true);
         victim.start();
-        round.repairs.add(() -> round.operator.repair(victim));
         return () -> {};
     }
 
