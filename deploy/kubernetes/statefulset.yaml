@@ -10,95 +10,6 @@ spec:
   selector:
     matchLabels: { app: quoin }
 ---
-# Source: quoin/templates/start.yaml
-apiVersion: v1
-kind: ConfigMap
-metadata:
-  name: quoin-start
-data:
-  start: |
-    #!/bin/sh
-    # start quoin FLAG...: starts a member of a StatefulSet.
-    #
-    # A member with data starts normally. A member without data bootstraps a new cluster or joins the existing one.
-    # A member that lost its volume rejoins with a new ID. Quoin rejects the old ID, under which it could vote twice.
-    # A new pod that finds the volume of a removed member sets that data aside, and joins with a new ID too.
-    # A new pod that finds a restored snapshot beside its data directory switches to it.
-    #
-    # The ETCDCTL_* variables configure quoinctl's connection to the cluster.
-    set -eu
-
-    name= data= url=
-    for flag; do
-      case $flag in
-        --name=*) name=${flag#*=} ;;
-        --data-dir=*) data=${flag#*=} ;;
-        --initial-advertise-peer-urls=*) url=${flag#*=} ;;
-      esac
-    done
-
-    # Sets id to this member's ID, served to its client URLs (empty if it never started), and cluster to all members.
-    look() {
-      id= served= cluster=
-      # id, state, name, peer URL, client URL, learner
-      while IFS=, read -r member _ label peer clients _; do
-        label=${label# }
-        if [ "$peer" = " $url" ]; then
-          id=$member served=${clients# } label=$name
-        fi
-        cluster=${cluster:+$cluster,}${label:-$member}=${peer# }
-      done <<MEMBERS
-    $members
-    MEMBERS
-    }
-
-    # This file lasts as long as the pod. It keeps a member that the operator has just removed from adding itself again
-    # when its container restarts.
-    started=/run/quoin/started
-    [ -e $started ] && restarted=true || restarted=false
-    : >$started
-
-    if ! $restarted && [ -d "$data.restored/member" ]; then
-      echo "start: $name is switching to the restored snapshot: moving its data to $data.old" >&2
-      [ ! -d "$data" ] || mv -T --backup=numbered "$data" "$data.old"
-      mv "$data.restored" "$data"
-      exec "$@"
-    fi
-
-    if [ -d "$data/member" ]; then
-      # Only a linearizable member list proves a removal. Without one, start normally: the cluster may need this member.
-      ! $restarted && members=$(quoinctl member list 2>/dev/null) || exec "$@"
-      case $members in *", $name, "* | *"$url"*) exec "$@" ;; esac
-      echo "start: $name was removed from the cluster: moving its data to $data.removed" >&2
-      rm -rf "$data.removed"
-      mv "$data" "$data.removed"
-    fi
-
-    # Members accept connections once they have a leader. If no member accepts them, there is no cluster yet.
-    until members=$(quoinctl member list --consistency=s 2>&1); do
-      printf 'start: %s\n' "$members" >&2
-      case $members in *"accepts connections"*) continue ;; esac
-      if [ -d "$data.removed" ]; then
-        echo "start: no member is serving, and $name must join the existing cluster" >&2
-        exit 1
-      fi
-      echo "start: no member is serving: $name is bootstrapping a new cluster" >&2
-      exec "$@"
-    done
-    look
-    if [ -n "$served" ]; then
-      echo "start: $name has lost its data: removing it from the cluster and adding it again" >&2
-      quoinctl --command-timeout=1m member remove "$id"
-      id=
-    fi
-    if [ -z "$id" ]; then
-      # The cluster refuses the addition while another new member is still starting.
-      added=$(quoinctl --command-timeout=1m member add "$name" "--peer-urls=$url") || { sleep 1 && exec sh "$0" "$@"; }
-      # Do not list the members again: a cluster that had one member has no quorum until this one starts.
-      cluster=$(printf '%s\n' "$added" | sed -n 's/^ETCD_INITIAL_CLUSTER="\(.*\)"$/\1/p')
-    fi
-    exec "$@" --initial-cluster-state=existing "--initial-cluster=$cluster"
----
 # Source: quoin/templates/service.yaml
 apiVersion: v1
 kind: Service
@@ -116,12 +27,12 @@ spec:
     - { name: metrics, port: 2381 }
 ---
 # Source: quoin/templates/statefulset.yaml
-# The start script is in the ConfigMap quoin-start. A member that gets a new volume rejoins the
-# cluster automatically. For example, to replace the volume of quoin-1:
+# A member whose volume is new or damaged rejoins the cluster automatically, if the other members have a quorum.
+# For example, to replace the volume of quoin-1:
 #   kubectl delete pvc data-quoin-1 --wait=false
 #   kubectl delete pod quoin-1
-# The other members must have quorum. With authentication enabled, the user quoin (the common name of
-# the certificate) must exist and be allowed to change the membership:
+# To scale up with authentication enabled, the user quoin (the common name of the certificate) must exist
+# and be allowed to change the membership:
 #   quoinctl user add quoin --no-password
 #   quoinctl user grant-role quoin root
 apiVersion: apps/v1
@@ -152,6 +63,49 @@ spec:
         runAsUser: 10001
         fsGroup: 10001
         seccompProfile: { type: RuntimeDefault }
+      initContainers:
+        # After scaling up, adds this pod to the running cluster. Does nothing if the pod is a member or has data.
+        - name: add-member
+          image: quoin:0.1.0
+          env:
+            - name: POD_NAME
+              valueFrom: { fieldRef: { fieldPath: metadata.name } }
+            # For quoinctl, also in "kubectl exec".
+            - name: ETCDCTL_ENDPOINTS
+              value: https://quoin-0.quoin:2379,https://quoin-1.quoin:2379,https://quoin-2.quoin:2379
+            - name: ETCDCTL_CACERT
+              value: /etc/quoin/tls/ca.crt
+            - name: ETCDCTL_CERT
+              value: /etc/quoin/tls/tls.crt
+            - name: ETCDCTL_KEY
+              value: /etc/quoin/tls/tls.key
+          command:
+            - sh
+            - -c
+            - |
+              url=https://$(POD_NAME).quoin:2380
+              long_timeouts="--dial-timeout=1m --command-timeout=1m" flags=
+              while [ ! -d /var/lib/quoin/data/member ]; do
+                case `quoinctl $flags member list --consistency=s 2>&1` in
+                  *" $url,"*) break ;;
+                  *", started, "*) quoinctl $long_timeouts member add $(POD_NAME) --peer-urls=$url && break ;;
+                  *"accepts connections"*) echo "the cluster does not respond; retrying" >&2; flags=$long_timeouts ;;
+                  *) break ;;
+                esac
+                sleep 1
+              done
+          securityContext:
+            allowPrivilegeEscalation: false
+            capabilities: { drop: [ALL] }
+          resources:
+            limits:
+              memory: 1Gi
+            requests:
+              cpu: 250m
+              memory: 1Gi
+          volumeMounts:
+            - { name: data, mountPath: /var/lib/quoin, readOnly: true }
+            - { name: tls, mountPath: /etc/quoin/tls, readOnly: true }
       containers:
         - name: quoin
           image: quoin:0.1.0
@@ -168,8 +122,6 @@ spec:
             - name: ETCDCTL_KEY
               value: /etc/quoin/tls/tls.key
           command:
-            - sh
-            - /etc/quoin/start/start
             - quoin
             - --name=$(POD_NAME)
             - --data-dir=/var/lib/quoin/data
@@ -180,6 +132,7 @@ spec:
             - --listen-metrics-urls=http://0.0.0.0:2381
             - --initial-cluster=quoin-0=https://quoin-0.quoin:2380,quoin-1=https://quoin-1.quoin:2380,quoin-2=https://quoin-2.quoin:2380
             - --initial-cluster-token=quoin
+            - --auto-repair
             - --cert-file=/etc/quoin/tls/tls.crt
             - --key-file=/etc/quoin/tls/tls.key
             - --trusted-ca-file=/etc/quoin/tls/ca.crt
@@ -215,15 +168,9 @@ spec:
           volumeMounts:
             - { name: data, mountPath: /var/lib/quoin }
             - { name: tls, mountPath: /etc/quoin/tls, readOnly: true }
-            - { name: start, mountPath: /etc/quoin/start, readOnly: true }
-            - { name: pod, mountPath: /run/quoin }
       volumes:
-        - name: pod
-          emptyDir: {}
         - name: tls
           secret: { secretName: quoin-tls }
-        - name: start
-          configMap: { name: quoin-start }
   volumeClaimTemplates:
     - metadata:
         name: data

@@ -15,6 +15,8 @@ storage:
   size: 20Gi
   # If empty, the default storage class is used.
   className: ""
+  # The data directory on each volume. Change it only to switch to a restored snapshot.
+  directory: data
 
 # The cert-manager issuer that signs the members' certificate. It must set ca.crt in the secret, as a CA issuer does.
 issuer:

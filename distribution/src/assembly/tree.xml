@@ -226,7 +226,6 @@
       <outputDirectory>deploy</outputDirectory>
       <excludes>
         <exclude>container/replay</exclude>
-        <exclude>kubernetes/chart/files/start</exclude>
       </excludes>
     </fileSet>
     <fileSet>
@@ -234,7 +233,6 @@
       <outputDirectory>deploy</outputDirectory>
       <includes>
         <include>container/replay</include>
-        <include>kubernetes/chart/files/start</include>
       </includes>
       <fileMode>0755</fileMode>
     </fileSet>

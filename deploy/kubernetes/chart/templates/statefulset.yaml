@@ -1,11 +1,12 @@
-# The start script is in the ConfigMap {{ .Release.Name }}-start. A member that gets a new volume rejoins the
-# cluster automatically. For example, to replace the volume of {{ .Release.Name }}-1:
+# A member whose volume is new or damaged rejoins the cluster automatically, if the other members have a quorum.
+# For example, to replace the volume of {{ .Release.Name }}-1:
 #   kubectl delete pvc data-{{ .Release.Name }}-1 --wait=false
 #   kubectl delete pod {{ .Release.Name }}-1
-# The other members must have quorum. With authentication enabled, the user {{ .Release.Name }} (the common name of
-# the certificate) must exist and be allowed to change the membership:
+# To scale up with authentication enabled, the user {{ .Release.Name }} (the common name of the certificate) must exist
+# and be allowed to change the membership:
 #   quoinctl user add {{ .Release.Name }} --no-password
 #   quoinctl user grant-role {{ .Release.Name }} root
+{{- $directory := .Values.storage.directory | default "data" }}
 apiVersion: apps/v1
 kind: StatefulSet
 metadata:
@@ -37,21 +38,40 @@ spec:
         runAsUser: 10001
         fsGroup: 10001
         seccompProfile: { type: RuntimeDefault }
+      initContainers:
+        # After scaling up, adds this pod to the running cluster. Does nothing if the pod is a member or has data.
+        - name: add-member
+          image: {{ .Values.image }}
+          env:
+            {{- include "quoin.variables" . | nindent 12 }}
+          command:
+            - sh
+            - -c
+            - |
+              url=https://$(POD_NAME).{{ .Release.Name }}:2380
+              long_timeouts="--dial-timeout=1m --command-timeout=1m" flags=
+              while [ ! -d /var/lib/quoin/{{ $directory }}/member ]; do
+                case `quoinctl $flags member list --consistency=s 2>&1` in
+                  *" $url,"*) break ;;
+                  *", started, "*) quoinctl $long_timeouts member add $(POD_NAME) --peer-urls=$url && break ;;
+                  *"accepts connections"*) echo "the cluster does not respond; retrying" >&2; flags=$long_timeouts ;;
+                  *) break ;;
+                esac
+                sleep 1
+              done
+          securityContext:
+            allowPrivilegeEscalation: false
+            capabilities: { drop: [ALL] }
+          resources:
+            {{- toYaml .Values.resources | nindent 12 }}
+          volumeMounts:
+            - { name: data, mountPath: /var/lib/quoin, readOnly: true }
+            - { name: tls, mountPath: /etc/quoin/tls, readOnly: true }
       containers:
         - name: quoin
           image: {{ .Values.image }}
           env:
-            - name: POD_NAME
-              valueFrom: { fieldRef: { fieldPath: metadata.name } }
-            # For quoinctl, also in "kubectl exec".
-            - name: ETCDCTL_ENDPOINTS
-              value: {{ include "quoin.endpoints" . }}
-            - name: ETCDCTL_CACERT
-              value: /etc/quoin/tls/ca.crt
-            - name: ETCDCTL_CERT
-              value: /etc/quoin/tls/tls.crt
-            - name: ETCDCTL_KEY
-              value: /etc/quoin/tls/tls.key
+            {{- include "quoin.variables" . | nindent 12 }}
             {{- $backup := .Values.backup | default dict }}
             {{- if $backup.url }}
             # Variables instead of flags, so that "quoinutl backup" and "quoinctl revert" also see them.
@@ -75,11 +95,9 @@ spec:
             - secretRef: { name: {{ . }} }
           {{- end }}
           command:
-            - sh
-            - /etc/quoin/start/start
             - quoin
             - --name=$(POD_NAME)
-            - --data-dir=/var/lib/quoin/data
+            - --data-dir=/var/lib/quoin/{{ $directory }}
             - --listen-client-urls=https://0.0.0.0:2379
             - --advertise-client-urls=https://$(POD_NAME).{{ .Release.Name }}.{{ .Release.Namespace }}.svc:2379
             - --listen-peer-urls=https://0.0.0.0:2380
@@ -87,6 +105,9 @@ spec:
             - --listen-metrics-urls=http://0.0.0.0:2381
             - --initial-cluster={{ include "quoin.cluster" . }}
             - --initial-cluster-token={{ .Release.Name }}
+            {{- if gt (int .Values.replicas) 1 }}
+            - --auto-repair
+            {{- end }}
             - --cert-file=/etc/quoin/tls/tls.crt
             - --key-file=/etc/quoin/tls/tls.key
             - --trusted-ca-file=/etc/quoin/tls/ca.crt
@@ -121,8 +142,6 @@ spec:
           volumeMounts:
             - { name: data, mountPath: /var/lib/quoin }
             - { name: tls, mountPath: /etc/quoin/tls, readOnly: true }
-            - { name: start, mountPath: /etc/quoin/start, readOnly: true }
-            - { name: pod, mountPath: /run/quoin }
             {{- if $backup.keySecret }}
             - { name: backup-keys, mountPath: /etc/quoin/backup, readOnly: true }
             {{- end }}
@@ -131,12 +150,8 @@ spec:
         - name: backup-keys
           secret: { secretName: {{ . }} }
         {{- end }}
-        - name: pod
-          emptyDir: {}
         - name: tls
           secret: { secretName: {{ .Release.Name }}-tls }
-        - name: start
-          configMap: { name: {{ .Release.Name }}-start }
   volumeClaimTemplates:
     - metadata:
         name: data

@@ -77,7 +77,7 @@ class ArchiveIT {
         Shell.run(home.resolve("deploy/container/replay").toString(), home.toString(), root.toString());
         assertThat(Shell.run(root.resolve("usr/local/bin/etcd").toString(), "--version"))
                 .startsWith("etcd Version: ");
-        assertThat(home.resolve("deploy/kubernetes/chart/files/start")).isExecutable();
+        assertThat(home.resolve("deploy/container/replay")).isExecutable();
         assertThat(home.resolve("deploy/kubernetes/chart/Chart.yaml")).isRegularFile();
     }
 

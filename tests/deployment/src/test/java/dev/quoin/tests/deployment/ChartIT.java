@@ -51,6 +51,14 @@ class ChartIT {
     }
 
     @Test
+    void chartEnablesRepairUnlessThereIsOneMember() {
+        assertThat(render()).contains("- --auto-repair");
+        assertThat(render("--set=replicas=1,storage.directory=restored"))
+                .contains("--data-dir=/var/lib/quoin/restored")
+                .doesNotContain("--auto-repair");
+    }
+
+    @Test
     void chartEnablesBackup() {
         String rendered = render(
                 "--set=backup.url=s3://b/p,backup.s3.endpoint=https://s3.test,backup.s3.pathStyle=true",

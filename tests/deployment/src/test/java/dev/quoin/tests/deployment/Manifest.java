@@ -40,16 +40,25 @@ record Manifest(Map<String, Object> document) {
     }
 
     private Map<String, Object> container() {
+        return container("containers");
+    }
+
+    private Map<String, Object> container(String list) {
         Map<String, Object> spec = section("spec");
         Map<String, Object> pod =
                 spec.containsKey("template") ? map(map(spec.get("template")).get("spec")) : spec;
-        return map(((List<?>) pod.get("containers")).getFirst());
+        return map(((List<?>) pod.get(list)).getFirst());
     }
 
     /** Returns the container's command line. */
     @SuppressWarnings("unchecked")
     List<String> command() {
         return (List<String>) container().get("command");
+    }
+
+    /** Returns the script that the init container passes to the shell. */
+    String initScript() {
+        return String.valueOf(((List<?>) container("initContainers").get("command")).getLast());
     }
 
     /** Returns the container's environment variables that have a literal value. */

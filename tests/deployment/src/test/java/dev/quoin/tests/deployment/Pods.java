@@ -17,7 +17,7 @@ import java.util.stream.Stream;
 
 /**
  * Runs the pods of the StatefulSet in {@code deploy/} as local processes, with directories as volumes. Names,
- * certificates, environment variables and the start script come from the manifests.
+ * certificates and environment variables come from the manifests.
  */
 final class Pods implements AutoCloseable {
     private static final Path MANIFESTS = Image.DEPLOY.resolve("kubernetes/statefulset.yaml");
@@ -29,10 +29,10 @@ final class Pods implements AutoCloseable {
 
     private final Manifest set = Manifest.of(MANIFESTS, "StatefulSet");
     private final Map<String, BackgroundCommand> running = new LinkedHashMap<>();
-    private final Map<String, Path> podDirectories = new LinkedHashMap<>();
     private final Addresses addresses;
     private final RunningMembers members;
     private final Path directory;
+    private String dataDirectory = "data";
 
     /** @param directory the directory for volumes and mounted files */
     Pods(Image image, Path directory) throws IOException {
@@ -46,13 +46,6 @@ final class Pods implements AutoCloseable {
                 .map(name -> name + " " + name + Addresses.NAMESPACE)
                 .collect(Collectors.joining(" "));
         Files.writeString(directory.resolve("hosts"), "127.0.0.1 localhost " + hosts + "\n");
-        Path script = Files.createDirectories(directory.resolve("etc/start"));
-        for (Map.Entry<String, Object> file :
-                Manifest.of(MANIFESTS, "ConfigMap").section("data").entrySet()) {
-            Files.writeString(
-                    script.resolve(file.getKey()),
-                    String.valueOf(file.getValue()).replace("/run/quoin", "$POD_DIRECTORY"));
-        }
         issue(Files.createDirectories(directory.resolve("etc/tls")));
     }
 
@@ -72,14 +65,14 @@ final class Pods implements AutoCloseable {
         Files.writeString(secret.resolve("ca.crt"), authority.pem());
     }
 
-    /** Creates a pod. It gets the volume of an earlier pod with this name, if there was one. */
-    void start(String pod, int replicas) throws IOException {
-        podDirectories.put(pod, Files.createTempDirectory(directory, "pod"));
-        startContainer(pod, replicas);
+    /** Sets the chart's value {@code storage.directory} for the pods that start from now on. */
+    void setDataDirectory(String name) {
+        dataDirectory = name;
     }
 
-    /** Starts the container of an existing pod. */
-    void startContainer(String pod, int replicas) {
+    /** Starts a pod. It gets the volume of an earlier pod with this name, if there was one. */
+    void start(String pod, int replicas) throws IOException {
+        Files.createDirectories(directory.resolve(pod));
         String cluster = IntStream.range(0, replicas)
                 .mapToObj(i -> "quoin-" + i + "=https://quoin-" + i + ".quoin:2380")
                 .collect(Collectors.joining(","));
@@ -87,9 +80,17 @@ final class Pods implements AutoCloseable {
                 .map(word -> replicas != REPLICAS && word.startsWith("--initial-cluster=")
                         ? "--initial-cluster=" + cluster
                         : word)
-                .map(word -> here(pod, word))
+                .filter(word -> replicas > 1 || !word.equals("--auto-repair"))
+                .map(word -> inDataDirectory(pod, word))
                 .toList();
-        running.put(pod, members.start(command, variables(pod)));
+        List<String> containers =
+                new ArrayList<>(List.of("sh", "-c", inDataDirectory(pod, set.initScript()) + "exec \"$@\"", "sh"));
+        containers.addAll(command);
+        running.put(pod, members.start(containers, variables(pod)));
+    }
+
+    private String inDataDirectory(String pod, String text) {
+        return here(pod, text.replace("/var/lib/quoin/data", "/var/lib/quoin/" + dataDirectory));
     }
 
     void stop(String pod) {
@@ -132,7 +133,6 @@ final class Pods implements AutoCloseable {
         Map<String, String> variables = new LinkedHashMap<>();
         set.variables().forEach((name, value) -> variables.put(name, here(pod, value)));
         variables.put("POD_NAME", pod);
-        variables.put("POD_DIRECTORY", podDirectories.get(pod).toString());
         variables.put("QUOIN_JAVA_OPTS", "-Djdk.net.hosts.file=" + directory.resolve("hosts"));
         return variables;
     }

@@ -46,12 +46,13 @@ class StatefulSetIT {
                     .contains("kubectl delete pvc data-" + LOST + " --wait=false", "kubectl delete pod " + LOST);
             pods.loseVolume(LOST);
             pods.awaitReady(LOST);
-            assertThat(pods.errors(LOST)).anyMatch(line -> line.contains(LOST + " has lost its data"));
+            assertThat(pods.errors(LOST))
+                    .anyMatch(line -> line.contains("joining the cluster with an empty data directory"));
             assertThat(members(pods)).containsOnlyKeys(before.keySet()).doesNotContainEntry(LOST, before.get(LOST));
             assertThat(pods.run(LOST, "quoinctl get greeting --print-value-only"))
                     .isEqualTo("hello\n");
 
-            pods.start("quoin-3", Pods.REPLICAS);
+            pods.start("quoin-3", Pods.REPLICAS + 1);
             pods.awaitReady("quoin-3");
             assertThat(members(pods)).containsKey("quoin-3").hasSize(4);
         }
@@ -71,8 +72,9 @@ class StatefulSetIT {
             pods.run("quoin-0", "until quoinctl member remove " + removed + "; do sleep 1; done");
             pods.awaitExit("quoin-1");
             // Until the operator scales down, the kubelet restarts the container.
-            pods.startContainer("quoin-1", 2);
-            assertThat(pods.awaitExit("quoin-1")).noneMatch(line -> line.contains("moving its data"));
+            pods.start("quoin-1", 2);
+            assertThat(pods.awaitExit("quoin-1")).noneMatch(line -> line.contains("files aside"));
+            pods.run("quoin-0", "quoinctl member add quoin-1 --peer-urls=https://quoin-1.quoin:2380");
 
             pods.start("quoin-1", 2);
             pods.awaitReady("quoin-1");
@@ -93,6 +95,7 @@ class StatefulSetIT {
                         + " --initial-cluster quoin-0=https://quoin-0.quoin:2380 --initial-cluster-token restored");
         pods.stop("quoin-1");
         pods.stop("quoin-0");
+        pods.setDataDirectory("data.restored");
         pods.start("quoin-0", 1);
         pods.awaitReady("quoin-0");
         assertThat(pods.run("quoin-0", own + "get lost")).isEmpty();
