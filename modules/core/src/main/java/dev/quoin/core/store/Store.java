@@ -1,5 +1,6 @@
 package dev.quoin.core.store;
 
+import dev.quoin.api.config.ConfigException;
 import dev.quoin.api.storage.ReadView;
 import dev.quoin.api.storage.StorageBackend;
 import dev.quoin.api.storage.StorageException;
@@ -89,7 +90,8 @@ public final class Store {
                 throw new StorageException(
                         StorageException.Kind.CORRUPT,
                         "the data has format " + format + ", but this version reads formats " + FORMAT + " and "
-                                + FORMAT_WITH_RULES);
+                                + FORMAT_WITH_RULES,
+                        new ConfigException("the data needs another version of Quoin"));
             }
             reload(view);
         }
