@@ -1,6 +1,7 @@
 package dev.quoin.core.concurrency;
 
 import com.google.protobuf.ByteString;
+import dev.quoin.core.store.KeyRange;
 import dev.quoin.protocol.rpc.Compare;
 import dev.quoin.protocol.rpc.DeleteRangeRequest;
 import dev.quoin.protocol.rpc.PutRequest;
@@ -25,14 +26,8 @@ final class Requests {
 
     /** Returns the range end that selects all keys with a prefix. */
     static ByteString end(ByteString prefix) {
-        byte[] bytes = prefix.toByteArray();
-        for (int last = bytes.length - 1; last >= 0; last--) {
-            if (bytes[last] != (byte) 0xff) {
-                bytes[last]++;
-                return ByteString.copyFrom(bytes, 0, last + 1);
-            }
-        }
-        return ByteString.copyFrom(EVERYTHING_AFTER);
+        byte[] end = KeyRange.ofPrefix(prefix.toByteArray()).to();
+        return ByteString.copyFrom(end == null ? EVERYTHING_AFTER : end);
     }
 
     /** Returns a request for the oldest key under a prefix. */

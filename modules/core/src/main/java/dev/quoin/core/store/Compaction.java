@@ -125,12 +125,15 @@ public final class Compaction {
         /** Removes a version. {@code recordBytes} is its length, or -1 if the log row does not record it. */
         private void remove(WriteTxn txn, byte[] key, long revision, int recordBytes) {
             byte[] history = HistoryKey.of(key, revision);
+            long bytes;
             if (recordBytes >= 0 && !isResumed) {
-                removedBytes += StoreSize.of(key.length, recordBytes);
+                bytes = StoreSize.of(key.length, recordBytes);
             } else {
                 ByteBuffer version = txn.get(Tables.HISTORY, history);
-                removedBytes += version == null ? 0 : StoreSize.of(key.length, version.remaining());
+                bytes = version == null ? 0 : StoreSize.of(key.length, version.remaining());
             }
+            removedBytes += bytes;
+            store.prefixes().add(key, -bytes, 0);
             txn.delete(Tables.HISTORY, history);
             txn.delete(Tables.LOG, LogRow.key(revision, key));
         }

@@ -22,6 +22,18 @@ public record KeyRange(byte[] from, byte @Nullable [] to, boolean single) {
         return new KeyRange(key, open ? null : rangeEnd, false);
     }
 
+    /** Returns the range of all keys that begin with a prefix. */
+    public static KeyRange ofPrefix(byte[] prefix) {
+        for (int last = prefix.length - 1; last >= 0; last--) {
+            if (prefix[last] != (byte) 0xff) {
+                byte[] end = Arrays.copyOf(prefix, last + 1);
+                end[last]++;
+                return new KeyRange(prefix, end, false);
+            }
+        }
+        return new KeyRange(prefix, null, false);
+    }
+
     /** Returns true if the range cannot contain any key. */
     public boolean isEmpty() {
         return to != null && Arrays.compareUnsigned(from, to) >= 0;

@@ -13,6 +13,7 @@ final class KeyRows {
 
     private final WriteTxn txn;
     private final BlockCounts counts;
+    private final TrackedPrefixes prefixes;
     private final KvRecord previous = new KvRecord();
     private long addedBytes;
 
@@ -21,9 +22,10 @@ final class KeyRows {
     private byte[] key = Keys.EMPTY;
     private byte @Nullable [] before;
 
-    KeyRows(WriteTxn txn, BlockCounts counts) {
+    KeyRows(WriteTxn txn, BlockCounts counts, TrackedPrefixes prefixes) {
         this.txn = txn;
         this.counts = counts;
+        this.prefixes = prefixes;
     }
 
     /**
@@ -63,7 +65,7 @@ final class KeyRows {
         }
         txn.put(Tables.LOG, LogRow.key(revision, key), row);
         LeaseKeys.move(txn, key, oldLease, lease);
-        addedBytes += StoreSize.of(key.length, record.length);
+        grow(StoreSize.of(key.length, record.length), head == null ? 1 : 0);
     }
 
     /** Deletes the key. */
@@ -80,7 +82,12 @@ final class KeyRows {
         }
         txn.put(Tables.LOG, LogRow.key(revision, key), row);
         txn.put(Tables.HISTORY, HistoryKey.of(key, revision), Keys.EMPTY);
-        addedBytes += StoreSize.of(key.length, 0);
+        grow(StoreSize.of(key.length, 0), head == null ? 0 : -1);
+    }
+
+    private void grow(long bytes, int keys) {
+        addedBytes += bytes;
+        prefixes.add(key, bytes, keys);
     }
 
     private byte[] superseded(byte[] head) {
@@ -94,7 +101,7 @@ final class KeyRows {
      * also inherits the put's link to the previous version of the key.
      */
     private byte[] deletedPut(byte[] head) {
-        addedBytes -= StoreSize.of(key.length, head.length);
+        grow(-StoreSize.of(key.length, head.length), 0);
         byte[] rowKey = LogRow.key(revision, key);
         ByteBuffer found = txn.get(Tables.LOG, rowKey);
         if (found == null) {

@@ -20,6 +20,11 @@ public final class Keys {
                 : Integer.compare(a.remaining(), b.length);
     }
 
+    /** Returns true if a key begins with a prefix. */
+    public static boolean startsWith(byte[] key, byte[] prefix) {
+        return key.length >= prefix.length && Arrays.equals(key, 0, prefix.length, prefix, 0, prefix.length);
+    }
+
     /** Copies the remaining bytes of a buffer without changing its position. */
     public static byte[] copy(ByteBuffer source) {
         byte[] copy = new byte[source.remaining()];

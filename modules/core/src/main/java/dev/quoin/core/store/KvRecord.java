@@ -10,6 +10,9 @@ import java.nio.ByteBuffer;
  * responses can be assembled from stored bytes. One thread may reuse an instance for many records.
  */
 public final class KvRecord {
+    /** The most that a record adds to its key and value: 6 tags, 2 lengths of 5 bytes and 4 numbers of 10 bytes. */
+    static final int MAX_OVERHEAD = 56;
+
     private static final int KEY = 1;
     private static final int CREATE_REVISION = 2;
     private static final int MOD_REVISION = 3;

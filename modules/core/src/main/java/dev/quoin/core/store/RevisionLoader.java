@@ -30,7 +30,7 @@ public final class RevisionLoader implements AutoCloseable {
         this.backend = backend;
         this.txn = backend.begin();
         this.counts = new BlockCounts(txn, BlockCounts.MAX_KEYS, blocks);
-        this.keys = new KeyRows(txn, counts);
+        this.keys = new KeyRows(txn, counts, new TrackedPrefixes());
         StoreMeta.FORMAT.write(txn, Store.FORMAT);
         StoreMeta.COUNTS_VERIFIED.write(txn, 1);
     }
@@ -109,7 +109,7 @@ public final class RevisionLoader implements AutoCloseable {
             commit(0);
             txn = backend.begin();
             counts = new BlockCounts(txn, BlockCounts.MAX_KEYS, blocks);
-            keys = new KeyRows(txn, counts);
+            keys = new KeyRows(txn, counts, new TrackedPrefixes());
             batchBytes = 0;
         }
     }

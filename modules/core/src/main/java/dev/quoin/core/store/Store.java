@@ -38,6 +38,7 @@ public final class Store {
     private final KnownBlocks blocks;
     private final int partBytes;
     private final StoreSize size = new StoreSize();
+    private final TrackedPrefixes prefixes = new TrackedPrefixes();
 
     /**
      * A sequence lock that is odd during a commit. If a reader sees the same even value before and after opening a
@@ -218,6 +219,43 @@ public final class Store {
     }
 
     /**
+     * Sets the prefixes whose usage follows each later commit. Must not be called with uncommitted writes. A usage is
+     * invalid once it has been left out, or once the content has been {@linkplain #replace replaced}.
+     */
+    public void track(List<PrefixUsage> usages) {
+        writer.lock();
+        try {
+            prefixes.set(usages);
+        } finally {
+            writer.unlock();
+        }
+    }
+
+    /**
+     * Completes the usage of a tracked prefix. This requires a scan, during which writes continue. The scan ends early
+     * if the prefix is no longer tracked.
+     *
+     * @param isWanted polled during the scan; once it returns false, the scan ends
+     */
+    public void measure(PrefixUsage usage, BooleanSupplier isWanted) {
+        ReadView view;
+        writer.lock();
+        try {
+            view = backend.openView();
+            usage.beginScan();
+        } finally {
+            writer.unlock();
+        }
+        try (view) {
+            usage.scan(view, () -> usage.isTracked && isWanted.getAsBoolean());
+        }
+    }
+
+    TrackedPrefixes prefixes() {
+        return prefixes;
+    }
+
+    /**
      * Returns a counter that changes with every commit, and is odd while a commit is in progress. Two views that were
      * opened at the same even value have the same content.
      */
@@ -283,6 +321,7 @@ public final class Store {
             if (hasUnfinished) {
                 throw new IllegalStateException("a large revision has failed; the store must be opened again");
             }
+            prefixes.discard();
             return new StoreTxn(this, backend.begin(), blocks, partBytes, listener);
         } catch (RuntimeException e) {
             writer.unlock();
@@ -331,6 +370,7 @@ public final class Store {
             compacted = batch.compacted();
             hasUnfinished = isPart;
             commits.incrementAndGet();
+            prefixes.commit();
             progressed();
             return revisions;
         }
@@ -363,6 +403,7 @@ public final class Store {
     boolean removalStep(Compaction.Step step) {
         writer.lock();
         try (WriteTxn txn = backend.begin()) {
+            prefixes.discard();
             boolean done = step.run(txn);
             long doneUpTo = done ? step.upTo() : compactedDone;
             size.add(-step.removedBytes());
@@ -374,6 +415,7 @@ public final class Store {
             txn.commit(backend.appliedIndex());
             compactedDone = doneUpTo;
             commits.incrementAndGet();
+            prefixes.commit();
             return done;
         } finally {
             writer.unlock();

@@ -30,6 +30,13 @@ final class StoreSize {
         return VERSION_BYTES + 2L * keyBytes + recordBytes;
     }
 
+    /** Returns the size of the version at a cursor of the head or history table. */
+    static long ofRow(Table table, Cursor row) {
+        ByteBuffer key = row.key();
+        int keyBytes = table == Tables.HEAD ? key.remaining() : HistoryKey.userKeyBytes(key);
+        return of(keyBytes, row.value().remaining());
+    }
+
     /** Returns the size, or -1 until it is known. Thread-safe. */
     long bytes() {
         return isKnown ? shown : -1;
@@ -91,9 +98,7 @@ final class StoreSize {
         long sum = 0;
         try (Cursor rows = view.sweep(table, null, null)) {
             for (boolean on = rows.first(); on && isWanted.getAsBoolean(); on = rows.next()) {
-                ByteBuffer key = rows.key();
-                int keyBytes = table == Tables.HEAD ? key.remaining() : HistoryKey.userKeyBytes(key);
-                sum += of(keyBytes, rows.value().remaining());
+                sum += ofRow(table, rows);
             }
         }
         return sum;

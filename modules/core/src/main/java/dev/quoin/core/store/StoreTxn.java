@@ -93,7 +93,7 @@ public final class StoreTxn extends StoreView {
         this.listener = listener;
         this.txn = txn;
         this.counts = new BlockCounts(txn, BlockCounts.MAX_KEYS, blocks);
-        this.rows = new KeyRows(txn, counts);
+        this.rows = new KeyRows(txn, counts, store.prefixes());
         this.current = store.revision();
         this.compacted = store.compacted();
     }
@@ -285,7 +285,7 @@ public final class StoreTxn extends StoreView {
         List<RevisionEvents> earlier = store.commitPart(this, index);
         txn = store.backend().begin();
         counts = new BlockCounts(txn, BlockCounts.MAX_KEYS, blocks);
-        rows = new KeyRows(txn, counts);
+        rows = new KeyRows(txn, counts, store.prefixes());
         if (isFirstPart) {
             listener.firstPartCommitted(earlier, index);
         }
