@@ -24,6 +24,7 @@ module dev.quoin.core {
     exports dev.quoin.core.membership;
     exports dev.quoin.core.node;
     exports dev.quoin.core.peer;
+    exports dev.quoin.core.quota;
     exports dev.quoin.core.repair;
     exports dev.quoin.core.server;
     exports dev.quoin.core.snapshot;

@@ -10,6 +10,7 @@ import dev.quoin.protocol.health.HealthProto;
 import dev.quoin.protocol.internal.MetadataProto;
 import dev.quoin.protocol.internal.RaftRequestProto;
 import dev.quoin.protocol.lock.LockProto;
+import dev.quoin.protocol.quota.QuotaProto;
 import dev.quoin.protocol.raft.RaftProto;
 import dev.quoin.protocol.record.RecordProto;
 import dev.quoin.protocol.reflection.ReflectionAlphaProto;
@@ -32,6 +33,7 @@ public final class Schema {
             LockProto.getDescriptor(),
             HealthProto.getDescriptor(),
             ReflectionAlphaProto.getDescriptor(),
+            QuotaProto.getDescriptor(),
             RecordProto.getDescriptor(),
             WatchersProto.getDescriptor(),
             RaftProto.getDescriptor());

@@ -9,6 +9,8 @@ import dev.quoin.protocol.health.HealthCheckRequest;
 import dev.quoin.protocol.lock.LockRequest;
 import dev.quoin.protocol.lock.UnlockRequest;
 import dev.quoin.protocol.method.EtcdMethods;
+import dev.quoin.protocol.quota.QuotaRemoveRequest;
+import dev.quoin.protocol.quota.QuotaRule;
 import dev.quoin.protocol.rpc.*;
 
 /**
@@ -106,6 +108,13 @@ final class AuditedRequests {
             case LOCK_UNLOCK -> new AuditedFields().key(UnlockRequest.KEY_FIELD_NUMBER);
             case HEALTH_CHECK, HEALTH_WATCH ->
                 new AuditedFields().text("service", HealthCheckRequest.SERVICE_FIELD_NUMBER);
+            case QUOTAS_SET ->
+                new AuditedFields()
+                        .key(QuotaRule.PREFIX_FIELD_NUMBER)
+                        .number("maxBytes", QuotaRule.MAX_BYTES_FIELD_NUMBER)
+                        .number("maxKeys", QuotaRule.MAX_KEYS_FIELD_NUMBER)
+                        .number("maxWritesPerSecond", QuotaRule.MAX_WRITES_PER_SECOND_FIELD_NUMBER);
+            case QUOTAS_REMOVE -> new AuditedFields().key(QuotaRemoveRequest.PREFIX_FIELD_NUMBER);
             // A stream carries many watches, so each watch gets its own record.
             case WATCH,
                     LEASE_KEEP_ALIVE,
@@ -123,6 +132,7 @@ final class AuditedRequests {
                     HEALTH_LIST,
                     REFLECTION,
                     REFLECTION_ALPHA,
+                    QUOTAS_LIST,
                     RECORDER_RECORD,
                     WATCHERS_LIST -> AuditedFields.NOTHING;
         };

@@ -68,6 +68,7 @@ final class AppliedEvents implements ApplyListener {
             storage.watches.published(revisions);
         }
         storage.compactor.committed();
+        storage.quotas.committed(revisions);
     }
 
     @Override
@@ -107,6 +108,7 @@ final class AppliedEvents implements ApplyListener {
         storage.lessor.storeReplaced();
         storage.watches.storeReplaced();
         storage.compactor.storeReplaced();
+        storage.quotas.storeReplaced();
         storage.hashes.storeReplaced();
         storage.hashCache.storeReplaced();
         updatePeers();

@@ -10,6 +10,7 @@ import dev.quoin.core.cluster.ImportMark;
 import dev.quoin.core.cluster.StoredMembership;
 import dev.quoin.core.corruption.InitialCheck;
 import dev.quoin.core.peer.MembershipCheck;
+import dev.quoin.core.quota.QuotaMetric;
 import dev.quoin.core.server.ApiMeters;
 import dev.quoin.core.store.StoreView;
 import dev.quoin.core.store.Tables;
@@ -87,6 +88,11 @@ public final class Node implements AutoCloseable {
     /** Returns the call metrics. */
     public ApiMeters calls() {
         return services.meters;
+    }
+
+    /** Returns the metrics of the prefix quotas. */
+    public List<QuotaMetric> quotaMetrics() {
+        return QuotaMetric.all(storage.quotas);
     }
 
     /** Returns the etcd-compatible HTTP endpoints of the peer port. */

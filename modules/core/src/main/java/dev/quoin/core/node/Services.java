@@ -13,6 +13,8 @@ import dev.quoin.core.lease.LeaseQueries;
 import dev.quoin.core.membership.QuorumGuard;
 import dev.quoin.core.peer.EtcdPages;
 import dev.quoin.core.peer.PeerHub;
+import dev.quoin.core.quota.PacedRejections;
+import dev.quoin.core.quota.QuotaAdmission;
 import dev.quoin.core.read.LocalState;
 import dev.quoin.core.read.RangeServer;
 import dev.quoin.core.read.RangeStreams;
@@ -36,6 +38,7 @@ import dev.quoin.core.server.LoginHandler;
 import dev.quoin.core.server.MaintenanceService;
 import dev.quoin.core.server.MemberControl;
 import dev.quoin.core.server.PromotionService;
+import dev.quoin.core.server.QuotaService;
 import dev.quoin.core.server.ReflectionService;
 import dev.quoin.core.server.RevisionHashPage;
 import dev.quoin.core.server.StatusService;
@@ -81,7 +84,11 @@ final class Services {
         hasher = parts.add(new Readers(host, "hasher", 1));
         state = new LocalState(storage.store, storage.headers, storage.tuning);
         authorizer = new Authorizer(storage.auth.authentication, state.views(), log.reads);
-        writes = new WritePath(log.quota, storage.heap, authorizer, log.proposer);
+        PacedRejections rejections =
+                new PacedRejections(log.housekeeping, host.clock(), storage.tuning.pacedRejections());
+        QuotaAdmission prefixes =
+                new QuotaAdmission(storage.quotas, state.views(), log.proposer, rejections, host.clock());
+        writes = new WritePath(log.quota, storage.heap, authorizer, prefixes, log.proposer);
         leaderStreams = new LeaderStreams(
                 log.housekeeping,
                 log.consensus,
@@ -101,6 +108,7 @@ final class Services {
         users();
         members();
         maintenance(parts.add(new Defragmenter(host, storage.backend)));
+        new QuotaService(storage.quotas, log.proposer).register(methods);
         new HealthService().register(methods);
         new ReflectionService(methods).register();
         methods.streaming(
@@ -111,7 +119,12 @@ final class Services {
         new LockService(contenders).register(methods);
         new ElectionService(contenders).register(methods);
         HealthPages health = new HealthPages(
-                storage.store, log.consensus, log.reads, log.role, config.member().apiVersion(), host.meters());
+                storage.store,
+                log.consensus,
+                log.reads,
+                log.role,
+                config.member().apiVersion(),
+                host.meters());
         pages = health;
         peerPages = forPeers(health);
     }

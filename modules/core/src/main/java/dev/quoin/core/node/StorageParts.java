@@ -10,6 +10,7 @@ import dev.quoin.core.corruption.HashCache;
 import dev.quoin.core.corruption.HashKeeper;
 import dev.quoin.core.kv.KvCounts;
 import dev.quoin.core.lease.Lessor;
+import dev.quoin.core.quota.PrefixQuotas;
 import dev.quoin.core.snapshot.ReplaceableBackend;
 import dev.quoin.core.store.Store;
 import dev.quoin.core.store.StoreView;
@@ -30,6 +31,7 @@ final class StorageParts {
     final HashKeeper hashes;
     final HashCache hashCache = new HashCache();
     final Lessor lessor;
+    final PrefixQuotas quotas;
     final Compactor compactor;
     final HeapLimit heap;
     final WatchHub watches;
@@ -48,6 +50,7 @@ final class StorageParts {
         }
         auth = new AuthParts(options.auth(), options.requests().timeout(), host, backend, store, rules, parts);
         hashes = parts.add(new HashKeeper(host, store, hashCache::keep));
+        quotas = parts.add(new PrefixQuotas(host, store));
         lessor = parts.add(new Lessor(host, store, options.cluster().electionTimeout()));
         compactor = parts.add(new Compactor(host, store, tuning.compactionRest()));
         WatchLimits limits = WatchLimits.of(

@@ -15,6 +15,7 @@ import dev.quoin.core.kv.TxnDecoding;
 import dev.quoin.core.kv.TxnExecution;
 import dev.quoin.core.propose.Proposal;
 import dev.quoin.core.propose.Proposer;
+import dev.quoin.core.quota.QuotaAdmission;
 import dev.quoin.core.read.LinearizableReads;
 import dev.quoin.core.read.RangeServer;
 import dev.quoin.core.upkeep.Compactor;
@@ -26,7 +27,6 @@ import dev.quoin.protocol.rpc.CompactionRequest;
 import dev.quoin.protocol.rpc.DeleteRangeRequest;
 import dev.quoin.protocol.rpc.TxnRequest;
 import java.nio.ByteBuffer;
-import java.util.function.BiConsumer;
 
 /** The KV service. Validates requests on the event loop, then proposes writes and serves reads from a view. */
 public final class KvService {
@@ -34,6 +34,7 @@ public final class KvService {
 
     private final Quota quota;
     private final Authorizer authorizer;
+    private final QuotaAdmission prefixes;
     private final Proposer proposer;
     private final LinearizableReads reads;
     private final RangeServer ranges;
@@ -51,6 +52,7 @@ public final class KvService {
             int maxTxnOps) {
         this.quota = writes.quota();
         this.authorizer = writes.authorizer();
+        this.prefixes = writes.prefixes();
         this.proposer = writes.proposer();
         this.reads = reads;
         this.ranges = ranges;
@@ -80,7 +82,7 @@ public final class KvService {
         PutCommand put = puts.get().read(request).check();
         quota.check();
         if (!authorizer.isEnabled()) {
-            propose(call, caller, InternalRaftRequest.PUT_FIELD_NUMBER, request);
+            proposePut(call, caller, request);
             return;
         }
         byte[] key = put.key();
@@ -92,7 +94,12 @@ public final class KvService {
                 caller,
                 request,
                 access -> RequestRules.put(access, key, lease, prevKv, keys),
-                proposing(call, InternalRaftRequest.PUT_FIELD_NUMBER));
+                (who, checked) -> proposePut(call, who, checked));
+    }
+
+    private void proposePut(Call call, Caller caller, ByteBuffer request) {
+        Proposal put = Proposal.of(caller, InternalRaftRequest.PUT_FIELD_NUMBER, request);
+        prefixes.put(call, put, ForwardedCall.asWaiter(call));
     }
 
     private void deleteRange(Call call, Caller caller, ByteBuffer request) {
@@ -105,7 +112,9 @@ public final class KvService {
                 caller,
                 request,
                 access -> RequestRules.delete(access, deletion),
-                proposing(call, InternalRaftRequest.DELETE_RANGE_FIELD_NUMBER));
+                (who, checked) -> proposer.propose(
+                        Proposal.of(who, InternalRaftRequest.DELETE_RANGE_FIELD_NUMBER, checked),
+                        ForwardedCall.asWaiter(call)));
     }
 
     private void txn(Call call, Caller caller, ByteBuffer request) {
@@ -121,7 +130,11 @@ public final class KvService {
                     caller,
                     request,
                     access -> RequestRules.txn(access, txn, keys),
-                    proposing(call, InternalRaftRequest.TXN_FIELD_NUMBER));
+                    (who, checked) -> prefixes.txn(
+                            call,
+                            txn,
+                            Proposal.of(who, InternalRaftRequest.TXN_FIELD_NUMBER, checked),
+                            ForwardedCall.asWaiter(call)));
         } else if (TxnExecution.isSerializable(txn)) {
             txnReads.serve(call, txn);
         } else {
@@ -139,13 +152,5 @@ public final class KvService {
                 CallResponses.send(call, outcome);
             }
         });
-    }
-
-    private BiConsumer<Caller, ByteBuffer> proposing(Call call, int operation) {
-        return (caller, request) -> propose(call, caller, operation, request);
-    }
-
-    private void propose(Call call, Caller caller, int operation, ByteBuffer request) {
-        proposer.propose(Proposal.of(caller, operation, request), ForwardedCall.asWaiter(call));
     }
 }

@@ -2,6 +2,7 @@ package dev.quoin.core.server;
 
 import dev.quoin.core.answer.HeapLimit;
 import dev.quoin.core.propose.Proposer;
+import dev.quoin.core.quota.QuotaAdmission;
 import dev.quoin.core.upkeep.Quota;
 
 /**
@@ -10,6 +11,8 @@ import dev.quoin.core.upkeep.Quota;
  * @param quota rejects requests for which the store has no space
  * @param heap rejects requests for which the heap has no space
  * @param authorizer rejects requests that the user may not make
+ * @param prefixes rejects puts that exceed a prefix quota, and passes the others to the proposer
  * @param proposer appends the request to the log
  */
-public record WritePath(Quota quota, HeapLimit heap, Authorizer authorizer, Proposer proposer) {}
+public record WritePath(
+        Quota quota, HeapLimit heap, Authorizer authorizer, QuotaAdmission prefixes, Proposer proposer) {}

@@ -19,9 +19,17 @@ import dev.quoin.api.host.Knobs;
  * @param partBytes the limit on the heap size of uncommitted writes. At this limit the store commits, even in the
  *     middle of a batch or a request. This is a memory bound and cannot be switched off: at zero, each change is
  *     committed separately
+ * @param pacedRejections the number of calls over a prefix quota whose errors may wait for up to 200 ms. A client that
+ *     floods the prefix then uses little CPU, but each waiting call keeps its stream open
  */
 public record Tuning(
-        int knownBlocks, int loopKeys, boolean shareViews, int sweepBytes, int compactionRest, int partBytes) {
+        int knownBlocks,
+        int loopKeys,
+        boolean shareViews,
+        int sweepBytes,
+        int compactionRest,
+        int partBytes,
+        int pacedRejections) {
     /** The default values, for tools that have no host to read them from. */
     public static final Tuning DEFAULT = of((name, defaultValue) -> defaultValue);
 
@@ -33,6 +41,7 @@ public record Tuning(
                 knobs.isOn("core.share-views"),
                 knobs.number("core.sweep-bytes", 16 << 20),
                 knobs.number("core.compaction-rest", 6),
-                knobs.number("core.part-bytes", 4 << 20));
+                knobs.number("core.part-bytes", 4 << 20),
+                knobs.number("core.paced-rejections", 4096));
     }
 }

@@ -34,7 +34,8 @@ class ReflectionTest {
             assertThat(query(version, list).getListServicesResponse().getServiceList())
                     .extracting(ServiceResponse::getName)
                     .contains("etcdserverpb.KV", "v3lockpb.Lock", "grpc.reflection.v1.ServerReflection")
-                    .hasSize(13);
+                    .contains("quoinpb.Quotas")
+                    .hasSize(14);
         }
     }
 

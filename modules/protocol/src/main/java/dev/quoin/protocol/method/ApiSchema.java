@@ -8,6 +8,7 @@ import com.google.protobuf.Descriptors.ServiceDescriptor;
 import dev.quoin.protocol.election.ElectionProto;
 import dev.quoin.protocol.health.HealthProto;
 import dev.quoin.protocol.lock.LockProto;
+import dev.quoin.protocol.quota.QuotaProto;
 import dev.quoin.protocol.record.RecordProto;
 import dev.quoin.protocol.reflection.ReflectionAlphaProto;
 import dev.quoin.protocol.reflection.ReflectionProto;
@@ -46,6 +47,7 @@ public final class ApiSchema {
                         HealthProto.getDescriptor(),
                         ReflectionProto.getDescriptor(),
                         ReflectionAlphaProto.getDescriptor(),
+                        QuotaProto.getDescriptor(),
                         RecordProto.getDescriptor(),
                         WatchersProto.getDescriptor())
                 .forEach(this::add);

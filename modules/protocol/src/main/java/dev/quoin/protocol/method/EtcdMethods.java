@@ -9,6 +9,7 @@ import com.google.protobuf.Message;
 import dev.quoin.protocol.election.*;
 import dev.quoin.protocol.health.*;
 import dev.quoin.protocol.lock.*;
+import dev.quoin.protocol.quota.*;
 import dev.quoin.protocol.record.RecordRequest;
 import dev.quoin.protocol.record.RecordResponse;
 import dev.quoin.protocol.reflection.*;
@@ -118,7 +119,13 @@ public enum EtcdMethods {
     /** A Quoin extension. */
     RECORDER_RECORD("/quoinpb.Recorder/Record", SERVER_STREAM, RecordRequest.class, RecordResponse.class),
     /** A Quoin extension. */
-    WATCHERS_LIST("/quoinpb.Watchers/List", UNARY, WatcherListRequest.class, WatcherListResponse.class);
+    WATCHERS_LIST("/quoinpb.Watchers/List", UNARY, WatcherListRequest.class, WatcherListResponse.class),
+    /** A Quoin extension. */
+    QUOTAS_SET("/quoinpb.Quotas/Set", UNARY, QuotaRule.class, PutResponse.class),
+    /** A Quoin extension. */
+    QUOTAS_REMOVE("/quoinpb.Quotas/Remove", UNARY, QuotaRemoveRequest.class, DeleteRangeResponse.class),
+    /** A Quoin extension. */
+    QUOTAS_LIST("/quoinpb.Quotas/List", UNARY, QuotaListRequest.class, QuotaListResponse.class);
 
     private static final Map<String, EtcdMethods> BY_PATH =
             Arrays.stream(values()).collect(Collectors.toUnmodifiableMap(EtcdMethods::path, Function.identity()));

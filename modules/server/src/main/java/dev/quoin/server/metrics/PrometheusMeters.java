@@ -3,6 +3,7 @@ package dev.quoin.server.metrics;
 import dev.quoin.api.host.Label;
 import dev.quoin.api.host.Meters;
 import io.prometheus.metrics.core.metrics.CounterWithCallback;
+import io.prometheus.metrics.core.metrics.GaugeWithCallback;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import java.util.Map;
 import java.util.function.DoubleSupplier;
@@ -65,6 +66,16 @@ public final class PrometheusMeters implements Meters {
      */
     public void changing(String name, String help, String label, Supplier<Map<String, Double>> valuesByLabel) {
         CounterWithCallback.builder()
+                .name(name)
+                .help(help)
+                .labelNames(label)
+                .callback(shown -> valuesByLabel.get().forEach((value, figure) -> shown.call(figure, value)))
+                .register(registry);
+    }
+
+    /** Registers a gauge whose set of series changes over time; see {@link #changing}. */
+    public void changingGauge(String name, String help, String label, Supplier<Map<String, Double>> valuesByLabel) {
+        GaugeWithCallback.builder()
                 .name(name)
                 .help(help)
                 .labelNames(label)

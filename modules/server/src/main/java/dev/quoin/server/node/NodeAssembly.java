@@ -134,6 +134,7 @@ final class NodeAssembly implements AutoCloseable {
             ServerMetrics.prefixes(host.meters(), node.calls().prefixes());
             host.meters().beforeFirstScrape(node.calls()::register);
             ServerMetrics.damagedCopies(host.meters(), options.identity());
+            host.meters().beforeFirstScrape(() -> ServerMetrics.quotas(host.meters(), node().quotaMetrics()));
             ServerMetrics.features(host.meters(), settings.node());
             ClientTransports clients =
                     new ClientTransports(settings, options.urls(), clientContext(), providers.transports());

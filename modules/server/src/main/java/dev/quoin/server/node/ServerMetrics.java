@@ -3,12 +3,14 @@ package dev.quoin.server.node;
 import dev.quoin.api.config.ConfigValues;
 import dev.quoin.api.host.Label;
 import dev.quoin.api.host.Meters;
+import dev.quoin.core.quota.QuotaMetric;
 import dev.quoin.core.server.KeyPrefixes;
 import dev.quoin.server.config.FeatureGates;
 import dev.quoin.server.config.NodeOptions;
 import dev.quoin.server.data.DamagedFiles;
 import dev.quoin.server.metrics.PrometheusMeters;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.function.ToLongFunction;
 
@@ -33,6 +35,16 @@ final class ServerMetrics {
         Map<String, Double> values = new LinkedHashMap<>();
         prefixes.busiest().forEach(count -> values.put(count.prefix(), (double) figure.applyAsLong(count)));
         return values;
+    }
+
+    static void quotas(PrometheusMeters meters, List<QuotaMetric> metrics) {
+        for (QuotaMetric metric : metrics) {
+            if (metric.isCounter()) {
+                meters.changing(metric.name(), metric.help(), "prefix", metric.values());
+            } else {
+                meters.changingGauge(metric.name(), metric.help(), "prefix", metric.values());
+            }
+        }
     }
 
     /** Exports the state of every feature gate, as etcd does. */

@@ -44,6 +44,9 @@ public enum MethodRules {
                     AUTH_ROLE_DELETE,
                     AUTH_ROLE_GRANT_PERMISSION,
                     AUTH_ROLE_REVOKE_PERMISSION,
+                    QUOTAS_SET,
+                    QUOTAS_REMOVE,
+                    QUOTAS_LIST,
                     RECORDER_RECORD,
                     WATCHERS_LIST -> ADMIN;
             case LEASE_GRANT,
