@@ -23,6 +23,7 @@ import dev.quoin.ctl.command.lock.ElectCommand;
 import dev.quoin.ctl.command.lock.LockCommand;
 import dev.quoin.ctl.command.migrate.MigrateClusterCommand;
 import dev.quoin.ctl.command.mirror.MirrorCommand;
+import dev.quoin.ctl.command.quota.QuotaCommand;
 import dev.quoin.ctl.command.record.RecordCommand;
 import dev.quoin.ctl.command.record.ReplayCommand;
 import dev.quoin.ctl.command.revert.RevertCommand;
@@ -74,6 +75,7 @@ final class Commands {
                 LsCommand.command(),
                 DiffCommand.command(),
                 RevertCommand.command(),
+                QuotaCommand.command(),
                 ContextsCommand.command(),
                 MigrateClusterCommand.command(),
                 RecordCommand.command(),

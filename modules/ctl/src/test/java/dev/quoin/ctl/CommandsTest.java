@@ -8,6 +8,9 @@ import dev.quoin.cli.command.CommandLine;
 import dev.quoin.cli.command.ExitCode;
 import dev.quoin.protocol.method.EtcdMethods;
 import dev.quoin.protocol.mvcc.KeyValue;
+import dev.quoin.protocol.quota.QuotaListResponse;
+import dev.quoin.protocol.quota.QuotaRule;
+import dev.quoin.protocol.quota.QuotaUsage;
 import dev.quoin.protocol.rpc.RangeResponse;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
@@ -70,6 +73,8 @@ class CommandsTest {
                 "member remove a1 | MemberRemove ID: 161",
                 "member promote a1 | MemberPromote ID: 161",
                 "alarm list | Alarm",
+                "quota set /a/ --bytes 2KiB --keys 3 --writes-per-second 4 | Set prefix: \"/a/\" max_bytes: 2048 "
+                        + "max_keys: 3 max_writes_per_second: 4",
                 "role grant-permission r readwrite a --prefix | RoleGrantPermission name: \"r\" "
                         + "perm { permType: READWRITE key: \"a\" range_end: \"b\" }",
                 "user add u:secret | UserAdd name: \"u\" password: \"secret\" options { }",
@@ -89,6 +94,8 @@ class CommandsTest {
                 "get a --order up | bad sort order up",
                 "put a b --lease x | bad lease ID",
                 "lease grant soon | bad TTL",
+                "quota set /a/ --bytes much | invalid value \"much\" for --bytes",
+                "quota remove | takes one prefix",
                 "member remove z | bad member ID",
                 "role grant-permission r admin a | ",
             })
@@ -132,6 +139,30 @@ class CommandsTest {
                 RangeResponse.newBuilder().addKvs(pair).setCount(1).build());
         assertThat(run(line)).isZero();
         assertThat(output.toString(ISO_8859_1)).isEqualTo(printed);
+    }
+
+    @Test
+    void listsQuotasWithEscapedPrefixes() {
+        QuotaRule rule = QuotaRule.newBuilder()
+                .setPrefix(ByteString.copyFrom(new byte[] {'/', (byte) 0xff}))
+                .setMaxBytes(1 << 20)
+                .build();
+        member.answer(
+                EtcdMethods.QUOTAS_LIST,
+                QuotaListResponse.newBuilder()
+                        .addQuotas(QuotaUsage.newBuilder()
+                                .setRule(rule)
+                                .setUsedBytes(2048)
+                                .setCounting(true))
+                        .build());
+        assertThat(run("quota list")).isZero();
+        assertThat(output.toString(ISO_8859_1)).contains("\"/\\xff\"", "at least 2KiB of 1MiB", "unlimited");
+    }
+
+    @Test
+    void removingAnUnknownQuotaFails() {
+        assertThat(run("quota remove /a/")).isEqualTo(ExitCode.ERROR);
+        assertThat(output.toString(ISO_8859_1)).contains("no quota for \"/a/\"");
     }
 
     @Test

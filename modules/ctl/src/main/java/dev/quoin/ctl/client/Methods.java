@@ -33,7 +33,8 @@ final class Methods {
             AUTH_USER_LIST,
             AUTH_USER_GET,
             AUTH_ROLE_LIST,
-            AUTH_ROLE_GET);
+            AUTH_ROLE_GET,
+            QUOTAS_LIST);
 
     private Methods() {}
 

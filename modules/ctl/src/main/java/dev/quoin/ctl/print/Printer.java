@@ -3,6 +3,7 @@ package dev.quoin.ctl.print;
 import com.google.protobuf.Message;
 import dev.quoin.cli.command.ExitCode;
 import dev.quoin.cli.command.ExitException;
+import dev.quoin.protocol.quota.QuotaListResponse;
 import dev.quoin.protocol.rpc.*;
 import java.io.PrintStream;
 import java.util.List;
@@ -146,6 +147,10 @@ public abstract class Printer {
      * @param action validate, enable or cancel
      */
     public void downgrade(String action, DowngradeResponse response) {
+        other(response);
+    }
+
+    public void quotas(QuotaListResponse response) {
         other(response);
     }
 

@@ -5,6 +5,7 @@ import dev.quoin.cli.text.Raw;
 import dev.quoin.ctl.text.Bytes;
 import dev.quoin.protocol.mvcc.Event;
 import dev.quoin.protocol.mvcc.KeyValue;
+import dev.quoin.protocol.quota.QuotaListResponse;
 import dev.quoin.protocol.rpc.*;
 import java.io.PrintStream;
 import java.util.List;
@@ -104,6 +105,12 @@ final class SimplePrinter extends Printer {
     public void leases(LeaseLeasesResponse response) {
         out.println("found " + response.getLeasesCount() + " leases");
         response.getLeasesList().forEach(lease -> out.println(Raw.hex16(lease.getID())));
+    }
+
+    /** Prints a table, because the figures need their titles. */
+    @Override
+    public void quotas(QuotaListResponse response) {
+        new TablePrinter(out).quotas(response);
     }
 
     @Override

@@ -2,11 +2,12 @@ package dev.quoin.ctl.print;
 
 import dev.quoin.cli.print.Table;
 import dev.quoin.cli.text.Raw;
+import dev.quoin.protocol.quota.QuotaListResponse;
 import dev.quoin.protocol.rpc.*;
 import java.io.PrintStream;
 import java.util.List;
 
-/** Prints lists of members and endpoints as tables. */
+/** Prints lists of members, endpoints and quotas as tables. */
 final class TablePrinter extends Printer {
 
     TablePrinter(PrintStream out) {
@@ -31,6 +32,13 @@ final class TablePrinter extends Printer {
     @Override
     public void hashKv(List<AtEndpoint<HashKVResponse>> members) {
         draw(Tables.HASH_TITLES, Tables.hashes(members));
+    }
+
+    @Override
+    public void quotas(QuotaListResponse response) {
+        draw(
+                QuotaRows.TITLES,
+                response.getQuotasList().stream().map(QuotaRows::of).toList());
     }
 
     private void draw(List<String> titles, List<List<String>> rows) {

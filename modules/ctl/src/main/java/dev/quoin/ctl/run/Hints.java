@@ -22,7 +22,13 @@ final class Hints {
             Map.entry(
                     EtcdError.FUTURE_REV,
                     "This revision does not exist yet: get -w fields prints the current revision."),
-            Map.entry(EtcdError.NO_SPACE, "Free space with compaction, del and defrag, then alarm disarm."),
+            Map.entry(
+                    EtcdError.NO_SPACE,
+                    "Free space with compaction, del and defrag, then alarm disarm. "
+                            + "If alarm list is empty, see quota list."),
+            Map.entry(
+                    EtcdError.REQUEST_TOO_MANY_REQUESTS,
+                    "The member is overloaded, or a prefix is over its write rate: see quota list."),
             Map.entry(EtcdError.LEASE_NOT_FOUND, "lease list prints the existing leases."),
             Map.entry(EtcdError.MEMBER_NOT_FOUND, "member list prints the member IDs."),
             Map.entry(EtcdError.EMPTY_KEY, "For all keys, add --prefix or --from-key."),
