@@ -99,6 +99,27 @@ groups:
         labels: { severity: warning }
         annotations:
           summary: "The p99 latency of {{ $labels.type }} requests is {{ $value }} s on {{ $labels.instance }}."
+  - name: quoin-prefix-quotas
+    rules:
+      # Every member reports the same usage. A limit of 0 means unlimited.
+      - alert: QuoinPrefixQuotaNearlyUsed
+        expr: >-
+          max by (job, prefix) (
+            quoin_prefix_quota_used_bytes{job="quoin"} / (quoin_prefix_quota_max_bytes{job="quoin"} > 0) > 0.8
+            or quoin_prefix_quota_used_keys{job="quoin"} / (quoin_prefix_quota_max_keys{job="quoin"} > 0) > 0.8)
+        for: 10m
+        labels: { severity: warning }
+        annotations:
+          summary: "The prefix {{ $labels.prefix }} has used {{ $value | humanizePercentage }} of its quota."
+      - alert: QuoinPrefixQuotaRejects
+        expr: >-
+          sum by (job, prefix) (
+            rate(quoin_prefix_quota_space_rejections_total{job="quoin"}[3m])
+            + rate(quoin_prefix_quota_rate_rejections_total{job="quoin"}[3m])) > 0
+        for: 5m
+        labels: { severity: warning }
+        annotations:
+          summary: "Writes to the prefix {{ $labels.prefix }} exceed its quota and are rejected."
   - name: quoin-audit
     rules:
       - alert: QuoinAuditDropped

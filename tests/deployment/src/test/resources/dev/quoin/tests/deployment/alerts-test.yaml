@@ -119,3 +119,31 @@ tests:
         exp_alerts:
           - exp_labels: { job: quoin, instance: m1, task: base, severity: warning }
             exp_annotations: { summary: "The backup task base keeps failing on m1." }
+  # /a/ is nearly out of keys and is flooded after 10 minutes. /b/ has a limit only for bytes, and one rejection.
+  - interval: 1m
+    input_series:
+      - { series: 'quoin_prefix_quota_used_bytes{job="quoin",instance="m1",prefix="/a/"}', values: '10+0x30' }
+      - { series: 'quoin_prefix_quota_max_bytes{job="quoin",instance="m1",prefix="/a/"}', values: '1000+0x30' }
+      - { series: 'quoin_prefix_quota_used_keys{job="quoin",instance="m1",prefix="/a/"}', values: '9+0x30' }
+      - { series: 'quoin_prefix_quota_max_keys{job="quoin",instance="m1",prefix="/a/"}', values: '10+0x30' }
+      - { series: 'quoin_prefix_quota_space_rejections_total{job="quoin",instance="m1",prefix="/a/"}', values: '0+0x30' }
+      - { series: 'quoin_prefix_quota_rate_rejections_total{job="quoin",instance="m1",prefix="/a/"}', values: '0+0x10 60+60x20' }
+      - { series: 'quoin_prefix_quota_used_bytes{job="quoin",instance="m1",prefix="/b/"}', values: '10+0x30' }
+      - { series: 'quoin_prefix_quota_max_bytes{job="quoin",instance="m1",prefix="/b/"}', values: '1000+0x30' }
+      - { series: 'quoin_prefix_quota_used_keys{job="quoin",instance="m1",prefix="/b/"}', values: '9+0x30' }
+      - { series: 'quoin_prefix_quota_max_keys{job="quoin",instance="m1",prefix="/b/"}', values: '0+0x30' }
+      - { series: 'quoin_prefix_quota_space_rejections_total{job="quoin",instance="m1",prefix="/b/"}', values: '0+0x10 1+0x20' }
+      - { series: 'quoin_prefix_quota_rate_rejections_total{job="quoin",instance="m1",prefix="/b/"}', values: '0+0x30' }
+    alert_rule_test:
+      - { eval_time: 9m, alertname: QuoinPrefixQuotaNearlyUsed }
+      - eval_time: 12m
+        alertname: QuoinPrefixQuotaNearlyUsed
+        exp_alerts:
+          - exp_labels: { job: quoin, prefix: /a/, severity: warning }
+            exp_annotations: { summary: "The prefix /a/ has used 90% of its quota." }
+      - { eval_time: 12m, alertname: QuoinPrefixQuotaRejects }
+      - eval_time: 17m
+        alertname: QuoinPrefixQuotaRejects
+        exp_alerts:
+          - exp_labels: { job: quoin, prefix: /a/, severity: warning }
+            exp_annotations: { summary: "Writes to the prefix /a/ exceed its quota and are rejected." }

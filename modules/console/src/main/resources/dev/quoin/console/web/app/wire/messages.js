@@ -46,6 +46,15 @@ const watchHolder = {
   5: ["nextRevision", "int"],
   6: ["behind", "bool"],
 };
+const quotaRule = { 1: ["prefix", "bytes"], 2: ["maxBytes", "int"], 3: ["maxKeys", "int"], 4: ["maxWritesPerSecond", "int"] };
+const quotaUsage = {
+  1: ["rule", quotaRule],
+  2: ["usedBytes", "int"],
+  3: ["usedKeys", "int"],
+  4: ["counting", "bool"],
+  6: ["spaceRejections", "int"],
+  7: ["rateRejections", "int"],
+};
 
 const KV = "etcdserverpb.KV/";
 const LEASE = "etcdserverpb.Lease/";
@@ -116,5 +125,6 @@ export const METHODS = {
   users: [AUTH + "UserList", {}, { 2: ["users", "string", "many"] }],
   role: [AUTH + "RoleGet", { 1: ["role", "string"] }, { 2: ["permissions", permission, "many"] }],
   roles: [AUTH + "RoleList", {}, { 2: ["roles", "string", "many"] }],
+  quotas: ["quoinpb.Quotas/List", {}, { 1: ["quotas", quotaUsage, "many"], 2: ["ignored", "int"] }],
   watches: ["quoinpb.Watchers/List", {}, { 1: ["total", "int"], 2: ["watches", watchHolder, "many"] }],
 };

@@ -7,6 +7,7 @@ import "./alarms.js";
 import "./load.js";
 import "./members.js";
 import "./prefixes.js";
+import "./quotas.js";
 import "./upkeep.js";
 
 const SECONDS = 5;
@@ -57,6 +58,7 @@ class Cluster extends Part {
       <quoin-members .cluster=${now} @changed=${again}></quoin-members>
       ${this.backup(now)} ${this.election(now)}
       <quoin-load .members=${now.members}></quoin-load>
+      ${session.admin ? html`<quoin-quotas></quoin-quotas>` : nothing}
       ${session.admin ? html`<quoin-prefixes .members=${now.members}></quoin-prefixes>` : nothing}
       ${session.admin ? html`<quoin-upkeep .revision=${now.revision} @changed=${again}></quoin-upkeep>` : nothing}
     `;
