@@ -19,7 +19,7 @@ final class LoadOptions {
             defaultValue = "put,linearizable-get,get",
             description = "workloads to run, in order (default: ${DEFAULT-VALUE}): put, update, get, "
                     + "linearizable-get, list, list-stream, txn, mixed, compaction, watch, watch-prefix, watch-own, "
-                    + "lease-grant, lease-keep-alive, empty, snapshot, reads-under-writes, kubernetes")
+                    + "lease-grant, lease-keep-alive, empty, snapshot, reads-under-writes, kubernetes, flood")
     List<String> workloads = List.of();
 
     @Option(names = "--connections", defaultValue = "100", description = "TCP connections (default: ${DEFAULT-VALUE})")

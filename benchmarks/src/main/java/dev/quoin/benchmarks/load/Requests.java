@@ -26,6 +26,12 @@ final class Requests {
         return operation(EtcdMethods.KV_PUT, putOf(0), weight, 1, 0);
     }
 
+    /** Returns a put whose keys have an additional prefix. */
+    Operation putUnder(String prefix) {
+        ByteString key = ByteString.copyFromUtf8(prefix).concat(RequestTemplate.keyMark(0));
+        return operation(EtcdMethods.KV_PUT, putOf(0).toBuilder().setKey(key).build(), 1, 1, 0);
+    }
+
     Operation get(boolean serializable, int weight) {
         RangeRequest request = RangeRequest.newBuilder()
                 .setKey(RequestTemplate.keyMark(0))

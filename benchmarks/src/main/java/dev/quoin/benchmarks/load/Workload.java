@@ -51,7 +51,9 @@ public enum Workload {
             "kubernetes",
             true,
             "a kube-apiserver's requests on 4 connections: guarded updates of 10 KiB, gets, pages, streams, leases, "
-                    + "beside watches with the values before");
+                    + "beside watches with the values before"),
+    /** Puts under a separate prefix, which a quota can limit while another run measures the usual keys. */
+    FLOOD("flood", false, "put of random keys under /flood/");
 
     /**
      * The maximum number of clients for large or slow requests. With 1,000 such requests in flight, the run would only
@@ -163,6 +165,7 @@ public enum Workload {
         Requests requests = new Requests(shape);
         return switch (this) {
             case PUT, UPDATE, COMPACTION, SNAPSHOT, WATCH, WATCH_PREFIX, WATCH_OWN -> List.of(requests.put(1));
+            case FLOOD -> List.of(requests.putUnder("/flood"));
             case GET -> List.of(requests.get(true, 1));
             case LINEARIZABLE_GET -> List.of(requests.get(false, 1));
             case LIST -> List.of(requests.list(EtcdMethods.KV_RANGE, 1));
