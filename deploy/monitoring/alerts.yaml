@@ -140,6 +140,21 @@ groups:
         labels: { severity: warning }
         annotations:
           summary: "{{ $labels.instance }} cannot load its changed TLS files, and still uses the previous ones. See its log for the cause."
+  - name: quoin-repair
+    rules:
+      - alert: QuoinMemberRepaired
+        expr: increase(quoin_repair_steps_total{job="quoin",step="begin"}[1h]) > 0
+        labels: { severity: warning }
+        annotations:
+          summary: "A member lost its data and is repaired automatically. The log of {{ $labels.instance }} has the reason."
+      - alert: QuoinRepairStuck
+        expr: >-
+          max by (job) (quoin_repair_in_progress{job="quoin"}) == 1
+          or sum by (job) (increase(quoin_repair_refusals_total{job="quoin"}[5m])) > 0
+        for: 30m
+        labels: { severity: critical }
+        annotations:
+          summary: "The automatic repair of a member does not finish, or is refused."
   - name: quoin-backup
     rules:
       # Only the leader uploads, so the newest value of all members counts. Members without backup lack the metric.
