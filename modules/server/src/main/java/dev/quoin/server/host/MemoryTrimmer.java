@@ -59,9 +59,7 @@ public final class MemoryTrimmer implements AutoCloseable {
     }
 
     private void check() {
-        Duration now = processorTime.get();
-        boolean busy = now.minus(before).toNanos() > BUSY * CHECK_NANOS;
-        before = now;
+        boolean busy = processorTime.get().minus(before).toNanos() > BUSY * CHECK_NANOS;
         if (busy) {
             quiet = 0;
         } else if (quiet < LATE_CHECKS) {
@@ -72,6 +70,9 @@ public final class MemoryTrimmer implements AutoCloseable {
                 releaseLate.run();
             }
         }
+        // Exclude the release from the next interval. Collecting a large heap would count as load, and so cause the
+        // next release.
+        before = processorTime.get();
         agent.schedule(CHECK_NANOS, this::check);
     }
 

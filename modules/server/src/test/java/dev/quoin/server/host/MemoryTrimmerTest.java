@@ -37,6 +37,20 @@ class MemoryTrimmerTest {
         }
     }
 
+    @Test
+    void slowReleaseDoesNotCountAsLoad() {
+        Runnable slowRelease = () -> {
+            released.incrementAndGet();
+            used.set(used.get().plusSeconds(1));
+        };
+        try (MemoryTrimmer watched = new MemoryTrimmer(
+                new SimHost(simulation, "node"), used::get, slowRelease, releasedLate::incrementAndGet)) {
+            run(10, Duration.ofMillis(900));
+            run(60, Duration.ZERO);
+            assertThat(released).hasValue(1);
+        }
+    }
+
     private void run(int seconds, Duration eachSecond) {
         for (int i = 0; i < seconds; i++) {
             used.set(used.get().plus(eachSecond));
