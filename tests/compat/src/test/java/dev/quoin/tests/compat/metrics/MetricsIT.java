@@ -147,6 +147,11 @@ class MetricsIT {
 
     private static void work(Node node) {
         try (ApiClient client = node.client()) {
+            PutRequest quota = PutRequest.newBuilder()
+                    .setKey(ByteString.copyFromUtf8("__quoin/quota//metrics/"))
+                    .setValue(ByteString.copyFromUtf8("v1 bytes=0 keys=100 writes-per-second=0"))
+                    .build();
+            client.call(EtcdMethods.KV_PUT, quota, Message.class);
             ByteString key = ByteString.copyFromUtf8("/metrics/" + node.ports().client());
             PutRequest put = PutRequest.newBuilder().setKey(key).setValue(key).build();
             for (int i = 0; i < PUTS; i++) {
@@ -200,7 +205,11 @@ class MetricsIT {
                         .flag("--metrics", "extensive")
                         .flag("--snapshot-count", "10"))
                 .map(spec -> program.isQuoin()
-                        ? spec.flag("--metrics-key-prefixes", "5").flag("--audit-log", "-")
+                        ? spec.flag("--metrics-key-prefixes", "5")
+                                .flag("--audit-log", "-")
+                                .flag(
+                                        "--backup-url",
+                                        folder.resolve("archive").toUri().toString())
                         : spec)
                 .toList();
     }
