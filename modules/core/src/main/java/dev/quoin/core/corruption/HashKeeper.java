@@ -20,6 +20,8 @@ public final class HashKeeper implements AutoCloseable {
 
     private static final int KEPT = 10;
     private static final int INBOX = 16;
+    /** The hash of an idle store is computed again after this time, because the data may have been damaged since. */
+    private static final long IDLE_EXPIRY_NANOS = 60_000_000_000L;
 
     private final Store store;
     private final Host host;
@@ -31,6 +33,7 @@ public final class HashKeeper implements AutoCloseable {
     private @Nullable HashPoint lastCompaction;
 
     private long lastNanos;
+    private long lastEndedAt;
     /** Incremented whenever the state is replaced. */
     private volatile int generation;
 
@@ -90,6 +93,10 @@ public final class HashKeeper implements AutoCloseable {
 
     /** Returns the status of a hash. Starts computing a missing hash, unless another computation is running. */
     synchronized HashReply query(HashPoint point) {
+        boolean isPresent = point.revision() == store.revision() && point.compacted() == store.compacted();
+        if (isPresent && host.clock().nanoTime() - lastEndedAt > IDLE_EXPIRY_NANOS + lastNanos) {
+            known.remove(point);
+        }
         HashReply existing = known.get(point);
         if (existing != null) {
             return existing;
@@ -140,6 +147,7 @@ public final class HashKeeper implements AutoCloseable {
             HashPoint point, int state, KeyHash.@Nullable Result hash, long nanos, boolean compaction) {
         computing = null;
         lastNanos = nanos;
+        lastEndedAt = host.clock().nanoTime();
         if (hash != null && generation == state) {
             known.put(point, new HashReply(HashReply.State.KNOWN, hash.hash()));
             if (compaction) {
