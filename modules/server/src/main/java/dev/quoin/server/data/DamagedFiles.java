@@ -26,8 +26,8 @@ public record DamagedFiles(Path dataDir, @Nullable Path walDir) {
     private static final String MARKER = "damaged";
     private static final String KEPT = "damaged-";
     private static final int MAX_REASON_BYTES = 500;
-    /** The free space that a replacement needs in addition to its store, for its log and its reserve. */
-    private static final long SPARE_BYTES = 64L << 20;
+    /** The free space that a replacement needs beyond the size of the old files, for a log segment and a reserve. */
+    private static final long SPARE_BYTES = 96L << 20;
 
     /** Returns true if a file name is that of a directory with files that were moved aside. */
     static boolean isKept(String name) {
@@ -95,21 +95,41 @@ public record DamagedFiles(Path dataDir, @Nullable Path walDir) {
         }
     }
 
-    /** Returns the reason why a new store does not fit beside the damaged one, or null if it does. */
+    /** Returns the reason why the new files do not fit beside the damaged ones, or null if they do. */
     public @Nullable String lackOfSpace() {
-        if (!Files.exists(store())) {
-            return null;
-        }
-        try (Stream<Path> files = Files.walk(store())) {
-            long needed = SPARE_BYTES
-                    + files.mapToLong(file -> file.toFile().length()).sum();
-            return dataDir.toFile().getUsableSpace() >= needed
-                    ? null
-                    : "a repair keeps the damaged files and needs " + (needed >> 20) + " MiB of free space in "
-                            + dataDir + ": free some space, or move " + member() + " to another volume and restart";
+        try {
+            long inside = size(member());
+            if (walDir == null || isLogInside() || !Files.isDirectory(walDir)) {
+                return lackOfSpace(dataDir, inside);
+            }
+            long log = externalLog().stream()
+                    .mapToLong(file -> file.toFile().length())
+                    .sum();
+            if (Files.getFileStore(walDir).equals(Files.getFileStore(dataDir))) {
+                return lackOfSpace(dataDir, inside + log);
+            }
+            String reason = lackOfSpace(dataDir, inside);
+            return reason != null ? reason : lackOfSpace(walDir, log);
         } catch (IOException | UncheckedIOException e) {
-            return "cannot measure " + store() + ": " + e.getMessage();
+            return "cannot measure the files in " + dataDir + ": " + e.getMessage();
         }
+    }
+
+    private static long size(Path directory) throws IOException {
+        if (!Files.exists(directory)) {
+            return 0;
+        }
+        try (Stream<Path> files = Files.walk(directory)) {
+            return files.mapToLong(file -> file.toFile().length()).sum();
+        }
+    }
+
+    private static @Nullable String lackOfSpace(Path directory, long keptBytes) {
+        long needed = keptBytes + SPARE_BYTES;
+        return keptBytes == 0 || directory.toFile().getUsableSpace() >= needed
+                ? null
+                : "a repair keeps the damaged files and needs " + (needed >> 20) + " MiB of free space in " + directory
+                        + ": free some space, or move the member's files to another volume and restart";
     }
 
     /**
