@@ -94,7 +94,8 @@ public final class RepairTable {
         }
     }
 
-    private static List<Repair> all(ReadView view) {
+    /** Returns the active repair and the repairs that created the current members. */
+    public static List<Repair> all(ReadView view) {
         List<Repair> repairs = new ArrayList<>();
         try (Cursor rows = view.cursor(Tables.META, PREFIX.getBytes(UTF_8), PREFIX_END.getBytes(UTF_8))) {
             for (boolean on = rows.first(); on; on = rows.next()) {

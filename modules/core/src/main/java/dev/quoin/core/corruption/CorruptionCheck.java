@@ -120,13 +120,27 @@ public final class CorruptionCheck {
 
     private void tick() {
         agent.schedule(round == null ? pollNanos : TICK, this::tick);
-        if (!consensus.status().leader()) {
-            round = null;
+        boolean leader = consensus.status().leader();
+        if (!leader) {
             confirmedAt = null;
-        } else if (round != null) {
+        }
+        if (round != null) {
             proceed(round);
         } else if (now() - pausedUntil >= 0) {
-            beginIfDue();
+            if (leader) {
+                beginIfDue();
+            } else {
+                beginIfReported();
+            }
+        }
+    }
+
+    /** Verifies a report that this member's hash is wrong. The report may be outdated, or not come from the leader. */
+    private void beginIfReported() {
+        HashPoint reported = divergent.takeReport();
+        if (reported != null) {
+            roundIsAtPresent = false;
+            begin(reported);
         }
     }
 
@@ -190,7 +204,14 @@ public final class CorruptionCheck {
             end();
         } else if (own.state() == State.KNOWN && (current.isOver() || late)) {
             end();
-            if (!divergent.isEnabled() || !stopOutvoted(current, own.hash())) {
+            List<Long> outvoted = HashVerdict.outvoted(
+                    current.hashes(ownId, own.hash()),
+                    consensus.status().membership().voters());
+            if (!consensus.status().leader()) {
+                if (divergent.isEnabled() && outvoted != null && outvoted.contains(ownId)) {
+                    divergent.diverge(current.point());
+                }
+            } else if (!divergent.isEnabled() || !stopOutvoted(current, outvoted)) {
                 judge(current, current.verdict(ownId, own.hash()));
             }
         }
@@ -202,9 +223,7 @@ public final class CorruptionCheck {
     }
 
     /** Stops the members that a majority of the voters contradicts. Returns false if there are none. */
-    private boolean stopOutvoted(HashRound over, int ownHash) {
-        List<Long> outvoted = HashVerdict.outvoted(
-                over.hashes(ownId, ownHash), consensus.status().membership().voters());
+    private boolean stopOutvoted(HashRound over, @Nullable List<Long> outvoted) {
         if (outvoted == null || outvoted.contains(ownId)) {
             confirmedAt = null;
         } else if (roundIsAtPresent) {
@@ -215,7 +234,7 @@ public final class CorruptionCheck {
         }
         HashPoint point = over.point();
         for (long member : outvoted) {
-            divergent.tell(member, over.urls(member), point.revision(), () -> agent.offer(() -> raise(member, point)));
+            divergent.tell(member, over.urls(member), point, () -> agent.offer(() -> raise(member, point)));
         }
         return !outvoted.isEmpty();
     }

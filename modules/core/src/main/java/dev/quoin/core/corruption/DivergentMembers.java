@@ -6,27 +6,28 @@ import dev.quoin.api.peer.ClusterException.Reason;
 import dev.quoin.api.peer.Completion;
 import dev.quoin.core.peer.PeerHub;
 import java.net.URI;
-import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Tells a member that a majority of the voters contradicts its hash. That member stops and asks to be repaired, so the
- * cluster needs no CORRUPT alarm. Thread-safe.
+ * Tells a member that a majority of the voters contradicts its hash. That member repeats the comparison, and then stops
+ * and asks to be repaired, so the cluster needs no CORRUPT alarm. Thread-safe.
  */
 public final class DivergentMembers {
     private static final Logger LOG = LoggerFactory.getLogger(DivergentMembers.class);
     private static final String METHOD = "hash-mismatch";
-    private static final int REQUEST_BYTES = 2 * Long.BYTES;
 
     private final PeerHub peers;
     private final long ownId;
     private final boolean enabled;
     private final Meters.Counter mismatches;
     private final CompletableFuture<String> diverged = new CompletableFuture<>();
+    private final AtomicReference<@Nullable HashPoint> reported = new AtomicReference<>();
 
     /**
      * Registers the RPC handler and the metric.
@@ -55,30 +56,26 @@ public final class DivergentMembers {
     }
 
     /**
-     * Tells a member, which may be this one, that its hash at a revision is wrong. If the member does not respond, the
+     * Tells a member, which may be this one, that its hash at a point is wrong. If the member does not respond, the
      * next comparison tells it again.
      *
      * @param unsupported runs on any thread if the member does not repair itself
      */
-    void tell(long member, List<URI> urls, long revision, Runnable unsupported) {
+    void tell(long member, List<URI> urls, HashPoint point, Runnable unsupported) {
         LOG.atError()
                 .addKeyValue("member-id", Long.toHexString(member))
-                .addKeyValue("revision", revision)
+                .addKeyValue("revision", point.revision())
                 .log("a member's hash differs from that of a majority of the voters; asking it to repair itself");
         mismatches.increment();
         if (member == ownId) {
-            diverge(revision);
+            diverge(point);
             return;
         }
-        byte[] request = ByteBuffer.allocate(REQUEST_BYTES)
-                .putLong(member)
-                .putLong(revision)
-                .array();
         for (URI url : urls) {
-            peers.call(url, METHOD, request, new Completion<>() {
+            peers.call(url, METHOD, point.encode(), new Completion<>() {
                 @Override
                 public void done(byte[] response) {
-                    // The member stops and sends a repair request.
+                    // If the member finds the same, it stops and sends a repair request.
                 }
 
                 @Override
@@ -92,18 +89,18 @@ public final class DivergentMembers {
     }
 
     private void onRequest(byte[] request, Completion<byte[]> respond) {
-        if (request.length != REQUEST_BYTES) {
-            throw new IllegalArgumentException("invalid request of " + request.length + " bytes");
-        }
+        reported.set(HashPoint.decode(request));
         respond.done(new byte[0]);
-        ByteBuffer fields = ByteBuffer.wrap(request);
-        // A late request may be meant for the member that this one has replaced.
-        if (fields.getLong() == ownId) {
-            diverge(fields.getLong());
-        }
     }
 
-    private void diverge(long revision) {
-        diverged.complete("a majority of the voters has a different hash at revision " + revision);
+    /** Returns and forgets the last point at which a peer reported this member's hash as wrong, or null. */
+    @Nullable
+    HashPoint takeReport() {
+        return reported.getAndSet(null);
+    }
+
+    /** Stops this member, because its own comparison has shown that its hash is wrong. */
+    void diverge(HashPoint point) {
+        diverged.complete("a majority of the voters has a different hash at revision " + point.revision());
     }
 }

@@ -46,14 +46,16 @@ record HashVerdict(boolean complete, List<Long> corrupt) {
     /**
      * Returns the members whose hash differs from the hash that a majority of the voters shares, or null if there is no
      * such majority. Learners do not count toward it, because several of them may have copied the same corrupt leader.
+     * A single voter outvotes no other member.
      */
     static @Nullable List<Long> outvoted(Map<Long, Integer> hashes, Set<Long> voters) {
         for (Integer candidate : hashes.values()) {
             if (voters.stream().map(hashes::get).filter(candidate::equals).count() > voters.size() / 2) {
-                return hashes.keySet().stream()
+                List<Long> others = hashes.keySet().stream()
                         .filter(id -> !candidate.equals(hashes.get(id)))
                         .sorted(Long::compareUnsigned)
                         .toList();
+                return voters.size() > 1 || others.isEmpty() ? others : null;
             }
         }
         return null;

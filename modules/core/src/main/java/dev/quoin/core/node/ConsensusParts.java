@@ -173,7 +173,7 @@ final class ConsensusParts {
         divergent = new DivergentMembers(peers, ownId, cluster.repairs(), host.meters());
         corruption = new CorruptionCheck(
                 context, peers, alarms, divergent, storage.hashes, options.corruption(), storage.rules);
-        RepairSteps steps = new RepairSteps(context, peers, changes, storage.rules, cluster, host.meters());
+        RepairSteps steps = new RepairSteps(context, peers, changes, alarms, storage.rules, cluster, host.meters());
         repairs = new RepairCoordinator(context, peers, reads, steps, corruption, cluster, host.meters());
         priority = new LeaderPriority(context, peers, moves, cluster, host.meters());
         role = new MemberRole(context, cluster);

@@ -148,6 +148,7 @@ public final class Node implements AutoCloseable {
                         storage.hashes,
                         config.member().id(),
                         timeout,
+                        config.options().cluster().repairs(),
                         done)
                 .begin();
     }

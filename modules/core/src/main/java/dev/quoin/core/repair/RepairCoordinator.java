@@ -124,7 +124,11 @@ public final class RepairCoordinator {
             return IN_PROGRESS;
         }
         if (listed == null) {
-            return RepairResponse.of(Kind.NOT_A_MEMBER);
+            Member former = ClusterTable.member(state, request.formerId());
+            return former == null
+                    ? RepairResponse.of(Kind.NOT_A_MEMBER)
+                    : RepairResponse.waitBecause("the cluster lists this member with the peer URLs "
+                            + former.getPeerURLsList() + "; set --initial-advertise-peer-urls to these URLs");
         }
         long id = listed.getID();
         if (id != request.formerId() && (id == request.newId() || isUnused(state, listed))) {

@@ -6,6 +6,7 @@ import dev.quoin.api.host.Label;
 import dev.quoin.api.host.Meters;
 import dev.quoin.api.peer.PeerTransport;
 import dev.quoin.api.storage.ReadView;
+import dev.quoin.core.cluster.AlarmRaiser;
 import dev.quoin.core.cluster.ChangeContext;
 import dev.quoin.core.cluster.ClusterTable;
 import dev.quoin.core.cluster.KnownMember;
@@ -18,6 +19,7 @@ import dev.quoin.core.cluster.StateRules;
 import dev.quoin.core.membership.ChangeQueue;
 import dev.quoin.core.membership.ClusterOptions;
 import dev.quoin.core.store.StoreView;
+import dev.quoin.protocol.rpc.AlarmType;
 import dev.quoin.protocol.rpc.Member;
 import java.util.EnumMap;
 import java.util.List;
@@ -38,11 +40,13 @@ public final class RepairSteps {
     private final MemberContext context;
     private final PeerTransport peers;
     private final ChangeQueue changes;
+    private final AlarmRaiser alarms;
     private final StateRules rules;
     private final ClusterOptions options;
     private final Map<Step, Meters.Counter> counters = new EnumMap<>(Step.class);
 
     private boolean proposing;
+    private volatile boolean clearing;
     /** The commit index at the previous tick. A learner that has reached it keeps up with the log. */
     private long recentCommit = Long.MAX_VALUE;
 
@@ -66,12 +70,14 @@ public final class RepairSteps {
             MemberContext context,
             PeerTransport peers,
             ChangeQueue changes,
+            AlarmRaiser alarms,
             StateRules rules,
             ClusterOptions options,
             Meters meters) {
         this.context = context;
         this.peers = peers;
         this.changes = changes;
+        this.alarms = alarms;
         this.rules = rules;
         this.options = options;
         for (Step step : Step.values()) {
@@ -90,6 +96,9 @@ public final class RepairSteps {
     void tick() {
         context.agent().schedule(options.electionTimeout().toNanos() / 2, this::tick);
         advance();
+        if (context.leads() && !clearing) {
+            clearAlarmOfReplacedMember();
+        }
         recentCommit = context.leads() ? context.consensus().status().commitIndex() : Long.MAX_VALUE;
     }
 
@@ -102,6 +111,27 @@ public final class RepairSteps {
                     .addKeyValue("reason", reason)
                     .log("a member has asked to be repaired");
             propose(Step.BEGIN, repair, repair.beginning());
+        }
+    }
+
+    /** Clears one automatic alarm of an ID that a repair has removed. Such an alarm would block writes forever. */
+    private void clearAlarmOfReplacedMember() {
+        List<Repair> repairs;
+        try (StoreView view = context.store().openView()) {
+            repairs = RepairTable.all(view.backend());
+        }
+        for (Repair repair : repairs) {
+            for (AlarmType type : List.of(AlarmType.NOSPACE, AlarmType.CORRUPT)) {
+                if (repair.oldRemoved() && alarms.isOwn(type, repair.oldId())) {
+                    LOG.atWarn()
+                            .addKeyValue("old-member-id", Long.toHexString(repair.oldId()))
+                            .addKeyValue("alarm", type.name())
+                            .log("clearing the alarm of a member that a repair has replaced");
+                    clearing = true;
+                    alarms.clear(type, repair.oldId(), () -> clearing = false);
+                    return;
+                }
+            }
         }
     }
 

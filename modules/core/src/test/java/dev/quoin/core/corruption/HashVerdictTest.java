@@ -38,6 +38,9 @@ class HashVerdictTest {
         assertThat(HashVerdict.outvoted(Map.of(1L, 7, 2L, 7), voters)).isEmpty();
         assertThat(HashVerdict.outvoted(Map.of(1L, 9, 2L, 7, 4L, 9, 5L, 9), voters))
                 .isNull();
+        assertThat(HashVerdict.outvoted(Map.of(1L, 9, 4L, 7, 5L, 7), Set.of(1L)))
+                .isNull();
+        assertThat(HashVerdict.outvoted(Map.of(1L, 7, 4L, 7), Set.of(1L))).isEmpty();
     }
 
     @Test

@@ -78,6 +78,19 @@ class InitialCheckTest {
         assertThat(simulation.now() - begun).isLessThan(TIMEOUT);
     }
 
+    @Test
+    void majorityDecidesWithAutomaticRepair() {
+        CheckedMember third = new CheckedMember(3);
+        List<CheckedMember> all = List.of(starting, peer, third);
+        bothPut("key", "value");
+        third.put("key", "other");
+        all.forEach(each -> each.apply(txn -> ClusterTable.put(txn.tables(), member(3))));
+        all.forEach(CheckedMember::serve);
+        assertThat(check(starting, true)).isEmpty();
+        assertThat(check(third, true)).contains("3 found data inconsistency with peers" + InitialCheck.OUTVOTED);
+        assertThat(check(starting, false)).contains("1 found data inconsistency with peers");
+    }
+
     private void bothPut(String key, String value) {
         starting.put(key, value);
         peer.put(key, value);
@@ -85,8 +98,12 @@ class InitialCheckTest {
 
     /** Runs the check and returns the reason for a failure. */
     private Optional<String> check() {
+        return check(starting, false);
+    }
+
+    private Optional<String> check(CheckedMember member, boolean repairs) {
         List<Optional<String>> replies = new ArrayList<>();
-        starting.check(replies::add);
+        member.check(repairs, replies::add);
         simulation.runUntil("checked", () -> !replies.isEmpty(), Duration.ofMinutes(1));
         return replies.getFirst();
     }
@@ -116,7 +133,7 @@ class InitialCheckTest {
             peers.start(new Silent());
         }
 
-        void check(Consumer<Optional<String>> done) {
+        void check(boolean repairs, Consumer<Optional<String>> done) {
             new InitialCheck(
                             host,
                             store,
@@ -124,6 +141,7 @@ class InitialCheckTest {
                             hashes,
                             id,
                             TIMEOUT,
+                            repairs,
                             failure -> done.accept(Optional.ofNullable(failure)))
                     .begin();
         }

@@ -178,16 +178,16 @@ final class NodeAssembly implements AutoCloseable {
     /**
      * Runs the initial corruption check.
      *
-     * @throws ClusterException if this member's data differs from that of its peers
-     * @throws ConfigException if its membership does
+     * @throws ClusterException if a majority of the voters contradicts this member's data, with automatic repair
+     * @throws ConfigException if its data or its membership differs from that of a peer in any other way
      */
     private void requireSound() {
         CompletableFuture<@Nullable String> checked = new CompletableFuture<>();
         node.check(checked::complete);
         String wrong = checked.join();
         if (wrong != null) {
-            // A conflict of memberships needs an operator, so it must not count as damage.
-            throw wrong.endsWith(InitialCheck.INCONSISTENT)
+            // Any other conflict needs an operator, so it must not count as damage.
+            throw wrong.endsWith(InitialCheck.OUTVOTED)
                     ? new ClusterException(ClusterException.Reason.CORRUPT, wrong)
                     : new ConfigException(wrong);
         }

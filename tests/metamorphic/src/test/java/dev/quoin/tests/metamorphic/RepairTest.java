@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
 import dev.quoin.api.consensus.Membership;
+import dev.quoin.api.peer.ClusterException;
+import dev.quoin.api.peer.Completion;
 import dev.quoin.core.membership.ClusterOptions;
 import dev.quoin.core.membership.LeaderPriority;
 import dev.quoin.core.repair.Admission;
@@ -12,11 +14,14 @@ import dev.quoin.core.repair.Applicant.State;
 import dev.quoin.protocol.method.EtcdMethods;
 import dev.quoin.protocol.rpc.MemberAddRequest;
 import dev.quoin.protocol.rpc.MemberRemoveRequest;
+import dev.quoin.protocol.rpc.MemberUpdateRequest;
 import dev.quoin.protocol.rpc.RangeRequest;
 import dev.quoin.protocol.rpc.RangeResponse;
 import dev.quoin.tests.metamorphic.RepairingCluster.Data;
 import dev.quoin.tests.metamorphic.RepairingCluster.Machine;
+import java.nio.ByteBuffer;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -269,6 +274,77 @@ class RepairTest {
         assertThat(cluster.leader().put("other", "").isOk()).isTrue();
         cluster.run(LONG);
         assertThat(cluster.leader().put("key", "").text()).isEqualTo(CORRUPT);
+    }
+
+    @Test
+    void clearsAlarmOfReplacedMember() {
+        RepairingCluster cluster = startWithKey(3, REPAIR);
+        Machine wrong = cluster.followers().getFirst();
+        wrong.options = ClusterOptions.DEFAULT;
+        wrong.restart();
+        cluster.awaitVoters(3);
+        wrong.alter("key", "value", 'V');
+        assertThat(cluster.leader().put("other", "").isOk()).isTrue();
+        cluster.runUntil("the alarm", () -> cluster.leader().metric("quoin_repair_hash_mismatches_total") > 0);
+        cluster.run(Duration.ofSeconds(1));
+        assertThat(cluster.leader().put("key", "").text()).isEqualTo(CORRUPT);
+
+        wrong.options = REPAIR;
+        wrong.startEmpty();
+        cluster.awaitVoters(3);
+        cluster.run(Duration.ofSeconds(2));
+        assertThat(cluster.leader().put("key", "").isOk()).isTrue();
+    }
+
+    @Test
+    void findsWrongValueInIdleCluster() throws Exception {
+        RepairingCluster cluster = startWithKey(3, REPAIR);
+        cluster.run(LONG);
+        Machine wrong = cluster.followers().getFirst();
+        wrong.alter("key", "value", 'V');
+        cluster.runUntil("the member stops", () -> !wrong.ready);
+        cluster.awaitVoters(3);
+        assertThat(value(wrong)).isEqualTo("value");
+    }
+
+    @Test
+    void ignoresFalseReportOfWrongHash() {
+        RepairingCluster cluster = startWithKey(3, REPAIR);
+        Machine healthy = cluster.followers().getFirst();
+        long id = healthy.id();
+        byte[] point = ByteBuffer.allocate(16).putLong(2).putLong(-1).array();
+        List<Object> results = new ArrayList<>();
+        cluster.network.connect(-1000).call(healthy.url, "hash-mismatch", point, new Completion<>() {
+            @Override
+            public void done(byte[] response) {
+                results.add("delivered");
+            }
+
+            @Override
+            public void failed(ClusterException cause) {
+                results.add(cause);
+            }
+        });
+        cluster.run(LONG);
+        assertThat(results).containsExactly("delivered");
+        assertThat(healthy.ready).isTrue();
+        assertThat(healthy.id()).isEqualTo(id);
+    }
+
+    @Test
+    void waitsIfClusterListsMemberWithOtherUrls() {
+        RepairingCluster cluster = startWithKey(3, REPAIR);
+        Machine damaged = cluster.followers().getFirst();
+        MemberUpdateRequest update = MemberUpdateRequest.newBuilder()
+                .setID(damaged.id())
+                .addPeerURLs(damaged.url.toString())
+                .addPeerURLs("http://second:2380")
+                .build();
+        assertThat(cluster.leader().call(EtcdMethods.MEMBER_UPDATE, update).isOk())
+                .isTrue();
+        damaged.rejoin(State.LOST);
+        cluster.run(LONG);
+        assertThat(damaged.admission).isNull();
     }
 
     private static ClusterOptions repairWithLearners(int maxLearners) {
