@@ -9,8 +9,9 @@ import java.util.List;
  * @param id the member ID
  * @param peerUrls the member's peer URLs
  * @param hasStarted whether the member has ever published its attributes
+ * @param isLearner whether the member is a learner
  */
-public record KnownMember(long id, List<String> peerUrls, boolean hasStarted) {
+public record KnownMember(long id, List<String> peerUrls, boolean hasStarted, boolean isLearner) {
     /** Copies the URLs. */
     public KnownMember {
         peerUrls = List.copyOf(peerUrls);
@@ -18,6 +19,7 @@ public record KnownMember(long id, List<String> peerUrls, boolean hasStarted) {
 
     /** Converts a member reported by a peer. */
     public static KnownMember of(Member member) {
-        return new KnownMember(member.getID(), member.getPeerURLsList(), member.getClientURLsCount() > 0);
+        return new KnownMember(
+                member.getID(), member.getPeerURLsList(), member.getClientURLsCount() > 0, member.getIsLearner());
     }
 }

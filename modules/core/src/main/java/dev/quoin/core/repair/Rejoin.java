@@ -34,7 +34,7 @@ import org.slf4j.LoggerFactory;
  * Obtains a member ID for a process that has no usable data. It polls the other members in rounds until it has a
  * result, and changes nothing on disk. Confined to its own agent.
  *
- * <p>Without a leader's decision, the process needs a response from every other member. A majority is not enough:
+ * <p>To found a cluster, the process needs a response from every other initial member. A majority is not enough:
  * members that have lost their data look like new ones, and the member that does not respond may hold the last copy.
  */
 public final class Rejoin implements AutoCloseable {
@@ -156,7 +156,7 @@ public final class Rejoin implements AutoCloseable {
         } else if (verdict.kind() == Kind.NOT_A_MEMBER) {
             retry("the cluster has no member with the peer URLs " + applicant.peerUrls()
                     + "; it was removed or never added: add it with quoinctl member add");
-        } else if (verdict.kind() == Kind.NO_OPINION && self != null && isUnusedEverywhere(cluster, self, responses)) {
+        } else if (verdict.kind() == Kind.NO_OPINION && self != null && isUnused(cluster, self, responses)) {
             join(cluster, self.id());
         } else {
             retry("no leader with --auto-repair responds, and a repair needs a healthy majority of the members"
@@ -165,10 +165,10 @@ public final class Rejoin implements AutoCloseable {
     }
 
     /**
-     * Returns true if every other member is empty, or lists this member as never started. This lets a member join if
-     * the cluster has no quorum without it, or if the leader does not support repairs.
+     * Returns true if the responses show that this member has never started. This lets a member join if the cluster has
+     * no quorum without it, or if the leader does not support repairs.
      */
-    private boolean isUnusedEverywhere(KnownCluster cluster, KnownMember self, Map<URI, KnownCluster> responses) {
+    private boolean isUnused(KnownCluster cluster, KnownMember self, Map<URI, KnownCluster> responses) {
         if (self.hasStarted() || self.id() == request.formerId()) {
             return false;
         }
@@ -177,9 +177,29 @@ public final class Rejoin implements AutoCloseable {
         if (cluster.members().stream().noneMatch(KnownMember::hasStarted)) {
             // The list may be incomplete, because its sender is still applying the first entries of the log.
             members.addAll(applicant.others());
+        } else if (halfOfVotersConfirm(cluster, self, responses)) {
+            return true;
         }
         return missing(members, responses, list -> isEmptyMember(list) || self.equals(self(list)))
                 .isEmpty();
+    }
+
+    /**
+     * Returns true if half of the voters list this member as never started, and no response contradicts them. One of
+     * these voters would belong to the majority that committed this member's attributes.
+     */
+    private boolean halfOfVotersConfirm(KnownCluster cluster, KnownMember self, Map<URI, KnownCluster> responses) {
+        List<List<URI>> others = others(cluster).stream()
+                .filter(member -> !member.isLearner())
+                .map(PeerDirectory::urls)
+                .toList();
+        int confirming = others.size()
+                - missing(others, responses, list -> self.equals(self(list))).size();
+        int voters = others.size() + (self.isLearner() ? 0 : 1);
+        return 2 * confirming >= voters
+                && responses.values().stream()
+                        .map(this::self)
+                        .noneMatch(listed -> listed != null && listed.id() == self.id() && listed.hasStarted());
     }
 
     /** Returns the URLs of the members that have not sent an acceptable response. */

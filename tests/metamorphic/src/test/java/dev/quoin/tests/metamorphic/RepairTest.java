@@ -159,6 +159,23 @@ class RepairTest {
     }
 
     @Test
+    void addedVoterRestoresQuorumWhileAnotherMemberIsDown() {
+        RepairingCluster cluster = startWithKey(3, REPAIR);
+        Machine added = cluster.new Machine("added", REPAIR);
+        cluster.run(LONG);
+        Machine down = cluster.followers().getFirst();
+        cluster.machines.add(added);
+        MemberAddRequest add =
+                MemberAddRequest.newBuilder().addPeerURLs(added.url.toString()).build();
+        assertThat(cluster.leader().call(EtcdMethods.MEMBER_ADD, add).isOk()).isTrue();
+        down.kill();
+        cluster.run(LONG);
+        added.startEmpty();
+        cluster.runUntil("the new member serves", () -> added.ready);
+        assertThat(added.put("key", "again").isOk()).isTrue();
+    }
+
+    @Test
     void repairsAgainIfReplacedDataReturns() throws Exception {
         RepairingCluster cluster = startWithKey(3, REPAIR);
         Machine machine = cluster.followers().getFirst();

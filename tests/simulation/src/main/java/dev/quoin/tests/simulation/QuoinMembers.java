@@ -151,7 +151,7 @@ public final class QuoinMembers implements MemberFactory {
 
     private static List<KnownMember> known(MemberSite site) {
         return site.takeKnown().stream()
-                .map(peer -> new KnownMember(peer.id(), List.of(peer.url().toString()), true))
+                .map(peer -> new KnownMember(peer.id(), List.of(peer.url().toString()), true, false))
                 .toList();
     }
 
