@@ -2,13 +2,18 @@ package dev.quoin.server.host;
 
 import dev.quoin.api.host.Agent;
 import dev.quoin.api.host.Host;
+import dev.quoin.server.metrics.ProcFiles;
 import java.time.Duration;
+import java.util.function.DoubleSupplier;
 import java.util.function.Supplier;
 
 /**
  * Returns memory to the operating system when the node becomes idle. After a period of load, the JVM keeps its enlarged
  * heap, and the C library keeps the memory that the storage engine has freed. Neither releases this memory until it is
  * asked to. Releasing takes tens of milliseconds, so this class waits for a quiet period.
+ *
+ * <p>A busy node trims the native heap whenever the process has grown. The C library reuses freed memory only for
+ * threads of the same arena, so each thread that refills the engine's cache could otherwise add the cache's size.
  */
 public final class MemoryTrimmer implements AutoCloseable {
     private static final long CHECK_NANOS = Duration.ofSeconds(2).toNanos();
@@ -22,12 +27,19 @@ public final class MemoryTrimmer implements AutoCloseable {
      */
     private static final int LATE_CHECKS = 12;
 
+    /** The growth of the process after which the native heap is trimmed. */
+    private static final long GROWTH_BYTES = 64L << 20;
+
     private static final int INBOX = 2;
 
     private final Agent agent;
     private final Supplier<Duration> processorTime;
+    private final DoubleSupplier residentBytes;
     private final Runnable release;
-    private final Runnable releaseLate;
+    private final Runnable trimNative;
+    /** The lowest resident memory since growth last caused a trim. */
+    private double lowest;
+
     private Duration before;
     /** Consecutive idle checks since the last load. */
     private int quiet = LATE_CHECKS;
@@ -36,13 +48,21 @@ public final class MemoryTrimmer implements AutoCloseable {
      * Monitors a process.
      *
      * @param processorTime returns the CPU time used so far
-     * @param release releases memory
-     * @param releaseLate releases memory that was freed after {@code release} ran
+     * @param residentBytes returns the resident memory without mapped files, or NaN if it is unknown
+     * @param release shrinks the Java heap and the native heap
+     * @param trimNative shrinks the native heap
      */
-    MemoryTrimmer(Host host, Supplier<Duration> processorTime, Runnable release, Runnable releaseLate) {
+    MemoryTrimmer(
+            Host host,
+            Supplier<Duration> processorTime,
+            DoubleSupplier residentBytes,
+            Runnable release,
+            Runnable trimNative) {
         this.processorTime = processorTime;
         this.release = release;
-        this.releaseLate = releaseLate;
+        this.residentBytes = residentBytes;
+        this.trimNative = trimNative;
+        lowest = residentBytes.getAsDouble();
         before = processorTime.get();
         agent = host.startAgent("spare-memory", INBOX, () -> {});
         agent.schedule(CHECK_NANOS, this::check);
@@ -54,6 +74,7 @@ public final class MemoryTrimmer implements AutoCloseable {
         return new MemoryTrimmer(
                 host,
                 () -> self.info().totalCpuDuration().orElse(Duration.ZERO),
+                () -> ProcFiles.memoryBytes("RssAnon"),
                 MemoryTrimmer::releaseNow,
                 NativeHeap::trim);
     }
@@ -67,13 +88,23 @@ public final class MemoryTrimmer implements AutoCloseable {
             if (quiet == QUIET_CHECKS) {
                 release.run();
             } else if (quiet == LATE_CHECKS) {
-                releaseLate.run();
+                trimNative.run();
             }
         }
+        trimIfGrown();
         // Exclude the release from the next interval. Collecting a large heap would count as load, and so cause the
         // next release.
         before = processorTime.get();
         agent.schedule(CHECK_NANOS, this::check);
+    }
+
+    private void trimIfGrown() {
+        double resident = residentBytes.getAsDouble();
+        lowest = Math.min(lowest, resident);
+        if (resident - lowest > GROWTH_BYTES) {
+            trimNative.run();
+            lowest = residentBytes.getAsDouble();
+        }
     }
 
     /** Shrinks the Java heap and the native heap. */

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /** Reads process statistics from Linux's {@code /proc}. Unavailable values are {@code NaN}. */
-final class ProcFiles {
+public final class ProcFiles {
     /** The kernel's unit of CPU time (USER_HZ), which is the same on all supported machines. */
     private static final double TICKS_A_SECOND = 100;
 
@@ -33,7 +33,7 @@ final class ProcFiles {
     }
 
     /** Returns a memory statistic such as {@code VmRSS}. */
-    static double memoryBytes(String name) {
+    public static double memoryBytes(String name) {
         return 1024 * field(SELF.resolve("status"), name + ":", 1);
     }
 
