@@ -127,6 +127,20 @@ class TakeOverTest {
         assertThat(revocations.count).isEqualTo(1);
     }
 
+    @Test
+    void formerLeaderFreesItsLeases() {
+        grant(1000, TTL);
+        Agent agent = host.startAgent("former", 64, () -> {});
+        PrimaryLessor former =
+                new PrimaryLessor(new LeaseClock(host.clock()), store, revocations, agent, 0, new LeaseCounts());
+        agent.offer(former::begin);
+        host.simulation().runFor(ELECTION);
+        assertThat(former.count()).isEqualTo(1000);
+        former.end();
+        host.simulation().runFor(Duration.ofMillis(1));
+        assertThat(former.count()).isZero();
+    }
+
     /** Grants leases one at a time on the apply thread, interleaved with the take-over. */
     private void write(Agent apply, List<Integer> writtenAt) {
         apply.schedule(0, () -> {
