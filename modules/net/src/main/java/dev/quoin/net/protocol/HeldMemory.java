@@ -36,5 +36,22 @@ public final class HeldMemory {
             mine = bytes;
             return held.addAndGet(more) <= most || more <= 0;
         }
+
+        /**
+         * Like {@link #hold}, but a refusal also empties this share in the same atomic step. So if two shares compete
+         * for memory that suffices for one of them, only one is refused.
+         */
+        public boolean holdOrRelease(long bytes) {
+            while (true) {
+                long total = held.get();
+                long others = total - mine;
+                boolean fits = others + bytes <= most || bytes <= mine;
+                long kept = fits ? bytes : 0;
+                if (held.compareAndSet(total, others + kept)) {
+                    mine = kept;
+                    return fits;
+                }
+            }
+        }
     }
 }

@@ -32,7 +32,7 @@ final class PageBody implements RequestBody {
         int size = body.size() + bytes.readableBytes();
         if (size > response.handler().maxBodyBytes()) {
             refuse(413, "http: request body too large");
-        } else if (!held.hold(size)) {
+        } else if (!held.holdOrRelease(size)) {
             refuse(503, "etcdserver: too many requests");
         } else {
             byte[] copy = new byte[bytes.readableBytes()];

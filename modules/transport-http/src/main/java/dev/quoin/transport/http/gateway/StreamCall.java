@@ -73,7 +73,7 @@ final class StreamCall extends HttpCall implements Runnable {
      * Charges the buffered bytes of an incomplete request to the memory budget, and ends the call if they exceed it.
      */
     void hold(int bytes) {
-        if (!over && !head().held().hold(bytes)) {
+        if (!over && !head().held().holdOrRelease(bytes)) {
             endFromOutside(StatusCode.RESOURCE_EXHAUSTED, CallHead.TOO_MUCH_HELD);
         }
     }

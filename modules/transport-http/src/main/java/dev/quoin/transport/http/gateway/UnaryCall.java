@@ -71,7 +71,7 @@ final class UnaryCall extends HttpCall implements RequestBody, Runnable {
                     413, Gateway.JSON, ErrorJson.of(StatusCode.RESOURCE_EXHAUSTED, Gateway.tooLarge(maxBytes)));
             return;
         }
-        if (!head().held().hold(size)) {
+        if (!head().held().holdOrRelease(size)) {
             endFromOutside(StatusCode.RESOURCE_EXHAUSTED, CallHead.TOO_MUCH_HELD);
             return;
         }
