@@ -1,5 +1,7 @@
 package dev.quoin.api.peer;
 
+import dev.quoin.api.host.Agent;
+import dev.quoin.api.host.Host;
 import dev.quoin.api.transport.TransportException;
 import java.io.IOException;
 import java.net.URI;
@@ -30,6 +32,20 @@ public interface PeerTransport extends AutoCloseable {
      * @throws TransportException naming the URL that could not be bound; in that case, no URL stays bound
      */
     void start(PeerHandler handler);
+
+    /**
+     * Starts an agent for the engine's handling of messages. A transport may run the agent on the thread that reads and
+     * writes the peer connections, so that a message passes between no threads. By default, the host runs the agent.
+     * May be called before {@link #start}. The other parameters are those of {@link Host#startAgent}.
+     *
+     * <p>The agent's tasks must never block, because they would stall all peer connections. The engine closes the
+     * agent; {@link #close} may close it earlier.
+     *
+     * @param host the engine's host, which receives the failure of a task
+     */
+    default Agent startAgent(Host host, String name, int inboxCapacity, Runnable afterBatch) {
+        return host.startAgent(name, inboxCapacity, afterBatch);
+    }
 
     /**
      * Adds a member or updates its URLs. May be called before {@link #start}. The transport retries dialing with

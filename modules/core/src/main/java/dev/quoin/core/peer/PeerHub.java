@@ -1,5 +1,7 @@
 package dev.quoin.core.peer;
 
+import dev.quoin.api.host.Agent;
+import dev.quoin.api.host.Host;
 import dev.quoin.api.peer.ClusterException;
 import dev.quoin.api.peer.ClusterException.Reason;
 import dev.quoin.api.peer.Completion;
@@ -73,6 +75,11 @@ public final class PeerHub implements PeerTransport {
     @Override
     public void start(PeerHandler engine) {
         transport.start(new Shared(engine));
+    }
+
+    @Override
+    public Agent startAgent(Host host, String name, int inboxCapacity, Runnable afterBatch) {
+        return transport.startAgent(host, name, inboxCapacity, afterBatch);
     }
 
     @Override

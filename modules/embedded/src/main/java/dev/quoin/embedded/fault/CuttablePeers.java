@@ -16,6 +16,8 @@ import java.util.concurrent.ConcurrentHashMap;
 /**
  * A peer transport that simulates partitions. Connections stay open but carry nothing, as if a router dropped the
  * packets. To partition two members from each other, cut the link in each member's transport.
+ *
+ * <p>This class keeps the default {@link #startAgent}, so that pausing the member's host also pauses its engine.
  */
 final class CuttablePeers implements PeerTransport {
     private final PeerTransport transport;

@@ -8,7 +8,8 @@ import org.junit.jupiter.api.BeforeEach;
  * The conformance kit for peer transports. Extend it and supply the provider under test. The tests are in the
  * implemented interfaces, grouped by topic; {@code docs/spi/transports.md} specifies the rules.
  */
-public abstract class PeerTransportConformance implements PeerMessageCases, PeerSnapshotCases, PeerQuestionCases {
+public abstract class PeerTransportConformance
+        implements PeerMessageCases, PeerSnapshotCases, PeerQuestionCases, PeerAgentCases {
     private PeerHarness harness;
 
     /** Constructor for subclasses. */

@@ -1,6 +1,7 @@
 package dev.quoin.consensus.raft.runtime;
 
 import dev.quoin.api.consensus.ConsensusContext;
+import dev.quoin.api.consensus.Membership;
 import dev.quoin.api.host.Agent;
 import dev.quoin.api.host.Host;
 import dev.quoin.api.host.Meters;
@@ -137,7 +138,10 @@ final class RaftThreads {
         this.stage = new SnapshotStage(context.stateMachine(), spool);
         this.ownId = context.identity().memberId();
         this.heartbeats = new HeartbeatMeter(host, tickNanos());
-        raft = host.startAgent("raft", RAFT_INBOX, this::endRound);
+        // Without peers, the transport's thread saves no hand-off, and a thread of the host collects larger batches.
+        raft = startsAlone(context)
+                ? host.startAgent("raft", RAFT_INBOX, this::endRound)
+                : context.peers().startAgent(host, "raft", RAFT_INBOX, this::endRound);
         write = host.startAgent("raft-log", WORK_INBOX, this::endWrite);
         apply = host.startAgent("raft-apply", WORK_INBOX, this::endApply);
         read = host.startAgent("raft-read", EntryLoader.MAX_READS, () -> {});
@@ -198,6 +202,13 @@ final class RaftThreads {
                 this::dropped);
         reads = new BoundedInbox<>(
                 MAX_READS, raft, read -> withDriver(d -> d.read(read), () -> stopped(read)), RaftThreads::stopped);
+    }
+
+    /** Returns true if the cluster has no other member. A joining member knows no members yet, but is not alone. */
+    private static boolean startsAlone(ConsensusContext context) {
+        Membership stored = context.stateMachine().membership();
+        int members = stored.voters().size() + stored.learners().size();
+        return (members > 0 ? members : context.bootstrap().initialMembers().size()) == 1;
     }
 
     /** Starts participating in the cluster. */

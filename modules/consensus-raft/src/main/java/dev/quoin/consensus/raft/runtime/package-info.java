@@ -3,7 +3,8 @@
  *
  * <ul>
  *   <li><b>raft</b> ({@code RaftDriver}) owns the algorithm. It drains all queued input (proposals, peer messages,
- *       reports from the other threads, reads) into one round and dispatches the resulting work.
+ *       reports from the other threads, reads) into one round and dispatches the resulting work. It never blocks, and
+ *       runs on the peer transport's thread if the transport offers that and the member starts with peers.
  *   <li><b>raft-log</b> ({@code LogWriter}) owns the log. It writes all queued requests, syncs once, and only then
  *       responds.
  *   <li><b>raft-apply</b> ({@code EntryFeeder}) owns the state machine. It applies all queued entries as one batch.

@@ -1,6 +1,8 @@
 package dev.quoin.transport.grpc.peer;
 
 import dev.quoin.api.auth.Authenticator;
+import dev.quoin.api.host.Agent;
+import dev.quoin.api.host.Host;
 import dev.quoin.api.peer.ClusterException.Reason;
 import dev.quoin.api.peer.Completion;
 import dev.quoin.api.peer.PeerHandler;
@@ -32,7 +34,6 @@ import dev.quoin.transport.grpc.peer.stream.PeerMetrics;
 import dev.quoin.transport.grpc.peer.stream.PeerSettings;
 import dev.quoin.transport.grpc.peer.stream.SnapshotIntake;
 import io.netty.channel.EventLoop;
-import io.netty.util.concurrent.EventExecutor;
 import java.net.URI;
 import java.nio.channels.ReadableByteChannel;
 import java.time.Duration;
@@ -40,6 +41,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.SynchronousQueue;
 import java.util.concurrent.ThreadPoolExecutor;
@@ -48,11 +50,11 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The peer transport of a member. It uses two event loops: one for urgent messages and peer RPCs, and one for bulk
- * messages and snapshots.
+ * The peer transport of a member. One event loop serves all peer connections and runs the engine's agent, so a message
+ * passes between no threads. Each lane has its own connection, and the loop reads or writes a bounded amount of each
+ * connection at a time, so bulk messages and snapshots do not hold up urgent messages.
  */
 public final class GrpcPeerTransport implements PeerTransport, SharesPort {
-    private static final int LOOPS = 2;
     private static final int BACKLOG = 1024;
     /**
      * The pause between batches of accepted connections while the peer listener is at its connection limit. During a
@@ -70,8 +72,8 @@ public final class GrpcPeerTransport implements PeerTransport, SharesPort {
     private final PeerTransportContext context;
     private final PeerSettings settings;
     private final EventLoops loops;
-    private final EventLoop urgent;
-    private final EventLoop bulk;
+    private final EventLoop loop;
+    private final List<Agent> agents = new CopyOnWriteArrayList<>();
     private final TlsContexts tls;
     private final Dialler dialler;
     private final PeerRpcs rpcs;
@@ -96,21 +98,16 @@ public final class GrpcPeerTransport implements PeerTransport, SharesPort {
     public GrpcPeerTransport(PeerTransportContext context, PeerSettings settings) {
         this.context = context;
         this.settings = settings;
-        loops = new EventLoops("peer", LOOPS, true);
-        List<EventLoop> both = new ArrayList<>();
-        for (EventExecutor loop : loops.group()) {
-            both.add((EventLoop) loop);
-        }
-        urgent = both.getFirst();
-        bulk = both.getLast();
+        loops = new EventLoops("peer", 1, true);
+        loop = loops.group().next();
         tls = new TlsContexts(context.authenticator(), Authenticator.Listener.PEER, true);
         dialler = new Dialler(loops, tls, settings);
-        rpcs = new PeerRpcs(dialler, context.identity(), settings, context.maxMessageBytes(), urgent);
+        rpcs = new PeerRpcs(dialler, context.identity(), settings, context.maxMessageBytes(), loop);
         etcdClient = new EtcdClient(
                 dialler,
                 context.identity(),
                 context.advertiseUrls(),
-                urgent,
+                loop,
                 context.maxMessageBytes(),
                 settings.callTimeout().toNanos());
         gate = new PeerGate(context.identity());
@@ -148,6 +145,13 @@ public final class GrpcPeerTransport implements PeerTransport, SharesPort {
         PeerProtocol members = new PeerProtocol(settings, opened, alert -> tls.explain(alert, context.advertiseUrls()));
         listener = listen(members, new EtcdProtocol(forEtcds));
         wanted.forEach(this::begin);
+    }
+
+    @Override
+    public Agent startAgent(Host host, String name, int inboxCapacity, Runnable afterBatch) {
+        Agent agent = new LoopAgent(loop, host, name, inboxCapacity, afterBatch);
+        agents.add(agent);
+        return agent;
     }
 
     private EtcdReception.Members etcdMembers() {
@@ -206,8 +210,8 @@ public final class GrpcPeerTransport implements PeerTransport, SharesPort {
         LinkContext started = shared;
         if (started != null) {
             peers.computeIfAbsent(memberId, id -> {
-                EtcdPeer etcd = new EtcdPeer(started, id, urls, etcdClient, urgent, bulk, () -> anyEtcd = true);
-                RemotePeer peer = new RemotePeer(started, id, urls, lane -> lane == Lane.URGENT ? urgent : bulk, etcd);
+                EtcdPeer etcd = new EtcdPeer(started, id, urls, etcdClient, loop, () -> anyEtcd = true);
+                RemotePeer peer = new RemotePeer(started, id, urls, loop, etcd);
                 etcd.measure(peer.metrics());
                 etcds.put(id, etcd);
                 peer.start();
@@ -291,7 +295,7 @@ public final class GrpcPeerTransport implements PeerTransport, SharesPort {
             SnapshotSender.refuse(source, done, Reason.IO, Long.toHexString(memberId) + " is not a member");
             return;
         }
-        execute(new SnapshotSender(started, peer, bulk, message, source, done), source, done);
+        execute(new SnapshotSender(started, peer, loop, message, source, done), source, done);
     }
 
     private void execute(Runnable sender, ReadableByteChannel source, Completion<Void> done) {
@@ -312,7 +316,7 @@ public final class GrpcPeerTransport implements PeerTransport, SharesPort {
         } else if (etcd == null || started == null || !etcd.isInUse()) {
             SnapshotSender.refuse(source, done, Reason.IO, Long.toHexString(memberId) + " does not run etcd");
         } else {
-            execute(new EtcdSnapshotSender(started, etcd, bulk, message, source, done), source, done);
+            execute(new EtcdSnapshotSender(started, etcd, loop, message, source, done), source, done);
         }
     }
 
@@ -342,6 +346,7 @@ public final class GrpcPeerTransport implements PeerTransport, SharesPort {
             }
             intake.close();
         }
+        agents.forEach(Agent::close);
         snapshots.shutdownNow();
         dialler.close();
         loops.close();

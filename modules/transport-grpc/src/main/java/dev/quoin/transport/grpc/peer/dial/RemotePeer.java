@@ -11,7 +11,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -39,8 +38,7 @@ public final class RemotePeer {
      *
      * @param other the alternative protocol by which the member may be reached
      */
-    public RemotePeer(
-            LinkContext shared, long id, List<URI> urls, Function<Lane, EventLoop> loops, AlternativeProtocol other) {
+    public RemotePeer(LinkContext shared, long id, List<URI> urls, EventLoop loop, AlternativeProtocol other) {
         this.shared = shared;
         this.id = id;
         this.other = other;
@@ -48,7 +46,7 @@ public final class RemotePeer {
         this.metrics =
                 shared.metrics().outbound(id, () -> !closed, () -> activeNanos() >= 0 || other.activeNanos() >= 0);
         for (Lane lane : Lane.values()) {
-            links.put(lane, new PeerLink(shared, this, lane, loops.apply(lane), this.urls));
+            links.put(lane, new PeerLink(shared, this, lane, loop, this.urls));
         }
     }
 

@@ -62,28 +62,19 @@ public final class EtcdPeer implements AlternativeProtocol, Outlet.Owner, Inlet.
     /**
      * Creates the state for a member whose protocol is not known yet.
      *
-     * @param urgent the event loop for messages
-     * @param bulk the event loop for entries
      * @param found runs when the member is recognized as etcd, before {@link #isInUse} returns true
      */
-    public EtcdPeer(
-            LinkContext shared,
-            long id,
-            List<URI> urls,
-            EtcdClient client,
-            EventLoop urgent,
-            EventLoop bulk,
-            Runnable found) {
+    public EtcdPeer(LinkContext shared, long id, List<URI> urls, EtcdClient client, EventLoop loop, Runnable found) {
         this.found = found;
         this.shared = shared;
         this.id = id;
         this.urls = List.copyOf(urls);
         this.client = client;
-        this.loop = urgent;
+        this.loop = loop;
         this.messages = new Outlet(false, shared.settings(), this);
         this.appends = new Outlet(true, shared.settings(), this);
-        this.messagesIn = new Inlet(shared, false, id, urgent, this);
-        this.appendsIn = new Inlet(shared, true, id, bulk, this);
+        this.messagesIn = new Inlet(shared, false, id, loop, this);
+        this.appendsIn = new Inlet(shared, true, id, loop, this);
     }
 
     /** Sets the metrics that count outbound traffic. */
