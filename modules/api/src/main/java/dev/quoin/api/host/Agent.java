@@ -3,8 +3,8 @@ package dev.quoin.api.host;
 import java.util.function.BooleanSupplier;
 
 /**
- * One thread with a name, an owner and a bounded inbox. It runs tasks one at a time, in the order in which they were
- * accepted; timers run between tasks.
+ * A thread, or a share of an event loop, with a name, an owner and a bounded inbox. It runs tasks one at a time, in the
+ * order in which they were accepted; timers run between tasks.
  *
  * <p>Thread: any thread may call any method.
  *
@@ -28,6 +28,7 @@ public interface Agent extends AutoCloseable {
     /**
      * Submits a task, but wakes the agent only if the task is urgent. A task that is not urgent keeps its place in the
      * queue, and runs when something else wakes the agent. Use this method for agents that a timer will wake anyway.
+     * This is a hint: a host may wake the agent for every task.
      *
      * @param urgent returns true if the task is urgent, and must not block. It is evaluated on the caller's thread
      *     after the task is enqueued. If it were evaluated first, the agent could go to sleep before the task is
@@ -45,7 +46,7 @@ public interface Agent extends AutoCloseable {
      * another thread, and the calling agent's timers may fire a few milliseconds late.
      *
      * <p>The calling agent must never block, because the task might not start until the calling agent's batch ends.
-     * Neither agent may depend on which thread runs it.
+     * Neither agent may depend on which thread runs it. Quoin's own hosts treat this method as {@link #offer}.
      *
      * @return as for {@link #offer}
      */

@@ -1,7 +1,6 @@
 package dev.quoin.embedded.fault;
 
 import dev.quoin.api.host.Agent;
-import java.util.function.BooleanSupplier;
 
 /** An agent that runs no tasks while its gate is shut. It still accepts tasks until its inbox is full. */
 record GatedAgent(Agent agent, Gate gate) implements Agent {
@@ -13,16 +12,6 @@ record GatedAgent(Agent agent, Gate gate) implements Agent {
     @Override
     public boolean offer(Runnable task) {
         return agent.offer(gated(task));
-    }
-
-    @Override
-    public boolean offerLazily(Runnable task, BooleanSupplier urgent) {
-        return agent.offerLazily(gated(task), urgent);
-    }
-
-    @Override
-    public boolean offerNext(Runnable task) {
-        return agent.offerNext(gated(task));
     }
 
     @Override

@@ -2,7 +2,7 @@ package dev.quoin.server.host;
 
 import org.jctools.queues.MpscArrayQueue;
 
-/** An agent's task queue. Any thread may offer tasks; one thread at a time runs them. */
+/** An agent's task queue. Any thread may offer tasks; the agent's thread runs them. */
 final class Inbox {
     @SuppressWarnings("UnnecessaryLambda") // Compared by identity, so it must be a single instance.
     private static final Runnable NOTHING = () -> {};
@@ -22,10 +22,6 @@ final class Inbox {
 
     boolean isEmpty() {
         return tasks.isEmpty();
-    }
-
-    boolean isHalfFull() {
-        return tasks.size() > capacity / 2;
     }
 
     /** Runs at most {@code capacity} tasks, so that timers and the end-of-batch callback are never starved. */

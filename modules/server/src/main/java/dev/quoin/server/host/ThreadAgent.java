@@ -1,52 +1,53 @@
 package dev.quoin.server.host;
 
 import dev.quoin.api.host.Agent;
-import java.util.concurrent.locks.ReentrantLock;
-import java.util.function.BooleanSupplier;
+import dev.quoin.api.host.Clock;
+import java.util.concurrent.locks.LockSupport;
 
 /**
- * An agent with a dedicated platform thread. While the thread is awake, submitting a task costs one compare-and-set and
- * a few reads. A batch may also run on another agent's thread; see {@link InlineExecution}.
+ * An agent with a dedicated platform thread, which parks only when it has no work. While the thread is awake,
+ * submitting a task costs one compare-and-set and a few reads.
+ *
+ * <p>The thread yields before parking and after waking. If CPU is scarce, other threads submit more tasks during the
+ * yield, which makes the next batch larger. If CPU is plentiful, the yield costs only about 1 microsecond.
  */
 final class ThreadAgent implements Agent {
-    final Inbox inbox;
-    final Timers timers = new Timers();
-    final AgentThread thread;
-
-    /**
-     * Held during a batch, so that batches never overlap. It is contended only when a batch runs on another agent's
-     * thread; see {@link InlineExecution}.
-     */
-    final ReentrantLock running = new ReentrantLock();
-
-    /**
-     * The thread to wake when this agent gets work. This is normally the agent's own thread. While the agent's own
-     * thread runs another agent's batch, this field holds the other agent's thread.
-     */
-    volatile AgentThread serving;
-
-    volatile boolean closing;
-
     private final ThreadHost host;
-    private final String name;
+    private final Clock clock;
+    private final Inbox inbox;
+    private final Timers timers = new Timers();
     private final Runnable afterBatch;
-    private volatile boolean failed;
+    private final YieldStrategy yielding;
+    private final Thread thread;
+    private volatile boolean closing;
+
+    /**
+     * True while the thread is parked or about to park. The thread sets this flag before it checks the inbox for the
+     * last time. A producer that adds a task after that check therefore sees the flag and unparks the thread, so no
+     * wakeup is lost.
+     */
+    private volatile boolean asleep;
 
     ThreadAgent(ThreadHost host, String name, int capacity, Runnable afterBatch) {
         if (capacity < 1) {
             throw new IllegalArgumentException("inbox of " + name + " must hold at least one task: " + capacity);
         }
         this.host = host;
-        this.name = name;
+        this.clock = host.clock();
         this.inbox = new Inbox(capacity);
         this.afterBatch = afterBatch;
-        this.thread = new AgentThread(this, name, host.clock(), Tuning.of(host.knobs()));
-        this.serving = thread;
+        this.yielding = new YieldStrategy(clock, Tuning.of(host.knobs()));
+        this.thread = new Thread(this::run, name);
+        thread.setDaemon(true);
+    }
+
+    void start() {
+        thread.start();
     }
 
     @Override
     public String name() {
-        return name;
+        return thread.getName();
     }
 
     @Override
@@ -59,97 +60,78 @@ final class ThreadAgent implements Agent {
     }
 
     @Override
-    public boolean offerLazily(Runnable task, BooleanSupplier urgent) {
-        if (closing || !inbox.offer(task)) {
-            return false;
-        }
-        // Also wake the thread if the inbox is half full. If the inbox filled up while the thread slept, later offers
-        // would be rejected.
-        if (urgent.getAsBoolean() || inbox.isHalfFull()) {
-            wake();
-        }
-        return true;
-    }
-
-    @Override
-    public boolean offerNext(Runnable task) {
-        if (closing || !inbox.offer(task)) {
-            return false;
-        }
-        if (!(Thread.currentThread() instanceof AgentThread caller && caller.visits.plan(this))) {
-            wake();
-        }
-        return true;
-    }
-
-    @Override
     public Timer schedule(long delayNanos, Runnable task) {
-        Timer timer = timers.add(host.clock().nanoTime() + Math.max(0, delayNanos), task);
+        Timer timer = timers.add(clock.nanoTime() + Math.max(0, delayNanos), task);
         wake();
         return timer;
     }
 
     @Override
     public boolean isCurrent() {
-        return running.isHeldByCurrentThread();
+        return Thread.currentThread() == thread;
     }
 
     @Override
     public void close() {
         closing = true;
-        thread.wake();
-        if (!isCurrent() && Thread.currentThread() != thread) {
-            thread.awaitEnd();
+        wake();
+        boolean interrupted = false;
+        while (!isCurrent() && thread.isAlive()) {
+            try {
+                thread.join();
+            } catch (InterruptedException e) {
+                interrupted = true;
+            }
+        }
+        if (interrupted) {
+            Thread.currentThread().interrupt();
         }
     }
 
     /**
-     * Wakes the thread that serves this agent. Does nothing if called on the agent's own thread, because that thread
-     * always checks for work before it parks, even after running another agent's batch.
+     * Unparks the thread if it is asleep. It clears the flag first, so that later offers skip the cost of unparking.
+     * Concurrent offers may both unpark the thread, which is harmless.
      */
-    void wake() {
-        if (Thread.currentThread() != thread) {
-            serving.wake();
+    private void wake() {
+        if (asleep) {
+            asleep = false;
+            LockSupport.unpark(thread);
         }
     }
 
-    /** Runs due timers and queued tasks, and returns true if there were any. The caller holds {@link #running}. */
-    boolean batch() {
-        if (failed) {
-            return false;
-        }
+    private void run() {
         try {
-            boolean worked = timers.runDue(host.clock());
-            worked |= inbox.drain();
-            if (worked) {
-                afterBatch.run();
+            while (!closing) {
+                boolean worked = timers.runDue(clock);
+                worked |= inbox.drain();
+                if (worked) {
+                    afterBatch.run();
+                } else {
+                    yielding.maybeYield();
+                    park();
+                }
             }
-            return worked;
+            inbox.seal(afterBatch);
         } catch (Throwable failure) {
-            fail(failure);
-            return false;
+            closing = true;
+            host.fatal("a task of thread " + name() + " failed: " + failure, failure);
         }
     }
 
-    /**
-     * Runs the remaining tasks at shutdown. It acquires {@link #running} and never releases it, so that no other thread
-     * can run a batch afterward.
-     */
-    void end() {
-        running.lock();
-        try {
-            if (!failed) {
-                inbox.seal(afterBatch);
-            }
-        } catch (Throwable failure) {
-            fail(failure);
+    private void park() {
+        asleep = true;
+        // From here on, any producer sees the flag and unparks this thread. If that happens before the park below, the
+        // park returns immediately.
+        long nanos = timers.nanosToNext(clock);
+        if (inbox.isEmpty() && !closing && nanos > 0) {
+            LockSupport.parkNanos(this, nanos);
+            // From here on, producers need not wake this thread.
+            asleep = false;
+            yielding.maybeYield();
         }
-    }
-
-    private void fail(Throwable failure) {
-        failed = true;
-        closing = true;
-        thread.wake();
-        host.fatal("a task of thread " + name + " failed: " + failure, failure);
+        asleep = false;
+        // Clear the interrupt status. An interrupt has no meaning here, but it would keep this thread from parking, and
+        // it would close any file channel that this thread uses.
+        Thread.interrupted();
     }
 }

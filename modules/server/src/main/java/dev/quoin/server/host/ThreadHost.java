@@ -108,7 +108,7 @@ public final class ThreadHost implements Host {
     @Override
     public Agent startAgent(String name, int inboxCapacity, Runnable afterBatch) {
         ThreadAgent agent = new ThreadAgent(this, name, inboxCapacity, afterBatch);
-        agent.thread.start();
+        agent.start();
         return agent;
     }
 

@@ -70,10 +70,6 @@ final class Timers {
         return ran;
     }
 
-    boolean isEmpty() {
-        return !any;
-    }
-
     /** Returns the time until the next timer is due. */
     long nanosToNext(Clock clock) {
         return any ? nextDue - clock.nanoTime() : NEVER_NANOS;

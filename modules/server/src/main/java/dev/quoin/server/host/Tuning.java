@@ -8,18 +8,14 @@ import dev.quoin.api.host.Knobs;
  *
  * @param yieldMicros the duration above which a yield counts as slow. As long as yields are not slow, threads yield
  *     before and after parking. Yielding enlarges batches under load, but adds system calls if there is only one client
- * @param visitMillis the interval between handoffs below which inline execution is used. With inline execution, a
- *     thread runs another agent's batch instead of waking that agent. This saves wakeups with few clients, but a batch
- *     that blocks can delay a timer by up to this interval
  * @param preloadLibraries whether to load libraries on two extra threads while the configuration is read, to speed up
  *     startup
  * @param trimMemory whether an idle node returns memory to the system, at the cost of one full GC pause
  */
-public record Tuning(int yieldMicros, int visitMillis, boolean preloadLibraries, boolean trimMemory) {
+public record Tuning(int yieldMicros, boolean preloadLibraries, boolean trimMemory) {
     public static Tuning of(Knobs knobs) {
         return new Tuning(
                 knobs.number("server.yield-micros", 1000),
-                knobs.number("server.visit-millis", 25),
                 knobs.isOn("server.preload-libraries"),
                 knobs.isOn("server.trim-memory"));
     }

@@ -106,11 +106,6 @@ final class PublishedStatus {
         return alone && publishedConfig.learners().isEmpty();
     }
 
-    /** Returns true if applying more entries would end an overload or let reads skip the read index round. */
-    boolean waitsForEntries() {
-        return overloaded || (alone && !readSafe);
-    }
-
     /**
      * Returns true if a read of the local applied state is linearizable without a read index round. Such a read is
      * linearizable if no member can have acknowledged a write before this member applied it.

@@ -307,20 +307,6 @@ final class RaftDriver {
         reads.applied(applied);
     }
 
-    /**
-     * Returns true if progress depends on a report from the log or apply thread. For example, this member may be
-     * waiting for its own vote or acknowledgement, committed entries may not be durable locally yet, or reads may be
-     * waiting for entries to be applied. An idle follower needs no report.
-     */
-    boolean waitsForReports() {
-        boolean votes = node.role() != Role.FOLLOWER && work.isWriting();
-        return votes
-                || admission.hasWaiting()
-                || node.lead() == 0
-                || node.committed() > Math.max(deliveredIndex, applied)
-                || (applied < node.committed() && (reads.waitForEntries() || published.waitsForEntries()));
-    }
-
     /** Returns the highest index that is applied locally and, on a leader, replicated to all members. */
     long settledIndex() {
         return node.role() == Role.LEADER ? Math.min(applied, node.minMatch()) : applied;

@@ -18,7 +18,6 @@ import dev.quoin.consensus.raft.algorithm.message.InstallSnapshot;
 import dev.quoin.consensus.raft.algorithm.message.Message;
 import dev.quoin.consensus.raft.algorithm.message.PeerMessage;
 import dev.quoin.consensus.raft.algorithm.message.Propose;
-import dev.quoin.consensus.raft.algorithm.message.StorageAppended;
 import dev.quoin.consensus.raft.runtime.log.EntryLoader;
 import dev.quoin.consensus.raft.runtime.log.LogWriter;
 import dev.quoin.consensus.raft.runtime.log.RaftStorage;
@@ -111,12 +110,6 @@ final class RaftThreads {
     private Agent.@Nullable Timer commitFlushTimer;
     private volatile boolean started;
     private volatile boolean stopping;
-
-    /**
-     * True if a report from the log or apply thread must wake the raft thread. If false, reports wait until other input
-     * wakes the thread.
-     */
-    private volatile boolean reportsAwaited = true;
 
     /** An infrequent request to the raft thread. */
     private record Request(Consumer<RaftDriver> task, Runnable onStopped) {}
@@ -289,18 +282,12 @@ final class RaftThreads {
         return requests.offer(new Request(task, onStopped));
     }
 
-    /** Queues a task for the raft thread and wakes that thread. The task is never dropped while the member runs. */
-    void toDriver(Consumer<RaftDriver> task) {
-        report(task, true);
-    }
-
     /**
      * Queues a task for the raft thread. That thread's inbox is large enough for all reports that can be in flight, so
      * an overflow is a fatal error.
      */
-    private void report(Consumer<RaftDriver> task, boolean urgent) {
-        boolean taken = raft.offerLazily(() -> withDriver(task, () -> {}), () -> urgent || reportsAwaited);
-        if (!taken && !stopping) {
+    void toDriver(Consumer<RaftDriver> task) {
+        if (!raft.offer(() -> withDriver(task, () -> {})) && !stopping) {
             host.fatal(
                     "the inbox of the raft thread is full",
                     new IllegalStateException("received more reports than requests were dispatched"));
@@ -419,16 +406,12 @@ final class RaftThreads {
     }
 
     private void written(int count, List<Message> responses) {
-        boolean installs = false;
-        for (int i = 0; i < responses.size(); i++) {
-            installs |= responses.get(i) instanceof StorageAppended appended && appended.snapshot() != null;
-        }
-        report(d -> d.written(count, responses), installs);
+        toDriver(d -> d.written(count, responses));
     }
 
     private void applied(ApplyReport report) {
         published.applied(report.lastIndex(), !report.changes().isEmpty());
-        report(d -> d.applied(report), !report.changes().isEmpty());
+        toDriver(d -> d.applied(report));
     }
 
     private void endRound() {
@@ -439,7 +422,6 @@ final class RaftThreads {
             if (tuning.uncacheSettled()) {
                 log.uncache(running.settledIndex());
             }
-            reportsAwaited = !tuning.lazyReports() || running.waitsForReports();
             scheduleCommitFlush(running.hasDeferredCommit());
         }
     }

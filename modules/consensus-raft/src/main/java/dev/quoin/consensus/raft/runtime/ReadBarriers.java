@@ -117,11 +117,6 @@ final class ReadBarriers {
         return Long.compareUnsigned(id - inFlight.firstId, nextId - inFlight.firstId) < 0;
     }
 
-    /** Returns true if reads wait for entries to be applied. */
-    boolean waitForEntries() {
-        return !confirmed.isEmpty();
-    }
-
     /** Completes the reads whose index has been applied. */
     void applied(long index) {
         while (!confirmed.isEmpty() && confirmed.peek().index <= index) {

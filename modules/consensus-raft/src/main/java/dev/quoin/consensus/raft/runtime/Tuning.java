@@ -13,8 +13,6 @@ import dev.quoin.api.host.Knobs;
  * @param commitDelayMicros how long the leader may delay a commit index so that it can be sent with the next entries.
  *     The leader delays the index only if no request waits for it. Saves messages but delays watches on followers by up
  *     to this time
- * @param lazyReports lets a report from the log or apply thread wake the raft thread only if the raft thread is waiting
- *     for a report. Saves wakeups, but the status may be one tick old
  * @param slowTicksAlone reduces ticks to one per election timeout if the leader has no followers. Lowers idle cost, but
  *     timeouts may fire up to one election timeout late
  * @param uncacheSettled evicts entries from the cache once they are applied and fully replicated. Reduces GC copying
@@ -24,7 +22,6 @@ record Tuning(
         int writeWindowBytes,
         boolean spareMessages,
         int commitDelayMicros,
-        boolean lazyReports,
         boolean slowTicksAlone,
         boolean uncacheSettled) {
     /** Reads the settings from the knobs. */
@@ -33,7 +30,6 @@ record Tuning(
                 knobs.number("raft.write-window-bytes", options.writeWindowBytes()),
                 knobs.isOn("raft.spare-messages"),
                 knobs.number("raft.commit-delay-micros", 2000),
-                knobs.isOn("raft.lazy-reports"),
                 knobs.isOn("raft.rest-alone"),
                 knobs.isOn("raft.uncache-settled"));
     }

@@ -19,7 +19,7 @@ public final class OverflowQueue {
     }
 
     public void add(Runnable work) {
-        if (held || !waiting.isEmpty() || !agent.offerNext(work)) {
+        if (held || !waiting.isEmpty() || !agent.offer(work)) {
             waiting.add(work);
         }
     }
@@ -31,7 +31,7 @@ public final class OverflowQueue {
 
     /** Retries the buffered work. Must be called whenever the agent reports progress. */
     public void resume() {
-        while (!held && !waiting.isEmpty() && agent.offerNext(waiting.peek())) {
+        while (!held && !waiting.isEmpty() && agent.offer(waiting.peek())) {
             waiting.remove();
         }
     }
