@@ -7,7 +7,11 @@ import java.nio.channels.FileChannel;
 
 /** A file backed by a channel. */
 final class ChannelFile implements DiskFile {
-    private static final int ZEROS = 1 << 18;
+    /**
+     * The zeros for one write. Linux sizes a page cache folio by the write that creates it, and each later write
+     * dirties its whole folio. Large writes of zeros would therefore multiply the kernel's work for every small append.
+     */
+    private static final ByteBuffer ZEROS = ByteBuffer.allocateDirect(16 << 10).asReadOnlyBuffer();
 
     private final FileChannel channel;
     private final boolean durable;
@@ -53,7 +57,7 @@ final class ChannelFile implements DiskFile {
         if (size < at) {
             channel.truncate(size);
         }
-        ByteBuffer zeros = ByteBuffer.allocateDirect(Math.clamp(size - at, 0, ZEROS));
+        ByteBuffer zeros = ZEROS.duplicate();
         while (at < size) {
             zeros.clear().limit((int) Math.min(zeros.capacity(), size - at));
             int length = zeros.remaining();
