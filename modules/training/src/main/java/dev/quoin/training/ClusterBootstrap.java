@@ -9,21 +9,24 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Bootstraps a new cluster. Only one member's JVM is recorded for the AOT cache; that member comes first in the
  * returned list.
  *
  * @param flags the flags that select plugins
+ * @param tls the certificate for the peer connections and a second client port, or null to use no TLS
  */
-record ClusterBootstrap(Workspace work, List<String> flags) {
+record ClusterBootstrap(
+        Workspace work, List<String> flags, @Nullable Tls tls) {
     private static final int ATTEMPTS = 3;
 
     /** The unrecorded members run for only seconds, so compiling with C1 alone is cheapest. */
     private static final Map<String, String> UNRECORDED = Map.of("QUOIN_JAVA_OPTS", "-XX:TieredStopAtLevel=1");
 
     List<Member> one() throws IOException {
-        return List.of(Member.whenServing(start(List.of("--listen-peer-urls=" + Member.url(0)), recorded())));
+        return List.of(Member.whenServing(start(List.of("--listen-peer-urls=" + peerUrl(0)), recorded()), tls));
     }
 
     /** Starts a three-member cluster, or a single member if the plugins cannot form one. */
@@ -54,7 +57,8 @@ record ClusterBootstrap(Workspace work, List<String> flags) {
         Child recorded = start(founder(0, ports, token), recorded());
         recorded.await("listen for peers", () -> listens(ports.get(0)));
         Child late = start(founder(2, ports, token), UNRECORDED);
-        return List.of(Member.whenServing(recorded), Member.whenServing(early), Member.whenServing(late));
+        return List.of(
+                Member.whenServing(recorded, tls), Member.whenServing(early, tls), Member.whenServing(late, tls));
     }
 
     private static boolean listens(int port) {
@@ -65,14 +69,18 @@ record ClusterBootstrap(Workspace work, List<String> flags) {
         }
     }
 
-    private static List<String> founder(int index, List<Integer> ports, String token) {
-        String url = Member.url(ports.get(index));
+    private String peerUrl(int port) {
+        return tls == null ? Member.url(port) : Member.tlsUrl(port);
+    }
+
+    private List<String> founder(int index, List<Integer> ports, String token) {
+        String url = peerUrl(ports.get(index));
         return List.of(
                 "--name=m" + index,
                 "--listen-peer-urls=" + url,
                 "--initial-advertise-peer-urls=" + url,
                 "--initial-cluster=m0=%s,m1=%s,m2=%s"
-                        .formatted(ports.stream().map(Member::url).toArray()),
+                        .formatted(ports.stream().map(this::peerUrl).toArray()),
                 "--initial-cluster-token=" + token,
                 // Favor the recorded member in the election, because only the first leader runs the code that sets the
                 // cluster version.
@@ -96,9 +104,14 @@ record ClusterBootstrap(Workspace work, List<String> flags) {
     private Child start(List<String> own, Map<String, String> variables) throws IOException {
         List<String> arguments = new ArrayList<>(flags);
         arguments.addAll(own);
+        String clientUrls = Member.url(0);
+        if (tls != null) {
+            arguments.addAll(tls.flags());
+            clientUrls += "," + Member.tlsUrl(0);
+        }
         arguments.addAll(List.of(
                 "--data-dir=" + work.newFolder(),
-                "--listen-client-urls=" + Member.url(0),
+                "--listen-client-urls=" + clientUrls,
                 "--advertise-client-urls=" + Member.url(0),
                 "--log-level=info"));
         return work.start("quoin", arguments, variables);

@@ -49,19 +49,23 @@ final class GrpcClient implements AutoCloseable {
 
     GrpcClient(Member member) throws IOException {
         this.member = member;
+        Tls tls = member.tls();
         ChannelFuture connecting = new Bootstrap()
                 .group(LOOP)
                 .channel(NioSocketChannel.class)
                 .handler(new ChannelInitializer<>() {
                     @Override
                     protected void initChannel(Channel channel) {
+                        if (tls != null) {
+                            channel.pipeline().addLast(tls.handler(channel, member.tlsPort()));
+                        }
                         channel.pipeline()
                                 .addLast(Http2FrameCodecBuilder.forClient().build())
                                 .addLast(new Http2MultiplexHandler(new ChannelInboundHandlerAdapter()))
                                 .addLast(new GrpcResponseHandler.CloseOnError());
                     }
                 })
-                .connect(Member.HOST, member.port());
+                .connect(Member.HOST, tls == null ? member.port() : member.tlsPort());
         await(connecting);
         connection = connecting.channel();
     }
@@ -82,7 +86,7 @@ final class GrpcClient implements AutoCloseable {
         GrpcResponseHandler response = new GrpcResponseHandler(unary);
         Http2Headers headers = new DefaultHttp2Headers()
                 .method("POST")
-                .scheme("http")
+                .scheme(member.tls() == null ? "http" : "https")
                 .path(method.path())
                 .authority(Member.HOST)
                 .add("content-type", "application/grpc")

@@ -19,6 +19,12 @@ final class GrpcRequests {
 
     private static final PutRequest PUT =
             PutRequest.newBuilder().setKey(KEY).setValue(KEY).build();
+    /** A put of a Kubernetes object's size, which needs several frames and TLS records. */
+    private static final PutRequest LARGE_PUT = PutRequest.newBuilder()
+            .setKey(ByteString.copyFromUtf8("b"))
+            .setValue(ByteString.copyFrom(new byte[20_000]))
+            .build();
+
     private static final RangeRequest GET =
             RangeRequest.newBuilder().setKey(KEY).build();
     private static final RangeRequest LIST = GET.toBuilder()
@@ -51,6 +57,7 @@ final class GrpcRequests {
     static void ask(Member member, int rounds) throws IOException {
         try (GrpcClient client = new GrpcClient(member)) {
             for (int round = 0; round < rounds; round++) {
+                client.call(EtcdMethods.KV_PUT, LARGE_PUT);
                 client.call(EtcdMethods.KV_PUT, PUT.toBuilder().setPrevKv(true).build());
                 client.call(EtcdMethods.KV_RANGE, LIST);
                 client.call(EtcdMethods.KV_TXN, TXN);

@@ -27,8 +27,9 @@ public final class Main {
         Workspace work = new Workspace(Path.of(System.getProperty("quoin.home", ".")));
         Runtime.getRuntime().addShutdownHook(new Thread(() -> end(work, INTERRUPTED, "")));
         boolean peers = !System.getProperty("quoin.peer-transport", "").equals("none");
+        boolean tls = System.getProperty("quoin.auth", "").contains("tls");
         Future<Boolean> training = Executors.newSingleThreadExecutor().submit(() -> {
-            new Training(work, List.of(flags), System.getProperty("quoin.transport", "")).run(peers);
+            new Training(work, List.of(flags), System.getProperty("quoin.transport", "")).run(peers, tls);
             return true;
         });
         try {

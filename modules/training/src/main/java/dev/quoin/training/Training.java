@@ -22,12 +22,14 @@ record Training(Workspace work, List<String> flags, String transports) {
      */
     private static final Duration QUIET = Duration.ofSeconds(8);
 
-    void run(boolean peers) throws IOException {
-        ClusterBootstrap founding = new ClusterBootstrap(work, flags);
+    void run(boolean peers, boolean withTls) throws IOException {
+        // The training client needs the libraries in plugins/grpc and plugins/tls.
+        boolean speaksGrpc = transports.contains("grpc") && work.has("plugins/grpc");
+        Tls tls = withTls && speaksGrpc && work.has("plugins/tls") ? Tls.create(work.newFolder()) : null;
+        ClusterBootstrap founding = new ClusterBootstrap(work, flags, tls);
         List<Member> members = peers ? founding.three() : founding.one();
         Member recorded = members.getFirst();
-        // The training client needs the HTTP/2 library in plugins/grpc.
-        if (transports.contains("grpc") && work.has("plugins/grpc")) {
+        if (speaksGrpc) {
             askOverGrpc(members);
         }
         if (transports.contains("http")) {
@@ -51,7 +53,8 @@ record Training(Workspace work, List<String> flags, String transports) {
                 work.warn("the AOT cache lacks some classes for clusters", e);
             }
         }
-        GrpcRequests.ask(members.getFirst(), ROUNDS);
+        GrpcRequests.ask(members.getFirst(), ROUNDS / 2);
+        GrpcRequests.ask(members.getFirst().cleartext(), ROUNDS / 2);
     }
 
     private static void askInEachRole(List<Member> members) throws IOException {
