@@ -37,6 +37,19 @@ class StartCacheIT {
     }
 
     @Test
+    void tlsClassesComeFromAotCache() throws Exception {
+        Path log = directory.resolve("node.log");
+        ProcessBuilder start = tree.command(
+                "--data-dir=" + directory.resolve("data"), "--auto-tls", "--listen-metrics-urls=https://127.0.0.1:0");
+        RunningNode.start(loggingClasses(start, log)).close();
+        assertThat(Files.readAllLines(log))
+                .filteredOn(line -> line.contains(" io.netty.handler.ssl.SslContextBuilder "))
+                .singleElement()
+                .asString()
+                .contains("shared objects file");
+    }
+
+    @Test
     void trainingReadsOnlyPluginChoicesFromConfigFile() throws Exception {
         String settings = "backend: 'nosuch'\r\nheartbeat-interval: soon\r\ndata-dir: " + directory.resolve("data");
         Path file = Files.writeString(directory.resolve("quoin.yaml"), settings);
