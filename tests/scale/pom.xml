@@ -19,22 +19,27 @@
     <dependency>
       <groupId>dev.quoin</groupId>
       <artifactId>quoin-tests-harness</artifactId>
-      <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>dev.quoin</groupId>
       <artifactId>quoin-testkit</artifactId>
-      <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>dev.quoin</groupId>
       <artifactId>quoin-protocol</artifactId>
-      <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>com.google.code.gson</groupId>
       <artifactId>gson</artifactId>
-      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>info.picocli</groupId>
+      <artifactId>picocli</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.assertj</groupId>
+      <artifactId>assertj-core</artifactId>
+      <scope>compile</scope>
     </dependency>
     <dependency>
       <groupId>dev.quoin</groupId>
@@ -55,6 +60,29 @@
       <scope>test</scope>
     </dependency>
   </dependencies>
+
+  <build>
+    <plugins>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-dependency-plugin</artifactId>
+        <executions>
+          <execution>
+            <!-- the class path of benchmarks/control-plane -->
+            <id>lib</id>
+            <phase>package</phase>
+            <goals>
+              <goal>copy-dependencies</goal>
+            </goals>
+            <configuration>
+              <outputDirectory>${project.build.directory}/lib</outputDirectory>
+              <includeScope>runtime</includeScope>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+    </plugins>
+  </build>
 
   <properties>
     <maven.install.skip>true</maven.install.skip>

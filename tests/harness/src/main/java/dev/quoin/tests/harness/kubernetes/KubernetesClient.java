@@ -48,6 +48,11 @@ public final class KubernetesClient {
         this.token = token;
     }
 
+    /** Creates a separate connection with the same credentials, which the caller must close. */
+    public KubernetesConnection connection() {
+        return new KubernetesConnection(http.sslContext(), URI.create(url), token);
+    }
+
     public JsonObject get(String path) throws IOException {
         return parse(send("GET", path, JSON, JSON, ""));
     }

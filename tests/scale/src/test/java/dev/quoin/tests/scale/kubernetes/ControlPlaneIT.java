@@ -11,6 +11,7 @@ import dev.quoin.tests.harness.kubernetes.KubernetesClient;
 import dev.quoin.tests.harness.kubernetes.KubernetesControlPlane;
 import dev.quoin.tests.harness.kubernetes.KubernetesPrograms;
 import dev.quoin.tests.scale.Cluster;
+import dev.quoin.tests.scale.Kubeadm;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

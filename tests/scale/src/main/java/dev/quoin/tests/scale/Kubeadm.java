@@ -1,4 +1,4 @@
-package dev.quoin.tests.scale.kubernetes;
+package dev.quoin.tests.scale;
 
 import dev.quoin.testkit.auth.Authority;
 import dev.quoin.tests.harness.ApiClient;
@@ -13,11 +13,11 @@ import java.time.Duration;
 import java.util.List;
 
 /** The certificates and flags that kubeadm gives to the members and to their clients. */
-final class Kubeadm {
+public final class Kubeadm {
     private final Path pki;
     private final SslContext healthCheckClient;
 
-    Kubeadm(Path directory) throws IOException {
+    public Kubeadm(Path directory) throws IOException {
         pki = Files.createDirectories(directory);
         Authority authority = Authority.named("etcd-ca");
         Files.writeString(pki.resolve("ca.crt"), authority.pem());
@@ -34,7 +34,7 @@ final class Kubeadm {
     }
 
     /** Sets the flags of {@code deploy/kubernetes/static-pod.yaml}, other than the member's name and addresses. */
-    void configure(NodeSpec member) {
+    public void configure(NodeSpec member) {
         member.flag("--cert-file", file("server.crt"))
                 .flag("--key-file", file("server.key"))
                 .flag("--trusted-ca-file", file("ca.crt"))
@@ -49,7 +49,7 @@ final class Kubeadm {
                 .flag("--watch-progress-notify-interval", "5s");
     }
 
-    List<String> apiserverFlags() {
+    public List<String> apiserverFlags() {
         return List.of(
                 "--authorization-mode=Node,RBAC",
                 "--etcd-cafile=" + file("ca.crt"),
@@ -57,7 +57,7 @@ final class Kubeadm {
                 "--etcd-keyfile=" + file("apiserver-etcd-client.key"));
     }
 
-    ApiClient connect(Ports member) {
+    public ApiClient connect(Ports member) {
         return new ApiClient(member, Duration.ofSeconds(30), healthCheckClient);
     }
 

@@ -32,6 +32,11 @@ public final class Cluster implements AutoCloseable {
     private final List<Node> members = new ArrayList<>();
     private final Function<Ports, ApiClient> connector;
 
+    /** Launches members of the {@linkplain ServerProgram#underTest server under test} without waiting for them. */
+    public Cluster(Path directory, String scheme, Consumer<NodeSpec> settings, Function<Ports, ApiClient> connector) {
+        this(ServerProgram.underTest(), directory, scheme, settings, connector);
+    }
+
     /**
      * Launches the members without waiting for them.
      *
@@ -39,7 +44,12 @@ public final class Cluster implements AutoCloseable {
      * @param settings sets additional flags
      * @param connector creates the clients that this class uses
      */
-    public Cluster(Path directory, String scheme, Consumer<NodeSpec> settings, Function<Ports, ApiClient> connector) {
+    public Cluster(
+            ServerProgram program,
+            Path directory,
+            String scheme,
+            Consumer<NodeSpec> settings,
+            Function<Ports, ApiClient> connector) {
         this.connector = connector;
         String host = scheme + "://127.0.0.1:";
         List<Ports> ports = IntStream.range(0, SIZE).mapToObj(_ -> Ports.free()).toList();
@@ -48,7 +58,7 @@ public final class Cluster implements AutoCloseable {
                 .collect(Collectors.joining(","));
         for (int i = 0; i < SIZE; i++) {
             Ports own = ports.get(i);
-            NodeSpec spec = NodeSpec.on(own, ServerProgram.underTest(), directory.resolve(name(i)))
+            NodeSpec spec = NodeSpec.on(own, program, directory.resolve(name(i)))
                     .flag("--name", name(i))
                     .flag("--initial-cluster", peers)
                     .flag("--listen-client-urls", host + own.client())
