@@ -56,7 +56,9 @@ public final class ChangedConfig {
     }
 
     private static String value(Settings settings, Flag flag) {
-        return flag.key().secret() ? EffectiveConfig.HIDDEN : String.valueOf(settings.text(flag.name()));
+        return EffectiveConfig.isSecret(settings, flag)
+                ? EffectiveConfig.HIDDEN
+                : String.valueOf(settings.text(flag.name()));
     }
 
     private static String usual(Flag flag) {

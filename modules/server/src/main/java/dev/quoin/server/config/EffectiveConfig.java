@@ -4,7 +4,9 @@ import dev.quoin.api.Provider;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -15,7 +17,18 @@ import org.jspecify.annotations.Nullable;
 public final class EffectiveConfig {
     static final String HIDDEN = "(hidden)";
 
+    /** Matches a password in the user information or the query of a URL. */
+    private static final Pattern URL_PASSWORD = Pattern.compile("(?i)://[^/:@]*:[^/]*@|[?&;][a-z]*password=");
+
     private EffectiveConfig() {}
+
+    /** Returns true if a key's value must not be printed: the key is a secret, or the value includes a password. */
+    static boolean isSecret(Settings settings, Flag flag) {
+        String given = Objects.requireNonNullElse(settings.text(flag.name()), "");
+        return flag.key().secret()
+                || URL_PASSWORD.matcher(given).find()
+                || (flag.name().equals("discovery-user") && given.contains(":"));
+    }
 
     /**
      * Returns a table with the name, value and origin of each key. The table covers the node's keys and the keys of the
@@ -41,7 +54,7 @@ public final class EffectiveConfig {
         String text = given
                 ? settings.text(flag.name())
                 : derived.getOrDefault(flag.name(), flag.key().defaultText());
-        return flag.key().secret() && text != null ? HIDDEN : text == null ? "" : text;
+        return isSecret(settings, flag) && text != null ? HIDDEN : text == null ? "" : text;
     }
 
     private static @Nullable String value(Settings settings, Flag flag) {
@@ -69,8 +82,8 @@ public final class EffectiveConfig {
 
     /** Formats one key. A secret is left blank for the operator to fill in. */
     static String line(Settings settings, Flag flag) {
-        boolean given = settings.text(flag.name()) != null && !flag.key().secret();
-        String value = flag.key().secret() ? "" : String.valueOf(value(settings, flag));
+        boolean given = settings.text(flag.name()) != null && !isSecret(settings, flag);
+        String value = isSecret(settings, flag) ? "" : String.valueOf(value(settings, flag));
         return (given ? "" : "#") + flag.name() + ":"
                 + (value.isEmpty() || value.equals("null") ? "" : " " + quoted(value)) + "\n";
     }
