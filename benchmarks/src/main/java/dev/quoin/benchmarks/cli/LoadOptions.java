@@ -19,7 +19,8 @@ final class LoadOptions {
             defaultValue = "put,linearizable-get,get",
             description = "workloads to run, in order (default: ${DEFAULT-VALUE}): put, update, get, "
                     + "linearizable-get, list, list-stream, txn, mixed, compaction, watch, watch-prefix, watch-own, "
-                    + "lease-grant, lease-keep-alive, empty, snapshot, reads-under-writes, kubernetes, flood")
+                    + "lease-grant, lease-keep-alive, empty, snapshot, reads-under-writes, kubernetes (simulated; "
+                    + "benchmarks/control-plane runs a real control plane), flood")
     List<String> workloads = List.of();
 
     @Option(names = "--connections", defaultValue = "100", description = "TCP connections (default: ${DEFAULT-VALUE})")
@@ -183,7 +184,12 @@ final class LoadOptions {
             facts.put("most requests/s", Long.toString(shape.rate()));
         }
         facts.put("watchers", Integer.toString(shape.watchers()));
-        facts.put("value", shape.valueBytes() + " bytes that do not compress");
+        facts.put(
+                "value",
+                shape.valueBytes() + " bytes that do not compress"
+                        + (plan.workloads().contains(Workload.KUBERNETES)
+                                ? "; kubernetes uses its own compressible values"
+                                : ""));
         facts.put("keys", Long.toString(shape.keys()));
         facts.put("rounds", plan.rounds() + ", every server once in each");
         facts.put("first requests after a start, apart", Long.toString(plan.coldRequests()));

@@ -7,9 +7,10 @@ import java.util.List;
 import java.util.stream.LongStream;
 
 /**
- * Models a kube-apiserver that serves reads from its watch cache. Most requests are guarded updates. The load also
+ * Simulates a kube-apiserver that serves reads from its watch cache. Most requests are guarded updates. The load also
  * includes a get after an update conflict, occasional paged or full lists, leases for Kubernetes events, and one watch
- * per resource kind. This workload overrides the size settings from the command line.
+ * per resource kind. The values are compressible, like real objects. This workload overrides the size settings from the
+ * command line.
  */
 final class Kubernetes {
     private static final int CONNECTIONS = 4;
@@ -38,7 +39,8 @@ final class Kubernetes {
                 PAGE,
                 wanted.writePercent(),
                 wanted.seed(),
-                wanted.rate());
+                wanted.rate(),
+                true);
     }
 
     /** Returns the operations, with weights per 1,000 requests. */

@@ -37,7 +37,7 @@ public final class LoadGenerator implements AutoCloseable {
     public LoadGenerator(GrpcConnector connector, List<InetSocketAddress> addresses, LoadShape shape)
             throws IOException {
         this.shape = shape;
-        values = new ValuePool(shape.valueBytes(), shape.seed());
+        values = ValuePool.of(shape);
         List<CompletableFuture<GrpcConnection>> connecting = new ArrayList<>();
         for (int i = 0; i < shape.connections(); i++) {
             connecting.add(connector.connect(addresses.get(i % addresses.size())));

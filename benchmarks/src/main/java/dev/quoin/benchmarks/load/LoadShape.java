@@ -12,6 +12,7 @@ package dev.quoin.benchmarks.load;
  * @param writePercent the percentage of writes in the mixed workload
  * @param seed the random seed for keys and values
  * @param rate the maximum total requests per second; 0 for no limit
+ * @param compressible true for values that compress like Kubernetes objects, false for random bytes
  */
 public record LoadShape(
         int connections,
@@ -22,7 +23,8 @@ public record LoadShape(
         int listKeys,
         int writePercent,
         long seed,
-        long rate) {
+        long rate,
+        boolean compressible) {
     /** Validates the sizes. Error messages name the offending option. */
     public LoadShape {
         require(connections, 1, 65_000, "--connections");
@@ -35,7 +37,21 @@ public record LoadShape(
         require(rate, 0, 10_000_000, "--rate");
     }
 
-    /** Creates a shape without a rate limit. */
+    /** Creates a shape with incompressible values. */
+    public LoadShape(
+            int connections,
+            int clients,
+            int watchers,
+            int valueBytes,
+            long keys,
+            int listKeys,
+            int writePercent,
+            long seed,
+            long rate) {
+        this(connections, clients, watchers, valueBytes, keys, listKeys, writePercent, seed, rate, false);
+    }
+
+    /** Creates a shape with incompressible values and without a rate limit. */
     public LoadShape(
             int connections,
             int clients,
@@ -50,17 +66,18 @@ public record LoadShape(
 
     /** Returns a copy with a different number of keys. */
     public LoadShape withKeys(long number) {
-        return new LoadShape(connections, clients, watchers, valueBytes, number, listKeys, writePercent, seed, rate);
+        return new LoadShape(
+                connections, clients, watchers, valueBytes, number, listKeys, writePercent, seed, rate, compressible);
     }
 
     /** Returns a copy with 300 clients on 30 connections and no rate limit. */
     public LoadShape busy() {
-        return new LoadShape(30, 300, watchers, valueBytes, keys, listKeys, writePercent, seed);
+        return new LoadShape(30, 300, watchers, valueBytes, keys, listKeys, writePercent, seed, 0, compressible);
     }
 
     /** Returns true if both shapes can use the same prefilled data. */
     public boolean hasSameData(LoadShape other) {
-        return keys == other.keys && valueBytes == other.valueBytes;
+        return keys == other.keys && valueBytes == other.valueBytes && compressible == other.compressible;
     }
 
     private static void require(long value, long min, long max, String option) {

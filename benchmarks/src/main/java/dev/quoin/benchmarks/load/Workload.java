@@ -46,12 +46,12 @@ public enum Workload {
             true,
             "linearizable gets of one key by 8 clients, while 64 others put 10 KiB as fast as they can; only gets are "
                     + "measured"),
-    /** The request mix of a kube-apiserver. */
+    /** The simulated request mix of a kube-apiserver. */
     KUBERNETES(
             "kubernetes",
             true,
-            "a kube-apiserver's requests on 4 connections: guarded updates of 10 KiB, gets, pages, streams, leases, "
-                    + "beside watches with the values before"),
+            "simulated kube-apiserver requests on 4 connections: guarded updates of compressible 10 KiB values, gets, "
+                    + "pages, streams and leases, and watches with previous values"),
     /** Puts under a separate prefix, which a quota can limit while another run measures the usual keys. */
     FLOOD("flood", false, "put of random keys under /flood/");
 
