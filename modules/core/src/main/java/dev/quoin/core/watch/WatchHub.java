@@ -157,7 +157,8 @@ public final class WatchHub implements AutoCloseable {
 
     /** Schedules a turn of the hub. Thread-safe. */
     private void wake() {
-        if (!woken.get() && woken.compareAndSet(false, true)) {
+        // Always write the flag. The feed's queue has no full fence, so a read could overtake the published batch.
+        if (!woken.getAndSet(true)) {
             // A refused offer is harmless. A full inbox means that the agent is about to run a batch of tasks, and a
             // turn follows each batch.
             agent.offer(this::turn);

@@ -86,7 +86,9 @@ final class WatchStream implements CallListener {
     }
 
     private void signal() {
-        if (!signalled.get() && signalled.compareAndSet(false, true)) {
+        // Always write the flag. The single-producer queue has no full fence, so a read could overtake the request. The
+        // hub would then clear the flag and find the queue empty.
+        if (!signalled.getAndSet(true)) {
             signal.accept(this);
         }
     }
