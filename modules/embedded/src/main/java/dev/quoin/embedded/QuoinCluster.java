@@ -262,6 +262,29 @@ public final class QuoinCluster implements AutoCloseable {
     }
 
     /**
+     * Waits until all running members know the same leader. Use this after {@link #heal()}, because a write through a
+     * member that has not yet learned of the new leader can time out.
+     *
+     * @throws QuoinException if the members do not agree in time
+     */
+    public void awaitCommonLeader() {
+        long end = System.nanoTime() + patience.toNanos();
+        do {
+            List<Long> leaders = states().stream()
+                    .filter(state -> state.life() == MemberState.Life.RUNNING)
+                    .map(MemberState::leaderId)
+                    .distinct()
+                    .toList();
+            if (leaders.size() == 1 && leaders.getFirst() != 0) {
+                return;
+            }
+            LockSupport.parkNanos(LOOK_AGAIN.toNanos());
+        } while (System.nanoTime() - end < 0);
+        throw new QuoinException(
+                "the members did not agree on a leader within " + patience.toSeconds() + " s: " + states());
+    }
+
+    /**
      * Kills the leader and waits until another member takes over.
      *
      * @return the killed member, which can be started again

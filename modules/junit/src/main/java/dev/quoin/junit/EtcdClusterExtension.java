@@ -36,7 +36,7 @@ import org.junit.jupiter.api.extension.ParameterResolver;
  *
  * <p>In a static field, the extension provides one cluster for all tests of the class. In an instance field, it
  * provides a new cluster for each test. With {@link Builder#forTheRun}, all classes share one cluster. Before a cluster
- * is reused, its faults are removed and its stopped members are restarted.
+ * is reused, the extension removes its faults, restarts its stopped members and waits until all know the leader.
  *
  * <p>If a test has only one cluster, it can declare the {@link QuoinCluster}, its first {@link QuoinServer}, or that
  * server's {@link URI} as a parameter. If a test fails, the members' states and their most recent log lines are
@@ -140,6 +140,7 @@ public final class EtcdClusterExtension
         if (cluster != null) {
             cluster.heal();
             cluster.start();
+            cluster.awaitCommonLeader();
             return;
         }
         LastLines.ofThisProcess();
