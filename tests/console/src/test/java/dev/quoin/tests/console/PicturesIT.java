@@ -69,6 +69,9 @@ class PicturesIT {
         assertThat(page.evaluate("() => document.documentElement.scrollWidth - document.documentElement.clientWidth"))
                 .as("how much wider %s is than its window", file)
                 .isEqualTo(0);
+        assertThat(page.locator("header nav").evaluate("nav => nav.scrollWidth - nav.clientWidth"))
+                .as("how much of the navigation is hidden in %s", file)
+                .isEqualTo(0);
     }
 
     private static void fill(Cluster cluster) {
