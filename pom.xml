@@ -118,7 +118,7 @@
     <checker-qual.version>3.37.0</checker-qual.version>
     <kafka.version>4.4.0</kafka.version>
     <aws-sdk.version>2.59.7</aws-sdk.version>
-    <bcrypt.version>0.10.2</bcrypt.version>
+    <spring-crypto.version>7.2.0</spring-crypto.version>
     <jose-jwt.version>10.10</jose-jwt.version>
     <bouncycastle.version>1.87</bouncycastle.version>
     <jctools.version>4.0.7</jctools.version>
@@ -467,9 +467,10 @@
 
       <!-- general -->
       <dependency>
-        <groupId>at.favre.lib</groupId>
-        <artifactId>bcrypt</artifactId>
-        <version>${bcrypt.version}</version>
+        <!-- for bcrypt; needs no other part of Spring -->
+        <groupId>org.springframework.security</groupId>
+        <artifactId>spring-security-crypto</artifactId>
+        <version>${spring-crypto.version}</version>
       </dependency>
       <dependency>
         <groupId>io.opentelemetry</groupId>

@@ -4,12 +4,12 @@ module dev.quoin.core {
     requires transitive dev.quoin.api;
     requires transitive dev.quoin.protocol;
     requires com.google.gson;
-    requires bcrypt;
     requires com.google.protobuf;
     requires com.nimbusds.jose.jwt;
     requires dev.quoin.etcd.files;
     requires org.jctools.core;
     requires org.slf4j;
+    requires spring.security.crypto;
 
     exports dev.quoin.core.archive;
     exports dev.quoin.core.archive.restore;

@@ -3,10 +3,13 @@ package dev.quoin.core.auth.password;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import at.favre.lib.crypto.bcrypt.BCrypt;
-import at.favre.lib.crypto.bcrypt.LongPasswordStrategies;
+import java.security.MessageDigest;
 import java.util.Arrays;
+import java.util.Base64;
 import java.util.random.RandomGenerator;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.springframework.security.crypto.bcrypt.BCrypt;
 
 /**
  * Creates and verifies bcrypt hashes in etcd's format, {@code $2a$cost$...}. Each call takes tens of milliseconds at
@@ -17,10 +20,12 @@ final class Bcrypt {
     static final int MAX_BYTES = 72;
 
     private static final int SALT_BYTES = 16;
+    private static final Pattern FORMAT = Pattern.compile(
+            "\\$2[abxy]\\$(?<costAndSalt>(0[4-9]|[12]\\d|3[01])\\$[./A-Za-z0-9]{22})(?<digest>[./A-Za-z0-9]{31})");
     private static final String DUMMY_SALT_AND_HASH = "N9qo8uLOickgx2ZMRZoMyeIjZAgcfl7p92ldGxad68LJZdL17lhWy";
 
     private final RandomGenerator random;
-    private final int cost;
+    private final String prefix;
     private final byte[] dummyHash;
 
     /**
@@ -31,27 +36,32 @@ final class Bcrypt {
      */
     Bcrypt(RandomGenerator random, int cost) {
         this.random = random;
-        this.cost = cost;
-        this.dummyHash = "$2a$%02d$%s".formatted(cost, DUMMY_SALT_AND_HASH).getBytes(US_ASCII);
+        this.prefix = (cost < 10 ? "$2a$0" : "$2a$") + cost + "$";
+        this.dummyHash = (prefix + DUMMY_SALT_AND_HASH).getBytes(US_ASCII);
     }
 
     /** Hashes a password of at most {@link #MAX_BYTES}. */
     byte[] hash(String password) {
         byte[] salt = new byte[SALT_BYTES];
         random.nextBytes(salt);
-        return BCrypt.with(LongPasswordStrategies.none()).hash(cost, salt, password.getBytes(UTF_8));
+        // bcrypt's alphabet has "." for "+". Its different order only permutes the random bits.
+        String text = Base64.getEncoder().withoutPadding().encodeToString(salt).replace('+', '.');
+        return BCrypt.hashpw(password.getBytes(UTF_8), prefix + text).getBytes(US_ASCII);
     }
 
     /** Returns true if the password matches the hash. A malformed hash matches no password. */
     boolean matches(byte[] hash, String password) {
-        byte[] bytes = password.getBytes(UTF_8);
-        byte[] seen = bytes.length > MAX_BYTES ? Arrays.copyOf(bytes, MAX_BYTES) : bytes;
-        try {
-            return hash.length > 0
-                    && BCrypt.verifyer(null, LongPasswordStrategies.none()).verify(seen, hash).verified;
-        } catch (IllegalArgumentException e) {
+        Matcher stored = FORMAT.matcher(new String(hash, US_ASCII));
+        if (!stored.matches()) {
             return false;
         }
+        byte[] bytes = password.getBytes(UTF_8);
+        byte[] seen = bytes.length > MAX_BYTES ? Arrays.copyOf(bytes, MAX_BYTES) : bytes;
+        // Like etcd, compute all revisions in the same way, and ignore the unused bits of the salt's last character.
+        String computed = BCrypt.hashpw(seen, "$2b$" + stored.group("costAndSalt"));
+        return MessageDigest.isEqual(
+                computed.substring(stored.start("digest")).getBytes(US_ASCII),
+                stored.group("digest").getBytes(US_ASCII));
     }
 
     /** Runs a dummy check, so that the response time does not reveal whether a user exists. */

@@ -23,6 +23,16 @@ class BcryptTest {
     }
 
     @Test
+    void verifiesHashesOfOtherGenerators() {
+        for (String revision : new String[] {"$2b", "$2x", "$2y"}) {
+            assertThat(matches(OF_ETCD.replace("$2a", revision), "päss word")).isTrue();
+        }
+        assertThat(matches(OF_ETCD.replace("Puk.", "Puk/"), "päss word"))
+                .as("with unused bits set in the salt")
+                .isTrue();
+    }
+
+    @Test
     void comparesAll72BytesOfLongestPassword() {
         assertThat(matches(OF_ETCD_72, "x".repeat(72))).isTrue();
         assertThat(matches(OF_ETCD_72, "x".repeat(71))).isFalse();
