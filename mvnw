@@ -83,6 +83,21 @@ install() {
   trap - EXIT INT TERM
 }
 
+# loader: prints the directory of the compiled .mvn/loader, and compiles it on first use. Fails if it cannot be written,
+# or if MAVEN_OPTS cannot hold its path. The build is then slower, but has the same result.
+loader() {
+  source=$root/.mvn/loader/src/main/java/dev/quoin/build/SharedLoader.java
+  classes=$dists/quoin-loader-$(cksum <"$source" | cut -d ' ' -f 1)
+  case $classes in *[!A-Za-z0-9_./@+-]*) return 1 ;; esac
+  if [ ! -d "$classes/dev" ]; then
+    mkdir -p "$classes" 2>/dev/null && work=$(mktemp -d "$classes/.new.XXXXXX" 2>/dev/null) || return 1
+    # If another build has compiled it in the meantime, the move fails and that copy is used.
+    "$JAVA_HOME/bin/javac" --release 25 -d "$work" "$source" >&2 && mv "$work/dev" "$classes/" 2>/dev/null
+    rm -rf "$work"
+  fi
+  [ -d "$classes/dev" ] && printf '%s\n' "$classes"
+}
+
 JAVA_HOME=$(sh "$root/.mvn/find-jdk.sh") || exit 1
 export JAVA_HOME
 maven=$(installed) || {
@@ -98,6 +113,13 @@ if ! can_write "${HOME:-}/.m2/repository"; then
       set -- "-Dmaven.repo.local=$MAVEN_USER_HOME/repository" "$@"
       ;;
   esac
+fi
+if classes=$(loader); then
+  export MAVEN_OPTS="-Xbootclasspath/a:$classes ${MAVEN_OPTS:-}"
+fi
+# Huge pages make the compiler faster. The JVM warns about this option unless the kernel offers them.
+if grep -qs '\[madvise\]' /sys/kernel/mm/transparent_hugepage/enabled; then
+  export MAVEN_OPTS="-XX:+UseTransparentHugePages ${MAVEN_OPTS:-}"
 fi
 unset M2_HOME MAVEN_HOME
 exec sh "$maven/bin/mvn" "$@"

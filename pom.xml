@@ -83,6 +83,7 @@
     <module>tests/simulation</module>
     <module>tests/fuzz</module>
     <module>benchmarks</module>
+    <module>.mvn/loader</module>
   </modules>
 
   <properties>
@@ -175,6 +176,19 @@
          serial                        our exceptions are never serialized
          try                           tests hold servers in try-with-resources without using them, and close them early -->
     <quoin.lint>-Xlint:all,-classfile,-exports,-missing-explicit-ctor,-options,-path,-processing,-requires-automatic,-requires-transitive-automatic,-serial,-try</quoin.lint>
+    <!-- Every other warning of Error Prone fails the build. Switched off:
+         AddressSelection          a name is resolved to one address only for literals and loopback
+         ArrayRecordComponent      keys and values are byte arrays, and copying them would cost on every request
+         EnumOrdinal               ordinals index arrays; stored and sent values have explicit codes
+         FutureReturnValueIgnored  Netty returns a future from every write and close, and callbacks handle failures
+         InlineFormatString        a named format is easier to read than a long literal
+         JavaUtilDate              the X.509 and JWT APIs use Date
+         NonApiType                internal methods name concrete collections on purpose
+         OperatorPrecedence        we rely on the usual precedence of && and of bit operators
+         ReferenceEquality         threads, sentinels and connections are compared by identity
+         StringSplitter            its replacement needs Guava
+         ThreadPriorityCheck       idle strategies call Thread.yield on purpose -->
+    <quoin.error-prone>-XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/target/generated-(test-)?sources/.* -XepOpt:NullAway:AnnotatedPackages=dev.quoin -Xep:AddressSelection:OFF -Xep:ArrayRecordComponent:OFF -Xep:EnumOrdinal:OFF -Xep:FutureReturnValueIgnored:OFF -Xep:InlineFormatString:OFF -Xep:JavaUtilDate:OFF -Xep:NonApiType:OFF -Xep:OperatorPrecedence:OFF -Xep:ReferenceEquality:OFF -Xep:StringSplitter:OFF -Xep:ThreadPriorityCheck:OFF</quoin.error-prone>
     <quoin.empty.jars.skip>true</quoin.empty.jars.skip>
     <quoin.warnings.fail>true</quoin.warnings.fail>
     <argLine>-Xmx1g -XX:+UseSerialGC ${quoin.test.compiler} ${quoin.jvm.args}</argLine>
@@ -735,19 +749,9 @@
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-compiler-plugin</artifactId>
           <version>3.15.0</version>
-          <dependencies>
-            <dependency>
-              <groupId>org.codehaus.plexus</groupId>
-              <artifactId>plexus-compiler-javac-errorprone</artifactId>
-              <version>2.16.2</version>
-            </dependency>
-            <dependency>
-              <groupId>com.google.errorprone</groupId>
-              <artifactId>error_prone_core</artifactId>
-              <version>${error-prone.version}</version>
-            </dependency>
-          </dependencies>
           <configuration>
+            <!-- Loading the linters once (see .mvn/loader) requires javac's command-line entry point. -->
+            <forceLegacyJavacApi>true</forceLegacyJavacApi>
             <parameters>true</parameters>
             <showWarnings>true</showWarnings>
             <failOnWarning>${quoin.warnings.fail}</failOnWarning>
@@ -755,19 +759,10 @@
               <arg>${quoin.lint}</arg>
               <arg>-XDcompilePolicy=simple</arg>
               <arg>--should-stop=ifError=FLOW</arg>
-              <!-- Every other warning of Error Prone fails the build. Switched off, here and for tests:
-                   AddressSelection          a name is resolved to one address only for literals and loopback
-                   ArrayRecordComponent      keys and values are byte arrays, and copying them would cost on every request
-                   EnumOrdinal               ordinals index arrays; stored and sent values have explicit codes
-                   FutureReturnValueIgnored  Netty returns a future from every write and close, and callbacks handle failures
-                   InlineFormatString        a named format is easier to read than a long literal
-                   JavaUtilDate              the X.509 and JWT APIs use Date
-                   NonApiType                internal methods name concrete collections on purpose
-                   OperatorPrecedence        we rely on the usual precedence of && and of bit operators
-                   ReferenceEquality         threads, sentinels and connections are compared by identity
-                   StringSplitter            its replacement needs Guava
-                   ThreadPriorityCheck       idle strategies call Thread.yield on purpose -->
-              <arg>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/target/generated-(test-)?sources/.* -Xep:NullAway:ERROR -XepOpt:NullAway:AnnotatedPackages=dev.quoin -Xep:AddressSelection:OFF -Xep:ArrayRecordComponent:OFF -Xep:EnumOrdinal:OFF -Xep:FutureReturnValueIgnored:OFF -Xep:InlineFormatString:OFF -Xep:JavaUtilDate:OFF -Xep:NonApiType:OFF -Xep:OperatorPrecedence:OFF -Xep:ReferenceEquality:OFF -Xep:StringSplitter:OFF -Xep:ThreadPriorityCheck:OFF</arg>
+              <arg>-XDprocloader=dev.quoin.build.SharedLoader</arg>
+              <!-- Keeps names as strings, which is how Error Prone reads them. -->
+              <arg>-XDuseStringTable=true</arg>
+              <arg>-Xplugin:ErrorProne ${quoin.error-prone} -Xep:NullAway:ERROR</arg>
             </compilerArgs>
             <annotationProcessorPaths>
               <path>
@@ -788,27 +783,14 @@
               <configuration>
                 <!-- Tests are compiled and run on the class path: they sit in the package they test. -->
                 <useModulePath>false</useModulePath>
-                <!-- This compiler loads Error Prone once for the whole build, where javac loads it anew for each module.
-                     It cannot load NullAway, which tests go without. -->
-                <compilerId>javac-with-errorprone</compilerId>
-                <annotationProcessorPaths combine.self="override"/>
+                <!-- The same arguments, without NullAway. -->
                 <compilerArgs>
                   <arg>${quoin.lint}</arg>
                   <arg>-XDcompilePolicy=simple</arg>
                   <arg>--should-stop=ifError=FLOW</arg>
-                  <arg>-XepDisableWarningsInGeneratedCode</arg>
-                  <arg>-XepExcludedPaths:.*/target/generated-(test-)?sources/.*</arg>
-                  <arg>-Xep:AddressSelection:OFF</arg>
-                  <arg>-Xep:ArrayRecordComponent:OFF</arg>
-                  <arg>-Xep:EnumOrdinal:OFF</arg>
-                  <arg>-Xep:FutureReturnValueIgnored:OFF</arg>
-                  <arg>-Xep:InlineFormatString:OFF</arg>
-                  <arg>-Xep:JavaUtilDate:OFF</arg>
-                  <arg>-Xep:NonApiType:OFF</arg>
-                  <arg>-Xep:OperatorPrecedence:OFF</arg>
-                  <arg>-Xep:ReferenceEquality:OFF</arg>
-                  <arg>-Xep:StringSplitter:OFF</arg>
-                  <arg>-Xep:ThreadPriorityCheck:OFF</arg>
+                  <arg>-XDprocloader=dev.quoin.build.SharedLoader</arg>
+                  <arg>-XDuseStringTable=true</arg>
+                  <arg>-Xplugin:ErrorProne ${quoin.error-prone} -Xep:NullAway:OFF</arg>
                 </compilerArgs>
               </configuration>
             </execution>
