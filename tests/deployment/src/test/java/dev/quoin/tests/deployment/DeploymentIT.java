@@ -62,6 +62,17 @@ class DeploymentIT {
         }
     }
 
+    @Test
+    void aotCacheIsValidInTheImage() {
+        try (RunningMembers members = members()) {
+            // In this mode, the JVM exits instead of ignoring a cache that does not match.
+            members.command(List.of("quoinctl", "version"))
+                    .with("QUOIN_JAVA_OPTS", "-XX:AOTMode=on")
+                    .run("", TIMEOUT)
+                    .expectSuccess();
+        }
+    }
+
     private RunningMembers members() {
         return new RunningMembers(Image.in(directory.resolve("image")).programs());
     }

@@ -2,6 +2,7 @@ package dev.quoin.tests.deployment;
 
 import dev.quoin.testkit.auth.Authority;
 import dev.quoin.tests.harness.BackgroundCommand;
+import dev.quoin.tests.harness.Command;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -133,7 +134,7 @@ final class Pods implements AutoCloseable {
         Map<String, String> variables = new LinkedHashMap<>();
         set.variables().forEach((name, value) -> variables.put(name, here(pod, value)));
         variables.put("POD_NAME", pod);
-        variables.put("QUOIN_JAVA_OPTS", "-Djdk.net.hosts.file=" + directory.resolve("hosts"));
+        variables.put("QUOIN_JAVA_OPTS", Command.javaOptionsWith("-Djdk.net.hosts.file=" + directory.resolve("hosts")));
         return variables;
     }
 

@@ -32,6 +32,11 @@ public final class Command {
         this.words = List.copyOf(words);
     }
 
+    /** Returns a value for {@code QUOIN_JAVA_OPTS} that adds an option to the default options of tests. */
+    public static String javaOptionsWith(String option) {
+        return JAVA_OPTIONS + " " + option;
+    }
+
     /** Adds an environment variable. */
     public Command with(String variable, String value) {
         environment.put(variable, value);
