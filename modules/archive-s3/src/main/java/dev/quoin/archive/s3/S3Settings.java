@@ -23,11 +23,13 @@ import software.amazon.awssdk.auth.credentials.AwsCredentialsProvider;
 import software.amazon.awssdk.auth.credentials.AwsCredentialsProviderChain;
 import software.amazon.awssdk.auth.credentials.EnvironmentVariableCredentialsProvider;
 import software.amazon.awssdk.auth.credentials.StaticCredentialsProvider;
+import software.amazon.awssdk.awscore.retry.AwsRetryStrategy;
 import software.amazon.awssdk.core.checksums.RequestChecksumCalculation;
 import software.amazon.awssdk.core.checksums.ResponseChecksumValidation;
 import software.amazon.awssdk.http.urlconnection.UrlConnectionHttpClient;
 import software.amazon.awssdk.regions.Region;
 import software.amazon.awssdk.retries.api.BackoffStrategy;
+import software.amazon.awssdk.retries.api.RetryStrategy;
 import software.amazon.awssdk.services.s3.S3Client;
 import software.amazon.awssdk.services.s3.S3ClientBuilder;
 import software.amazon.awssdk.services.sts.StsClient;
@@ -106,10 +108,7 @@ final class S3Settings {
                 .serviceConfiguration(service -> service.chunkedEncodingEnabled(false))
                 .requestChecksumCalculation(RequestChecksumCalculation.WHEN_REQUIRED)
                 .responseChecksumValidation(ResponseChecksumValidation.WHEN_REQUIRED)
-                .overrideConfiguration(calls -> calls.apiCallTimeout(timeout)
-                        .retryStrategy(retries -> retries.maxAttempts(ATTEMPTS)
-                                .backoffStrategy(BackoffStrategy.exponentialDelay(
-                                        Duration.ofMillis(20), Duration.ofMillis(500)))));
+                .overrideConfiguration(calls -> calls.apiCallTimeout(timeout).retryStrategy(retries()));
         if (endpoint != null) {
             client.endpointOverride(endpoint);
         }
@@ -121,6 +120,18 @@ final class S3Settings {
                     EnvironmentVariableCredentialsProvider.create(), webIdentity(timeout)));
         }
         return client.build();
+    }
+
+    /**
+     * Disables the SDK's circuit breaker, which counts a rejected conditional write as a failure and then stops all
+     * retries. The timeout of the call still limits them.
+     */
+    private static RetryStrategy retries() {
+        return AwsRetryStrategy.standardRetryStrategy().toBuilder()
+                .circuitBreakerEnabled(false)
+                .maxAttempts(ATTEMPTS)
+                .backoffStrategy(BackoffStrategy.exponentialDelay(Duration.ofMillis(20), Duration.ofMillis(500)))
+                .build();
     }
 
     /**

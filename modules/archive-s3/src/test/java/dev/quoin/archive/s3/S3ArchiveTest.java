@@ -1,5 +1,6 @@
 package dev.quoin.archive.s3;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
@@ -18,6 +19,7 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.UUID;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -92,6 +94,29 @@ class S3ArchiveTest extends ArchiveConformance {
             assertThatThrownBy(() -> archive.read("a").readAllBytes()).hasMessageContaining("cannot read s3://");
         } finally {
             cutting.stop(0);
+        }
+    }
+
+    @Test
+    void keepsRetryingAfterManyRejectedWrites() throws IOException {
+        AtomicInteger requests = new AtomicInteger();
+        HttpServer closing = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+        closing.createContext("/", exchange -> {
+            exchange.getRequestBody().readAllBytes();
+            // Every other request loses its connection.
+            if (requests.incrementAndGet() % 2 == 0) {
+                exchange.sendResponseHeaders(412, -1);
+            }
+            exchange.close();
+        });
+        closing.start();
+        try (Archive archive = open("http://127.0.0.1:" + closing.getAddress().getPort(), "timeout", "30s")) {
+            // By default, the SDK allows at most 100 retries between successful requests.
+            for (int i = 0; i < 120; i++) {
+                assertThat(archive.create("taken", new byte[1])).isFalse();
+            }
+        } finally {
+            closing.stop(0);
         }
     }
 
