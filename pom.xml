@@ -154,6 +154,8 @@
     <!-- C2 costs most tests more time than it saves. A module empties this property if its tests encrypt a lot of data,
          which is only fast with C2, or look for races in optimized code. -->
     <quoin.test.compiler>-XX:TieredStopAtLevel=1</quoin.test.compiler>
+    <!-- The value for a module that needs C2 only in the full tier. -->
+    <quoin.test.compiler.by-tier>-XX:TieredStopAtLevel=1</quoin.test.compiler.by-tier>
     <!-- When a test is selected by name, most of the modules that it depends on have no such test. -->
     <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
     <failsafe.failIfNoSpecifiedTests>false</failsafe.failIfNoSpecifiedTests>
@@ -944,6 +946,7 @@
       <properties>
         <quoin.unit.tags>any() | none()</quoin.unit.tags>
         <quoin.process.tags>any() | none()</quoin.process.tags>
+        <quoin.test.compiler.by-tier/>
         <quoin.cache.skip>false</quoin.cache.skip>
         <quoin.packages.skip>false</quoin.packages.skip>
       </properties>
