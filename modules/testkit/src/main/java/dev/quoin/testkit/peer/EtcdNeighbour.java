@@ -25,6 +25,7 @@ public final class EtcdNeighbour implements AutoCloseable {
     private final long cluster;
     private final long id;
     private final ServerSocket listening;
+    private final Thread acceptor;
     private final Set<Socket> accepted = ConcurrentHashMap.newKeySet();
     /** The streams that the other member reads, one queue per route. */
     final BlockingQueue<EtcdHttp> messages = new LinkedBlockingQueue<>();
@@ -49,7 +50,7 @@ public final class EtcdNeighbour implements AutoCloseable {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
-        Thread.ofVirtual().name("etcd-neighbour").start(this::accept);
+        acceptor = Thread.ofVirtual().name("etcd-neighbour").start(this::accept);
     }
 
     /** Returns the listen URL. */
@@ -176,8 +177,12 @@ public final class EtcdNeighbour implements AutoCloseable {
     public void close() {
         try {
             listening.close();
+            // The port stays bound until this thread has returned from accept.
+            acceptor.join();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
         }
         accepted.forEach(EtcdNeighbour::closeQuietly);
     }
