@@ -20,6 +20,9 @@ public final class LayeredBackend implements StorageBackend {
     /** While the disk is full, the memtable may grow to this multiple of its limit. Beyond that, commits block. */
     private static final int MAX_MEMTABLES = 4;
 
+    /** The divisor of the limit for the smallest memtable, so that open views do not cause a sync for every commit. */
+    private static final int MIN_LIMIT_DIVISOR = 64;
+
     private static final long TRY_AGAIN_NANOS = 200_000_000L;
 
     private final String name;
@@ -28,6 +31,7 @@ public final class LayeredBackend implements StorageBackend {
     private final long memtableLimit;
     private final StoreLife lifecycle;
     private final Gate gate;
+    private final RetainedMemtables retained = new RetainedMemtables();
     private final Object syncing = new Object();
     /** The lock that serializes commits and updates of {@link #layers}. */
     private final Object writing = new Object();
@@ -46,7 +50,8 @@ public final class LayeredBackend implements StorageBackend {
      * @param name the store's name in messages
      * @param tables the number of tables
      * @param memtableLimit the memtable size limit, in heap bytes. If a commit makes the memtable exceed this limit,
-     *     the commit syncs the store before it returns.
+     *     the commit syncs the store before it returns. Earlier memtables count toward the limit while open views use
+     *     them.
      */
     public LayeredBackend(String name, BaseStore base, int tables, long memtableLimit) {
         this.name = name;
@@ -66,7 +71,21 @@ public final class LayeredBackend implements StorageBackend {
 
     @Override
     public ReadView openView() {
-        return openView(base::openView, (seen, at, view) -> new LayeredView(this, gate, seen, at, view));
+        return openView(base::openView, RetainingView::new);
+    }
+
+    /** A read view. Unlike the write transaction, it may stay open during any number of flushes. */
+    private final class RetainingView extends LayeredView {
+        RetainingView(Layers seen, long at, BaseView view) {
+            super(LayeredBackend.this, gate, seen, at, view);
+            retained.viewOpened(seen);
+        }
+
+        @Override
+        protected void release() {
+            retained.viewClosed(super.layers);
+            super.release();
+        }
     }
 
     private interface Opener<T> {
@@ -126,7 +145,9 @@ public final class LayeredBackend implements StorageBackend {
             Memtable waiting = fullSince == 0 ? null : layers.frozen();
             bytes = layers.active().bytes() + (waiting == null ? 0 : waiting.bytes());
         }
-        if (bytes > memtableLimit) {
+        // Without the subtraction, each slow reader could keep a full memtable of its own, and a few would fill the
+        // heap.
+        if (bytes > Math.max(memtableLimit - retained.bytes(), memtableLimit / MIN_LIMIT_DIVISOR)) {
             relieve(bytes);
         }
         lifecycle.commits().since(start);
@@ -190,6 +211,8 @@ public final class LayeredBackend implements StorageBackend {
                     }
                     layers = layers.freeze();
                 } else if (layers.active().bytes() > 0 || frozenIndex != lifecycle.lastApplied()) {
+                    retained.retire(waiting);
+                    retained.retire(layers.active());
                     layers = layers.freezeAgain(waiting);
                 }
                 frozenIndex = lifecycle.lastApplied();
@@ -216,6 +239,7 @@ public final class LayeredBackend implements StorageBackend {
             throw e;
         }
         synchronized (writing) {
+            retained.retire(frozen);
             layers = layers.thaw();
         }
         lifecycle.durable(index);

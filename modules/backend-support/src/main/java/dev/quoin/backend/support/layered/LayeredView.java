@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 /** A read view: a commit number, the layers at that commit, and a view of the engine. */
 class LayeredView extends Guarded implements ReadView {
     final LayeredBackend backend;
-    private final Layers layers;
+    final Layers layers;
     private final long commit;
     private final BaseView base;
 

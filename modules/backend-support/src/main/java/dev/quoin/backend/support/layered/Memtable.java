@@ -22,6 +22,11 @@ public final class Memtable {
     private long bytes;
     private long lastBytes;
 
+    /** The number of open read views that use this memtable. Guarded by {@link RetainedMemtables}. */
+    int views;
+    /** True after this memtable has left the backend's layers. Guarded by {@link RetainedMemtables}. */
+    boolean retired;
+
     /** A version of a key: the value written by one commit, and a link to the previous version. */
     private record Version(
             long commit, byte[] value, @Nullable Version older) {
