@@ -1,6 +1,7 @@
 package dev.quoin.training;
 
 import java.util.List;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -8,6 +9,7 @@ import java.util.stream.Stream;
  * the recordings of several processes.
  */
 public final class CtlCommands {
+    private static final String ENDPOINTS = "--endpoints=";
     private static final List<String> COMMANDS = List.of(
             "put a b",
             "get a",
@@ -27,16 +29,27 @@ public final class CtlCommands {
 
     private CtlCommands() {}
 
-    /** Runs each command with the given flags, which point to the training node. */
-    public static void main(String[] flags) {
-        // Some commands write, so they must never reach the default endpoint or a stored context.
-        if (flags.length > 0 && flags[0].startsWith("--endpoints=")) {
-            for (String command : COMMANDS) {
-                dev.quoin.ctl.Main.run(Stream.concat(Stream.of(command.split(" ")), Stream.of(flags))
-                        .toArray(String[]::new));
-            }
-        }
+    /**
+     * Runs the commands against the training node. The arguments are the flags for a cleartext connection, optionally
+     * followed by the flags for a TLS connection. Each of the two groups starts with {@code --endpoints}.
+     */
+    public static void main(String[] arguments) {
+        List<String> flags = List.of(arguments);
+        int tls = IntStream.range(1, flags.size())
+                .filter(i -> flags.get(i).startsWith(ENDPOINTS))
+                .findFirst()
+                .orElse(flags.size());
+        COMMANDS.forEach(command -> run(command, flags.subList(0, tls)));
+        run("put a b", flags.subList(tls, flags.size()));
         // Call the real entry point to load the classes for startup and exit.
         dev.quoin.ctl.Main.main(new String[] {"help"});
+    }
+
+    private static void run(String command, List<String> flags) {
+        // Some commands write, so they must never reach the default endpoint or a stored context.
+        if (!flags.isEmpty() && flags.getFirst().startsWith(ENDPOINTS)) {
+            dev.quoin.ctl.Main.run(
+                    Stream.concat(Stream.of(command.split(" ")), flags.stream()).toArray(String[]::new));
+        }
     }
 }

@@ -79,6 +79,11 @@ record Tls(Path certificate, Path key, SslContext client) {
                 .toList();
     }
 
+    /** Returns the flags that make quoinctl present and trust this certificate. */
+    List<String> clientFlags() {
+        return List.of("--cert=" + certificate, "--key=" + key, "--cacert=" + certificate);
+    }
+
     /** Returns the TLS handler for a client's connection to a port. */
     ChannelHandler handler(Channel channel, int port) {
         return client.newHandler(channel.alloc(), Member.HOST, port);

@@ -2,6 +2,7 @@ package dev.quoin.training;
 
 import java.io.IOException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 
 /**
@@ -78,8 +79,13 @@ record Training(Workspace work, List<String> flags, String transports) {
             return;
         }
         // Explicit endpoints also stop quoinctl from using a stored context.
-        List<String> arguments = List.of(
-                "--endpoints=" + Member.HOST + ":" + node.port(), "--command-timeout=" + (responds ? "60s" : "200ms"));
+        String timeout = "--command-timeout=" + (responds ? "60s" : "200ms");
+        List<String> arguments = new ArrayList<>(List.of("--endpoints=" + Member.HOST + ":" + node.port(), timeout));
+        Tls tls = node.tls();
+        if (tls != null) {
+            arguments.addAll(List.of("--endpoints=" + Member.tlsUrl(node.tlsPort()), timeout, "--dial-timeout=60s"));
+            arguments.addAll(tls.clientFlags());
+        }
         try {
             work.start("quoinctl", arguments, Workspace.RECORD).awaitSuccess();
             work.start("quoinctl", List.of(), Workspace.CREATE).awaitSuccess();

@@ -9,9 +9,12 @@ import io.netty.handler.ssl.SslProvider;
 import java.io.IOException;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
+import java.security.KeyStoreException;
 import java.security.PrivateKey;
 import java.security.cert.X509Certificate;
 import java.util.List;
+import javax.crypto.spec.PBEParameterSpec;
+import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.TrustManagerFactory;
 
 /** Builds the TLS context for gRPC connections to members. */
@@ -33,7 +36,8 @@ final class Tls {
         }
     }
 
-    private static void identity(TlsConfig config, SslContextBuilder builder) throws TlsException {
+    private static void identity(TlsConfig config, SslContextBuilder builder)
+            throws TlsException, IOException, GeneralSecurityException {
         if (config.certFile().isEmpty() && config.keyFile().isEmpty()) {
             return;
         }
@@ -49,7 +53,31 @@ final class Tls {
         if (!key.getAlgorithm().equals(chain.getFirst().getPublicKey().getAlgorithm())) {
             throw new TlsException("tls: private key type does not match public key type");
         }
-        builder.keyManager(key, chain.toArray(X509Certificate[]::new));
+        builder.keyManager(keys(key, chain));
+    }
+
+    /**
+     * Returns key managers that present one certificate. The key store never leaves memory and has no password, so it
+     * derives its key in 1 iteration. The default of 10,000 would cost CPU time for each connection and protect
+     * nothing.
+     */
+    static KeyManagerFactory keys(PrivateKey key, List<X509Certificate> chain)
+            throws IOException, GeneralSecurityException {
+        char[] noPassword = new char[0];
+        KeyStore store = KeyStore.getInstance("PKCS12");
+        store.load(null, null);
+        try {
+            store.setEntry(
+                    "client",
+                    new KeyStore.PrivateKeyEntry(key, chain.toArray(X509Certificate[]::new)),
+                    new KeyStore.PasswordProtection(
+                            noPassword, "PBEWithHmacSHA256AndAES_256", new PBEParameterSpec(new byte[16], 1)));
+        } catch (IllegalArgumentException mismatch) {
+            throw new KeyStoreException(mismatch.getMessage(), mismatch);
+        }
+        KeyManagerFactory factory = KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
+        factory.init(store, noPassword);
+        return factory;
     }
 
     static TrustManagerFactory trust(String file) throws TlsException, IOException, GeneralSecurityException {

@@ -4,10 +4,7 @@ import dev.quoin.cli.text.Raw;
 import dev.quoin.ctl.text.Reason;
 import java.io.IOException;
 import java.security.GeneralSecurityException;
-import java.security.KeyStore;
-import java.security.cert.Certificate;
 import javax.net.ssl.KeyManager;
-import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManager;
 
@@ -30,13 +27,8 @@ public final class WebTls {
         if (config.certFile().isEmpty() || config.keyFile().isEmpty()) {
             return new KeyManager[0];
         }
-        KeyStore store = KeyStore.getInstance(KeyStore.getDefaultType());
-        store.load(null, null);
-        Certificate[] chain = Pem.certificates(Raw.text(config.certFile())).toArray(Certificate[]::new);
-        store.setKeyEntry("client", Pem.privateKey(Raw.text(config.keyFile())), new char[0], chain);
-        KeyManagerFactory factory = KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
-        factory.init(store, new char[0]);
-        return factory.getKeyManagers();
+        return Tls.keys(Pem.privateKey(Raw.text(config.keyFile())), Pem.certificates(Raw.text(config.certFile())))
+                .getKeyManagers();
     }
 
     private static TrustManager @org.jspecify.annotations.Nullable [] trust(TlsConfig config)

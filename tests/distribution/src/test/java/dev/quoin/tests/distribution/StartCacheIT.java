@@ -50,6 +50,29 @@ class StartCacheIT {
     }
 
     @Test
+    void tlsClassesOfQuoinctlComeFromAotCache() throws Exception {
+        Path log = directory.resolve("quoinctl.log");
+        try (RunningNode node = RunningNode.start(tree.command("--data-dir=" + directory.resolve("data")))) {
+            // The endpoint uses no TLS, but quoinctl builds the TLS context to validate the flag.
+            ProcessBuilder put = script(
+                    "quoinctl",
+                    "--endpoints=http://" + node.address(),
+                    "--insecure-skip-tls-verify",
+                    "--command-timeout=60s",
+                    "put",
+                    "a",
+                    "1");
+            assertThat(Outcome.of(loggingClasses(put, log)).output()).isEqualTo("OK\n");
+        }
+
+        assertThat(Files.readAllLines(log))
+                .filteredOn(line -> line.contains(" io.netty.handler.ssl.SslContextBuilder "))
+                .singleElement()
+                .asString()
+                .contains("shared objects file");
+    }
+
+    @Test
     void trainingReadsOnlyPluginChoicesFromConfigFile() throws Exception {
         String settings = "backend: 'nosuch'\r\nheartbeat-interval: soon\r\ndata-dir: " + directory.resolve("data");
         Path file = Files.writeString(directory.resolve("quoin.yaml"), settings);
