@@ -55,14 +55,24 @@ class WrongMembersIT {
         }
     }
 
+    /** Serves each connection on its own thread, so that a silent connection does not block the later ones. */
     private static void serve(SSLServerSocket socket) {
         while (!socket.isClosed()) {
-            try (SSLSocket connection = (SSLSocket) socket.accept()) {
-                connection.startHandshake();
-                connection.getInputStream().readAllBytes();
+            try {
+                SSLSocket connection = (SSLSocket) socket.accept();
+                Thread.ofPlatform().daemon().name("other member's connection").start(() -> handshake(connection));
             } catch (IOException e) {
-                // The handshake was rejected as expected, or the socket was closed.
+                // The test has closed the socket.
             }
+        }
+    }
+
+    private static void handshake(SSLSocket connection) {
+        try (connection) {
+            connection.startHandshake();
+            connection.getInputStream().readAllBytes();
+        } catch (IOException e) {
+            // The handshake was rejected, as expected.
         }
     }
 
