@@ -3,10 +3,11 @@ package dev.quoin.tests.harness;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.BindException;
+import java.net.DatagramSocket;
 import java.net.InetAddress;
 import java.net.ServerSocket;
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.concurrent.ThreadLocalRandom;
 
 /**
@@ -20,20 +21,18 @@ public record Ports(int client, int peer) {
     /** The start of Linux's ephemeral port range. */
     private static final int EPHEMERAL_PORTS = 32_768;
 
+    private static final int MAX_RESERVATIONS = 1000;
+
     /**
-     * The ports that this class has already handed out. Such a port stays unbound until its server starts, so a
-     * successful bind alone does not prove that a port is available.
+     * The UDP sockets that reserve the most recently assigned port numbers. A TCP port is unbound before its server
+     * starts and during restarts, so a successful bind does not prove that it is available. A UDP socket with the same
+     * number is visible to every test process, and does not affect the server.
      */
-    private static final Set<Integer> ASSIGNED = ConcurrentHashMap.newKeySet();
+    private static final Deque<DatagramSocket> RESERVATIONS = new ArrayDeque<>();
 
     /** Returns two distinct ports that are currently free. */
     public static Ports free() {
-        try (ServerSocket first = bind();
-                ServerSocket second = bind()) {
-            return new Ports(first.getLocalPort(), second.getLocalPort());
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        return new Ports(reserve(), reserve());
     }
 
     public String clientEndpoint() {
@@ -49,22 +48,23 @@ public record Ports(int client, int peer) {
     }
 
     /**
-     * Binds a port below the ephemeral range. Outgoing connections use only ephemeral ports, so none of them can take
-     * this port before the node starts.
+     * Reserves a port below the ephemeral range. Outgoing connections use only ephemeral ports, so none of them can
+     * take this port before the node starts.
      */
-    private static ServerSocket bind() throws IOException {
+    private static synchronized int reserve() {
         while (true) {
+            if (RESERVATIONS.size() == MAX_RESERVATIONS) {
+                RESERVATIONS.remove().close();
+            }
             int port = ThreadLocalRandom.current().nextInt(FIRST_PORT, EPHEMERAL_PORTS);
-            if (ASSIGNED.size() > (EPHEMERAL_PORTS - FIRST_PORT) / 2) {
-                ASSIGNED.clear();
-            }
-            if (!ASSIGNED.add(port)) {
-                continue;
-            }
             try {
-                return new ServerSocket(port, 1, InetAddress.getLoopbackAddress());
+                RESERVATIONS.add(new DatagramSocket(port, InetAddress.getLoopbackAddress()));
+                new ServerSocket(port, 1, InetAddress.getLoopbackAddress()).close();
+                return port;
             } catch (BindException taken) {
                 // Try another port.
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
             }
         }
     }
