@@ -56,7 +56,9 @@ download() {
 
 # Run inside the empty folder, so that this project's .mvn does not apply to somebody else's Maven.
 copy_with_mvn() {
-  (cd "$1" && mvn -q -B org.apache.maven.plugins:maven-dependency-plugin:3.11.0:copy \
+  # The JVM would warn about the libraries of an older Maven, and C2 does not pay off in a run this short.
+  options='--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow -XX:TieredStopAtLevel=1'
+  (cd "$1" && MAVEN_OPTS="$options ${MAVEN_OPTS:-}" mvn -q -B org.apache.maven.plugins:maven-dependency-plugin:3.11.0:copy \
     -Dartifact="org.apache.maven:apache-maven:$version:zip:bin" -DoutputDirectory="$1" >&2) ||
     fail "the mvn on PATH could not fetch Maven $version"
   mv "$1/apache-maven-$version-bin.zip" "$1/maven.zip"
@@ -117,9 +119,10 @@ fi
 if classes=$(loader); then
   export MAVEN_OPTS="-Xbootclasspath/a:$classes ${MAVEN_OPTS:-}"
 fi
-# Huge pages make the compiler faster. The JVM warns about this option unless the kernel offers them.
+# Huge pages make the compiler and the tests faster. The JVM warns about this option unless the kernel offers them.
 if grep -qs '\[madvise\]' /sys/kernel/mm/transparent_hugepage/enabled; then
   export MAVEN_OPTS="-XX:+UseTransparentHugePages ${MAVEN_OPTS:-}"
+  set -- -Dquoin.test.pages=-XX:+UseTransparentHugePages "$@"
 fi
 unset M2_HOME MAVEN_HOME
 exec sh "$maven/bin/mvn" "$@"

@@ -68,17 +68,17 @@
     <!-- The longest tests come first, so that a parallel build does not end with one of them alone. -->
     <module>tests/cluster</module>
     <module>tests/deployment</module>
-    <module>tests/robustness</module>
-    <module>tests/security</module>
     <module>tests/compat</module>
+    <module>distribution/packages</module>
+    <module>tests/robustness</module>
+    <module>tests/distribution</module>
+    <module>tests/console</module>
+    <module>tests/security</module>
+    <module>tests/scale</module>
     <module>tests/torture</module>
     <module>modules/embedded</module>
     <module>modules/junit</module>
-    <module>distribution/packages</module>
     <module>tests/architecture</module>
-    <module>tests/console</module>
-    <module>tests/distribution</module>
-    <module>tests/scale</module>
     <module>tests/metamorphic</module>
     <module>tests/simulation</module>
     <module>tests/fuzz</module>
@@ -193,7 +193,12 @@
     <quoin.error-prone>-XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/target/generated-(test-)?sources/.* -XepOpt:NullAway:AnnotatedPackages=dev.quoin -Xep:AddressSelection:OFF -Xep:ArrayRecordComponent:OFF -Xep:EnumOrdinal:OFF -Xep:FutureReturnValueIgnored:OFF -Xep:InlineFormatString:OFF -Xep:JavaUtilDate:OFF -Xep:NonApiType:OFF -Xep:OperatorPrecedence:OFF -Xep:ReferenceEquality:OFF -Xep:StringSplitter:OFF -Xep:ThreadPriorityCheck:OFF</quoin.error-prone>
     <quoin.empty.jars.skip>true</quoin.empty.jars.skip>
     <quoin.warnings.fail>true</quoin.warnings.fail>
-    <argLine>-Xmx1g -XX:+UseSerialGC ${quoin.test.compiler} ${quoin.jvm.args}</argLine>
+    <!-- mvnw sets this to the JVM option for huge pages if the kernel offers them. -->
+    <quoin.test.pages/>
+    <!-- Options that save CPU time in test processes. Real members still verify their bytecode. Without C2, generating
+         an RSA key of the default size takes up to 15 s. -->
+    <quoin.test.savings>-XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote -Djdk.security.defaultKeySize=RSA:2048</quoin.test.savings>
+    <argLine>-Xmx1g -XX:+UseSerialGC ${quoin.test.pages} ${quoin.test.savings} ${quoin.test.compiler} ${quoin.jvm.args}</argLine>
   </properties>
 
   <dependencyManagement>
@@ -681,6 +686,11 @@
           <configuration>
             <quiet>true</quiet>
             <notimestamp>true</notimestamp>
+            <!-- Each module starts a new JVM, which ends before C2 pays off. -->
+            <additionalJOptions>
+              <option>-J-XX:TieredStopAtLevel=1</option>
+              <option>-J-XX:+UseSerialGC</option>
+            </additionalJOptions>
             <!-- The build checks comments by its own rules, and works without the network. -->
             <doclint>none</doclint>
             <detectJavaApiLink>false</detectJavaApiLink>

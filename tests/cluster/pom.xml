@@ -47,7 +47,7 @@
   </dependencies>
 
   <properties>
-    <!-- Two classes at a time, because these tests mostly wait for elections and timeouts. -->
+    <!-- Two classes at a time, because this module would otherwise run long after all others. -->
     <forkCount>2</forkCount>
     <maven.install.skip>true</maven.install.skip>
     <maven.deploy.skip>true</maven.deploy.skip>

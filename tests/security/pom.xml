@@ -47,8 +47,6 @@
   </dependencies>
 
   <properties>
-    <!-- Two classes at a time, because these tests mostly wait for elections and timeouts. -->
-    <forkCount>2</forkCount>
     <maven.install.skip>true</maven.install.skip>
     <maven.deploy.skip>true</maven.deploy.skip>
   </properties>

@@ -42,6 +42,8 @@ record Jdk(Path home) {
     String run(String tool, List<String> arguments) throws IOException {
         List<String> words =
                 new ArrayList<>(List.of(home.resolve("bin").resolve(tool).toString()));
+        // The tools run for only seconds, so C1 alone needs the least CPU time.
+        words.add("-J-XX:TieredStopAtLevel=1");
         words.addAll(arguments);
         return run(words.toArray(String[]::new));
     }

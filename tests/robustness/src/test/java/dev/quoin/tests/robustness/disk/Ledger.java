@@ -14,8 +14,8 @@ import dev.quoin.protocol.rpc.RangeRequest;
 import dev.quoin.protocol.rpc.RangeResponse;
 import dev.quoin.tests.harness.ApiClient;
 import java.util.HashSet;
-import java.util.Random;
 import java.util.Set;
+import java.util.SplittableRandom;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicReference;
@@ -147,7 +147,10 @@ final class Ledger {
             }
             from = page.getKvs(page.getKvsCount() - 1).getKey().concat(ByteString.copyFrom(new byte[1]));
         }
-        assertThat(found).as("acknowledged keys").containsAll(present);
+        // AssertJ's containsAll would take quadratic time.
+        assertThat(present.stream().filter(number -> !found.contains(number)))
+                .as("missing acknowledged keys")
+                .isEmpty();
         found.removeAll(present);
         assertThat(open).as("unacknowledged keys").containsAll(found);
     }
@@ -163,7 +166,7 @@ final class Ledger {
 
     private ByteString value(int number) {
         byte[] bytes = new byte[valueBytes];
-        new Random(number).nextBytes(bytes);
+        new SplittableRandom(number).nextBytes(bytes);
         return ByteString.copyFrom(bytes);
     }
 }

@@ -1,6 +1,7 @@
 package dev.quoin.tests.security.tls;
 
 import dev.quoin.testkit.auth.Authority;
+import dev.quoin.tests.harness.Command;
 import dev.quoin.tests.harness.Node;
 import dev.quoin.tests.harness.NodeSpec;
 import dev.quoin.tests.harness.Ports;
@@ -49,7 +50,9 @@ class MemberNamesIT {
 
     private NodeSpec spec(String name, Ports ports, String cluster) {
         return NodeSpec.on(ports, ServerProgram.underTest(), directory.resolve("data-" + name))
-                .environment("QUOIN_JAVA_OPTS", "-Djdk.net.hosts.file=" + directory.resolve("hosts"))
+                .environment(
+                        "QUOIN_JAVA_OPTS",
+                        Command.javaOptionsWith("-Djdk.net.hosts.file=" + directory.resolve("hosts")))
                 .flag("--name", name)
                 .flag("--initial-cluster", cluster)
                 .flag("--listen-peer-urls", SecureMembers.secure(ports.peerUrl()))
