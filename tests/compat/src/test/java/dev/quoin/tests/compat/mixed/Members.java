@@ -13,6 +13,7 @@ import dev.quoin.protocol.rpc.StatusRequest;
 import dev.quoin.protocol.rpc.StatusResponse;
 import dev.quoin.tests.harness.ApiClient;
 import dev.quoin.tests.harness.Node;
+import io.grpc.StatusRuntimeException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -21,6 +22,7 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
+import java.util.regex.Pattern;
 
 /** Client-side operations on a cluster's members, which may run etcd or Quoin. */
 record Members(Map<String, Node> nodes) {
@@ -30,6 +32,10 @@ record Members(Map<String, Node> nodes) {
     private static final long PAUSE_NANOS = 20_000_000;
 
     private static final int AT_ONCE = 200;
+    private static final Duration ETCD_TRANSFER_TIMEOUT = Duration.ofSeconds(5);
+
+    /** Either the client or etcd may notice the deadline first. */
+    private static final Pattern TIMED_OUT = Pattern.compile("DEADLINE_EXCEEDED|leader transfer took too long");
 
     ApiClient client(String name) {
         return nodes.get(name).client();
@@ -52,16 +58,29 @@ record Members(Map<String, Node> nodes) {
                     return true;
                 }
                 if (seen.getLeader() == seen.getHeader().getMemberId()) {
-                    try (ApiClient client = client(each)) {
-                        client.call(
-                                EtcdMethods.MAINTENANCE_MOVE_LEADER,
-                                MoveLeaderRequest.newBuilder().setTargetID(id).build(),
-                                Message.class);
-                    }
+                    requestTransfer(nodes.get(each), id);
                 }
             }
             return false;
         });
+    }
+
+    /**
+     * Asks the leader to transfer leadership once. The target may ignore the transfer, for example while it has
+     * membership changes to apply. etcd then never responds, so the caller must try again. Quoin must always respond.
+     */
+    private static void requestTransfer(Node leader, long target) {
+        boolean isQuoin = leader.spec().program().isQuoin();
+        try (ApiClient client = new ApiClient(leader.ports(), isQuoin ? TIMEOUT : ETCD_TRANSFER_TIMEOUT)) {
+            client.call(
+                    EtcdMethods.MAINTENANCE_MOVE_LEADER,
+                    MoveLeaderRequest.newBuilder().setTargetID(target).build(),
+                    Message.class);
+        } catch (StatusRuntimeException e) {
+            if (isQuoin || !TIMED_OUT.matcher(e.getMessage()).find()) {
+                throw e;
+            }
+        }
     }
 
     /** Puts a key through each member. */
