@@ -3,6 +3,7 @@ package dev.quoin.testkit.storage;
 import dev.quoin.api.storage.StorageBackend;
 import dev.quoin.api.storage.StorageBackendContext;
 import dev.quoin.api.storage.StorageBackendProvider;
+import dev.quoin.api.storage.StorageException;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -29,7 +30,7 @@ final class CrashChild {
         return arguments;
     }
 
-    /** Runs until it is killed. */
+    /** Runs until it is killed. If another process has the store open, prints {@code locked} and exits. */
     public static void main(String[] arguments) throws Exception {
         Map<String, String> config = new LinkedHashMap<>();
         for (int i = 3; i < arguments.length; i++) {
@@ -40,9 +41,18 @@ final class CrashChild {
                 .asSubclass(StorageBackendProvider.class)
                 .getConstructor()
                 .newInstance();
-        StorageBackend backend = provider.open(
-                provider.configSpec().read(config),
-                new StorageBackendContext(Path.of(arguments[1]), List.of(StorageFixture.ONE, StorageFixture.TWO)));
+        StorageBackend backend;
+        try {
+            backend = provider.open(
+                    provider.configSpec().read(config),
+                    new StorageBackendContext(Path.of(arguments[1]), List.of(StorageFixture.ONE, StorageFixture.TWO)));
+        } catch (StorageException e) {
+            if (e.kind() != StorageException.Kind.LOCKED) {
+                throw e;
+            }
+            System.out.println("locked");
+            return;
+        }
         runCommands(backend, CrashScript.at(Long.parseLong(arguments[2]), backend.appliedIndex()));
     }
 

@@ -44,7 +44,7 @@ public interface LockTests extends StorageFixture {
             try (ChildJvm child = ChildJvm.start(CrashChild.class, CrashChild.arguments(this, 1))) {
                 assertThat(child.read())
                         .as("the result of opening the store in another process")
-                        .isNull();
+                        .isEqualTo("locked");
             }
             Records.commit(backend, 1, ONE, "k", "v");
         }
