@@ -6,6 +6,7 @@
 #
 #   MVNW_REPOURL     a Maven repository to take Maven from; otherwise any mvn on PATH fetches it from where it is set up to look
 #   MAVEN_USER_HOME  where Maven goes, and where the home folder cannot be written, what it fetches too
+#   MVNW_VERBOSE     if true, "verify" also prints the heading of each goal
 set -eu
 
 root=$(cd "$(dirname "$0")" && pwd)
@@ -100,6 +101,17 @@ loader() {
   [ -d "$classes/dev" ] && printf '%s\n' "$classes"
 }
 
+# Copies Maven's output without the headings and separators of its goals. Maven has no log level that omits only these.
+without_headings() {
+  while IFS= read -r line || [ -n "$line" ]; do
+    case $line in
+      '[INFO] ' | '[INFO] ---'* | '[INFO]   from '*pom.xml | '[INFO] Reactor Build Order:' | '[INFO] '*' [jar]' | '[INFO] '*' [pom]') ;;
+      '[INFO]  T E S T S' | '[INFO] Results:' | '[INFO] No tests to run.' | '[INFO] Using auto detected provider '*) ;;
+      *) printf '%s\n' "$line" ;;
+    esac
+  done
+}
+
 JAVA_HOME=$(sh "$root/.mvn/find-jdk.sh") || exit 1
 export JAVA_HOME
 maven=$(installed) || {
@@ -124,5 +136,16 @@ if grep -qs '\[madvise\]' /sys/kernel/mm/transparent_hugepage/enabled; then
   export MAVEN_OPTS="-XX:+UseTransparentHugePages ${MAVEN_OPTS:-}"
   set -- -Dquoin.test.pages=-XX:+UseTransparentHugePages "$@"
 fi
+# A named pipe lets Maven replace this shell, so signals and the exit code need no forwarding.
+case " $* " in
+  *' -q '* | *' -X '*) ;;
+  *' verify '*)
+    if [ "${MVNW_VERBOSE:-}" != true ] && work=$(mktemp -d) && mkfifo "$work/output"; then
+      without_headings <"$work/output" &
+      exec >"$work/output"
+      rm -r "$work"
+    fi
+    ;;
+esac
 unset M2_HOME MAVEN_HOME
 exec sh "$maven/bin/mvn" "$@"
