@@ -7,12 +7,14 @@ import com.microsoft.playwright.Browser;
 import com.microsoft.playwright.Download;
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
+import com.microsoft.playwright.Route;
 import com.microsoft.playwright.options.AriaRole;
 import dev.quoin.protocol.method.EtcdMethods;
 import dev.quoin.protocol.rpc.RangeRequest;
 import dev.quoin.protocol.rpc.RangeResponse;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
@@ -174,6 +176,31 @@ class KeysIT {
                 "e\\u0301")) {
             assertThat(session.item(shown)).hasCount(1);
         }
+    }
+
+    @Test
+    void revealsAKeyThatIsSelectedWhileTheTreeLoads() {
+        session.item("/registry/").waitFor();
+        session.go("Leases");
+        assertThat(session.item("/registry/")).hasCount(0);
+        cluster.put("/similar/late", "arrived");
+        // The root's first request ends among the events, so a second request continues after /registry/.
+        List<Route> held = new ArrayList<>();
+        session.page().route(url -> url.endsWith("Range"), route -> {
+            if (held.isEmpty() && route.request().postData().contains("/registry0")) {
+                held.add(route);
+            } else {
+                route.resume();
+            }
+        });
+        session.open("keys");
+        session.page().waitForCondition(() -> !held.isEmpty());
+
+        session.openKey("/similar/late");
+        assertThat(value()).hasText("arrived");
+        held.getFirst().resume();
+
+        assertThat(session.item("late")).hasCount(1);
     }
 
     @Test

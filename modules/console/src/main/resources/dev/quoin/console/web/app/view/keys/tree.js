@@ -60,7 +60,8 @@ class Tree extends Part {
   /** @param {Node} node */
   async open(node) {
     node.open = true;
-    if (!node.below.length) await this.attempt(() => more(node));
+    // A page may take several requests, so a folder can have children while it is still loading.
+    if (node.loading || !node.below.length) await this.attempt(() => more(node));
     this.redraw();
   }
 
