@@ -195,10 +195,8 @@
     <quoin.warnings.fail>true</quoin.warnings.fail>
     <!-- mvnw sets this to the JVM option for huge pages if the kernel offers them. -->
     <quoin.test.pages/>
-    <!-- Options that save CPU time in test processes. Real members still verify their bytecode. Without C2, generating
-         an RSA key of the default size takes up to 15 s. -->
-    <quoin.test.savings>-XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote -Djdk.security.defaultKeySize=RSA:2048</quoin.test.savings>
-    <argLine>-Xmx1g -XX:+UseSerialGC ${quoin.test.pages} ${quoin.test.savings} ${quoin.test.compiler} ${quoin.jvm.args}</argLine>
+    <!-- Without C2, generating an RSA key of the default size takes up to 15 s. -->
+    <argLine>-Xmx1g -XX:+UseSerialGC ${quoin.test.pages} -Djdk.security.defaultKeySize=RSA:2048 ${quoin.test.compiler} ${quoin.jvm.args}</argLine>
   </properties>
 
   <dependencyManagement>
