@@ -71,7 +71,7 @@ record Members(Map<String, Node> nodes) {
      */
     private static void requestTransfer(Node leader, long target) {
         boolean isQuoin = leader.spec().program().isQuoin();
-        try (ApiClient client = new ApiClient(leader.ports(), isQuoin ? TIMEOUT : ETCD_TRANSFER_TIMEOUT)) {
+        try (ApiClient client = isQuoin ? leader.client() : new ApiClient(leader.ports(), ETCD_TRANSFER_TIMEOUT)) {
             client.call(
                     EtcdMethods.MAINTENANCE_MOVE_LEADER,
                     MoveLeaderRequest.newBuilder().setTargetID(target).build(),
