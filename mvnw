@@ -136,6 +136,11 @@ if grep -qs '\[madvise\]' /sys/kernel/mm/transparent_hugepage/enabled; then
   export MAVEN_OPTS="-XX:+UseTransparentHugePages ${MAVEN_OPTS:-}"
   set -- -Dquoin.test.pages=-XX:+UseTransparentHugePages "$@"
 fi
+# C2 pays off only if the linters have to check every module. .mvn/jvm.config disables it, and limits its effort.
+case " $* " in
+  *' -pl '*) ;;
+  *' verify '*) [ -d "$root/modules/core/target/test-classes" ] || export MAVEN_OPTS="-XX:TieredStopAtLevel=4 ${MAVEN_OPTS:-}" ;;
+esac
 # A named pipe lets Maven replace this shell, so signals and the exit code need no forwarding.
 case " $* " in
   *' -q '* | *' -X '*) ;;

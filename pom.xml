@@ -151,10 +151,13 @@
 
     <!-- JVM options that our code needs; the launcher passes the same ones -->
     <quoin.jvm.args>--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow</quoin.jvm.args>
-    <!-- C2 costs most tests more time than it saves. A module empties this property if its tests encrypt a lot of data,
-         which is only fast with C2, or look for races in optimized code. -->
+    <!-- C2 costs most tests more time than it saves. A module empties this property if its tests look for races in
+         optimized code. -->
     <quoin.test.compiler>-XX:TieredStopAtLevel=1</quoin.test.compiler>
-    <!-- The value for a module that needs C2 only in the full tier. -->
+    <!-- The value for tests that use much cryptography, which is only fast with C2. C2 starts later and inlines less
+         than by default, so that it uses less CPU itself. -->
+    <quoin.test.compiler.light>-XX:FreqInlineSize=60 -XX:MaxInlineLevel=5 -XX:InlineSmallCode=600 -XX:-DoEscapeAnalysis -XX:LoopOptsCount=5 -XX:Tier4InvocationThreshold=30000 -XX:Tier4MinInvocationThreshold=4000 -XX:Tier4CompileThreshold=90000</quoin.test.compiler.light>
+    <!-- The value for a module that has such tests only in the full tier. -->
     <quoin.test.compiler.by-tier>-XX:TieredStopAtLevel=1</quoin.test.compiler.by-tier>
     <!-- When a test is selected by name, most of the modules that it depends on have no such test. -->
     <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
@@ -954,7 +957,7 @@
       <properties>
         <quoin.unit.tags>any() | none()</quoin.unit.tags>
         <quoin.process.tags>any() | none()</quoin.process.tags>
-        <quoin.test.compiler.by-tier/>
+        <quoin.test.compiler.by-tier>${quoin.test.compiler.light}</quoin.test.compiler.by-tier>
         <quoin.cache.skip>false</quoin.cache.skip>
         <quoin.packages.skip>false</quoin.packages.skip>
       </properties>
