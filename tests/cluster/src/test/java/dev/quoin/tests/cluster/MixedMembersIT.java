@@ -75,12 +75,7 @@ class MixedMembersIT {
     private static void awaitCorruptionCheck(Members members, Member etcd) {
         String withAll = "\"number-of-peers-checked\":" + (members.all().size() - 1);
         long before = etcd.timesLogged(withAll);
-        Member leader = members.leader();
-        if (leader != etcd) {
-            try (MemberClient client = leader.client()) {
-                Membership.moveLeader(client, etcd.id());
-            }
-        }
+        Membership.makeLeader(members, etcd);
         Eventually.until(etcd + " compares its hash with all others", () -> etcd.timesLogged(withAll) > before);
     }
 }
