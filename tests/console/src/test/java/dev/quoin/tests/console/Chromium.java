@@ -30,14 +30,19 @@ final class Chromium implements AutoCloseable {
     private static final List<String> QUIET = List.of(
             "--disable-background-networking", "--disable-component-update", "--disable-sync", "--no-first-run");
 
+    /**
+     * Playwright's own support for client certificates calls {@code url.parse}, which Node.js deprecates as DEP0169.
+     */
+    private static final Map<String, String> DRIVER_ENVIRONMENT =
+            Map.of("PLAYWRIGHT_SKIP_BROWSER_DOWNLOAD", "1", "NODE_OPTIONS", "--disable-warning=DEP0169");
+
     private final Playwright playwright;
     private final Browser browser;
     private final BrowserContext sharedContext;
 
     private Chromium(Path program) {
         PlaywrightAssertions.setDefaultAssertionTimeout(TIMEOUT_MILLIS);
-        playwright = Playwright.create(
-                new Playwright.CreateOptions().setEnv(Map.of("PLAYWRIGHT_SKIP_BROWSER_DOWNLOAD", "1")));
+        playwright = Playwright.create(new Playwright.CreateOptions().setEnv(DRIVER_ENVIRONMENT));
         browser = playwright
                 .chromium()
                 .launch(new BrowserType.LaunchOptions()
