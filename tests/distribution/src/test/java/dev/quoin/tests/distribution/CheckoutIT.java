@@ -74,6 +74,38 @@ class CheckoutIT {
         assertThat(start().output().strip()).isEqualTo("bin/quoin second");
     }
 
+    @Test
+    void testCommandPrintsTheTotalsOfNewReportsOnly() throws Exception {
+        script("quoin", Files.readString(Path.of("../../quoin")));
+        Files.writeString(root.resolve("pom.xml"), "  <version>1</version>\n");
+        for (String directory : List.of("tests", "distribution", "benchmarks", "modules/a/src/test/java")) {
+            Files.createDirectories(root.resolve(directory));
+        }
+        script("tests/run", Files.readString(Path.of("../run")));
+        script("mvnw", "#!/bin/sh\n");
+        Files.createFile(root.resolve("modules/a/src/test/java/SomeTest.java"));
+        Path report = Files.createDirectories(root.resolve("modules/a/target/surefire-reports"))
+                .resolve("TEST-a.SomeTest.xml");
+        Files.writeString(report, """
+                <testsuite tests="0">
+                  <testcase name="first"/>
+                  <testcase name="second">
+                    <skipped/>
+                  </testcase>
+                </testsuite>
+                """);
+
+        Files.setLastModifiedTime(report, FileTime.from(Instant.now().plusSeconds(3600)));
+        Outcome fresh = start("test", "SomeTest");
+        assertThat(fresh.output()).isEqualTo("Tests run: 2, Failures: 0, Errors: 0, Skipped: 1 -- in a.SomeTest\n");
+        assertThat(fresh.exitCode()).isZero();
+
+        Files.setLastModifiedTime(report, FileTime.from(Instant.EPOCH));
+        Outcome stale = start("test", "SomeTest");
+        assertThat(stale.output()).isEqualTo("quoin test: no test ran\n");
+        assertThat(stale.exitCode()).isEqualTo(1);
+    }
+
     private Outcome start(String... arguments) throws IOException, InterruptedException {
         ProcessBuilder builder = new ProcessBuilder(root.resolve("quoin").toString());
         builder.command().addAll(List.of(arguments));
