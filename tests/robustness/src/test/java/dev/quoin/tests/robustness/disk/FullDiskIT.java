@@ -17,6 +17,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Test;
@@ -33,6 +34,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  */
 class FullDiskIT {
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(50);
     private static final int MEGABYTES = Integer.getInteger("quoin.full.megabytes", 300);
     private static final int ROUNDS = Integer.getInteger("quoin.full.rounds", 1);
     private static final int VALUE_BYTES = Integer.getInteger("quoin.full.value", 16 << 10);
@@ -165,6 +167,7 @@ class FullDiskIT {
                 assertThat(System.nanoTime())
                         .as("the NOSPACE alarm is still active\n" + node.logTail())
                         .isLessThan(deadline);
+                LockSupport.parkNanos(POLL_INTERVAL.toNanos());
             }
             assertThat(ledger.put(client, DELETED)).isNull();
             ledger.check(client);
