@@ -9,7 +9,6 @@ import dev.quoin.protocol.rpc.MemberRemoveRequest;
 import dev.quoin.protocol.rpc.MemberRemoveResponse;
 import dev.quoin.protocol.rpc.MoveLeaderRequest;
 import dev.quoin.protocol.rpc.MoveLeaderResponse;
-import dev.quoin.tests.harness.EtcdLeaderTransfer;
 import io.grpc.StatusRuntimeException;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -75,27 +74,6 @@ final class Membership {
                         EtcdMethods.MEMBER_REMOVE,
                         MemberRemoveRequest.newBuilder().setID(id).build(),
                         MemberRemoveResponse.class);
-    }
-
-    /** Makes a member the leader. A Quoin leader gets one request, and an etcd leader as many as it needs. */
-    static void makeLeader(Members members, Member next) {
-        Eventually.until("a transfer to " + next, () -> {
-            Member leader = members.leader();
-            if (leader == next) {
-                return true;
-            }
-            if (leader.spec().program().isQuoin()) {
-                try (MemberClient client = leader.client()) {
-                    moveLeader(client, next.id());
-                }
-                return true;
-            }
-            try (MemberClient client = leader.client(EtcdLeaderTransfer.TIMEOUT)) {
-                EtcdLeaderTransfer.attempt(client.api(), next.id());
-            }
-            return false;
-        });
-        Eventually.until(next + " leads", () -> members.leader() == next);
     }
 
     static MoveLeaderResponse moveLeader(MemberClient leader, long to) {

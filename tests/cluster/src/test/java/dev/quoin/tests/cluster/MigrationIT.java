@@ -116,7 +116,12 @@ class MigrationIT {
     private static void lead(Members members, ControlPlane plane, Member next) {
         Member leader = members.leader();
         if (leader != next) {
-            plane.elect("handover from " + leader + " to " + next, () -> Membership.makeLeader(members, next));
+            plane.elect("handover from " + leader + " to " + next, () -> {
+                try (MemberClient client = leader.client()) {
+                    Membership.moveLeader(client, next.id());
+                }
+                Eventually.until(next + " leads", () -> members.leader() == next);
+            });
         }
         plane.awaitRequests(REQUESTS);
     }

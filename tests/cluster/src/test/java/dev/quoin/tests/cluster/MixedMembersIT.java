@@ -75,7 +75,12 @@ class MixedMembersIT {
     private static void awaitCorruptionCheck(Members members, Member etcd) {
         String withAll = "\"number-of-peers-checked\":" + (members.all().size() - 1);
         long before = etcd.timesLogged(withAll);
-        Membership.makeLeader(members, etcd);
+        Member leader = members.leader();
+        if (leader != etcd) {
+            try (MemberClient client = leader.client()) {
+                Membership.moveLeader(client, etcd.id());
+            }
+        }
         Eventually.until(etcd + " compares its hash with all others", () -> etcd.timesLogged(withAll) > before);
     }
 }

@@ -12,8 +12,8 @@ import dev.quoin.protocol.rpc.PutRequest;
 import dev.quoin.protocol.rpc.StatusRequest;
 import dev.quoin.protocol.rpc.StatusResponse;
 import dev.quoin.tests.harness.ApiClient;
-import dev.quoin.tests.harness.EtcdLeaderTransfer;
 import dev.quoin.tests.harness.Node;
+import io.grpc.StatusRuntimeException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -22,6 +22,7 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
+import java.util.regex.Pattern;
 
 /** Client-side operations on a cluster's members, which may run etcd or Quoin. */
 record Members(Map<String, Node> nodes) {
@@ -31,6 +32,10 @@ record Members(Map<String, Node> nodes) {
     private static final long PAUSE_NANOS = 20_000_000;
 
     private static final int AT_ONCE = 200;
+    private static final Duration ETCD_TRANSFER_TIMEOUT = Duration.ofSeconds(5);
+
+    /** Either the client or etcd may notice the deadline first. */
+    private static final Pattern TIMED_OUT = Pattern.compile("DEADLINE_EXCEEDED|leader transfer took too long");
 
     ApiClient client(String name) {
         return nodes.get(name).client();
@@ -60,17 +65,20 @@ record Members(Map<String, Node> nodes) {
         });
     }
 
+    /**
+     * Asks the leader to transfer leadership once. The target may ignore the transfer, for example while it has
+     * membership changes to apply. etcd then never responds, so the caller must try again. Quoin must always respond.
+     */
     private static void requestTransfer(Node leader, long target) {
-        if (leader.spec().program().isQuoin()) {
-            try (ApiClient client = leader.client()) {
-                client.call(
-                        EtcdMethods.MAINTENANCE_MOVE_LEADER,
-                        MoveLeaderRequest.newBuilder().setTargetID(target).build(),
-                        Message.class);
-            }
-        } else {
-            try (ApiClient client = new ApiClient(leader.ports(), EtcdLeaderTransfer.TIMEOUT)) {
-                EtcdLeaderTransfer.attempt(client, target);
+        boolean isQuoin = leader.spec().program().isQuoin();
+        try (ApiClient client = isQuoin ? leader.client() : new ApiClient(leader.ports(), ETCD_TRANSFER_TIMEOUT)) {
+            client.call(
+                    EtcdMethods.MAINTENANCE_MOVE_LEADER,
+                    MoveLeaderRequest.newBuilder().setTargetID(target).build(),
+                    Message.class);
+        } catch (StatusRuntimeException e) {
+            if (isQuoin || !TIMED_OUT.matcher(e.getMessage()).find()) {
+                throw e;
             }
         }
     }
