@@ -89,7 +89,9 @@ class StartCacheIT {
     }
 
     private static ProcessBuilder loggingClasses(ProcessBuilder command, Path log) {
-        command.environment().put("QUOIN_JAVA_OPTS", "-Xlog:class+load:file=" + log);
+        // If a launcher leaves Netty's leak detection on, its classes load in every run instead of at random.
+        String options = "-Dio.netty.leakDetection.samplingInterval=1 -Xlog:class+load:file=" + log;
+        command.environment().put("QUOIN_JAVA_OPTS", options);
         return command;
     }
 
