@@ -68,9 +68,10 @@ final class DeadlineWheelTest {
                 entries.add(wheel.add(deadline, () -> {
                     ran[0]++;
                     entries.forEach(DeadlineWheel.Entry::cancel);
+                    // Adding it here guarantees a later tick, even if the thread stalled past both deadlines.
+                    wheel.add(deadline + TimeUnit.MILLISECONDS.toNanos(50), () -> done.complete(ran[0]));
                 }));
             }
-            wheel.add(deadline + TimeUnit.MILLISECONDS.toNanos(50), () -> done.complete(ran[0]));
         });
         assertThat(done.get(60, TimeUnit.SECONDS)).isEqualTo(1);
     }
