@@ -104,8 +104,8 @@ final class DiskSpaceGuard {
      * @param left the estimated number of bytes that survive the compaction
      */
     void allow(long left) {
-        long needed = Math.min(left, 2 * maxCompactionStep());
-        if (needed + kept() > usable()) {
+        long needed = Math.min(left, 2 * maxCompactionStep()) + kept();
+        if (needed > usable()) {
             throw new StorageException(
                     Kind.FULL,
                     directory + ": No space left on device: a compaction needs " + needed + " bytes, and " + usable()

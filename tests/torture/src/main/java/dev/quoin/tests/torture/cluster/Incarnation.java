@@ -5,6 +5,7 @@ import dev.quoin.protocol.method.EtcdMethods;
 import dev.quoin.tests.harness.ApiClient;
 import dev.quoin.tests.harness.ApiStream;
 import dev.quoin.tests.harness.Node;
+import dev.quoin.tests.torture.machine.Volume;
 import io.grpc.StatusRuntimeException;
 import io.netty.handler.ssl.SslContext;
 import java.net.ConnectException;
@@ -23,6 +24,7 @@ public final class Incarnation {
     private final String name;
     private final String address;
     private final @Nullable SslContext tls;
+    private final @Nullable Volume volume;
     private final Node node;
     private final AtomicLong servedRevision = new AtomicLong(1);
     private volatile ApiClient client;
@@ -30,10 +32,17 @@ public final class Incarnation {
     private boolean disconnected;
     private long connectedAt = System.nanoTime();
 
-    Incarnation(String name, String address, @Nullable SslContext tls, Node node, boolean mayFail) {
+    Incarnation(
+            String name,
+            String address,
+            @Nullable SslContext tls,
+            @Nullable Volume volume,
+            Node node,
+            boolean mayFail) {
         this.name = name;
         this.address = address;
         this.tls = tls;
+        this.volume = volume;
         this.node = node;
         this.mayFail = mayFail;
         this.client = connect();
@@ -65,6 +74,11 @@ public final class Incarnation {
     /** Returns true if a fault entitles this process to exit, and to return any error. */
     public boolean mayFail() {
         return mayFail;
+    }
+
+    /** Returns true if a call that ends now may have run while the disk was full. */
+    public boolean mayLackSpace() {
+        return volume != null && volume.wasFullWithin(TIMEOUT);
     }
 
     void setMayFail(boolean allowed) {

@@ -135,8 +135,8 @@ public final class Member {
         }
         List<String> wrapper = new ArrayList<>(log.redirectNextProcess());
         wrapper.addAll(enterHost);
-        process =
-                new Incarnation(toString(), address, tls, spec.through(wrapper).launch(), mayFail);
+        process = new Incarnation(
+                toString(), address, tls, volume, spec.through(wrapper).launch(), mayFail);
     }
 
     /** Ends the process with SIGKILL, if there is one. */

@@ -27,6 +27,9 @@ public final class Volume implements AutoCloseable {
     private boolean frozen;
     private boolean failed;
 
+    private volatile boolean full;
+    private volatile long freedAtNanos = System.nanoTime() - Duration.ofDays(1).toNanos();
+
     /** Creates the sparse image {@code NAME.img} and mounts it at {@code NAME.volume}. */
     public Volume(Path parent, String name, int megabytes) {
         image = parent.resolve(name + ".img");
@@ -102,6 +105,7 @@ public final class Volume implements AutoCloseable {
 
     /** Allocates all free space to filler files. */
     public void fill() {
+        full = true;
         // The last calls of fallocate are expected to fail. Each allocates as much as it can.
         locked(() -> Shell.run(
                 "cd \"$1\" && mountpoint -q . && for i in 1 2 3; do"
@@ -112,6 +116,13 @@ public final class Volume implements AutoCloseable {
     /** Deletes the filler files. */
     public void free() {
         locked(() -> Shell.run("rm \"$1\"/filler-* && sync \"$1\"", directory));
+        freedAtNanos = System.nanoTime();
+        full = false;
+    }
+
+    /** Returns true if the volume is full, or was full at most this long ago. */
+    public boolean wasFullWithin(Duration time) {
+        return full || System.nanoTime() - freedAtNanos <= time.toNanos();
     }
 
     /** Unmounts the volume and keeps its image. */

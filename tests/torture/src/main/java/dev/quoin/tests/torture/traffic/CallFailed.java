@@ -36,9 +36,17 @@ final class CallFailed extends RuntimeException {
                 || status.getCause() != null
                 || process.mayFail()
                 || failure.is(EtcdError.NOT_SUPPORTED_FOR_LEARNER)
+                || isRefusedDefragmentation(process, method, status)
                 || expected.contains(String.valueOf(status.getDescription()));
         journal.require(allowed, () -> method + " failed with an unexpected error on " + failure.getMessage());
         return failure;
+    }
+
+    /** A defragmentation needs free space. As in etcd, its error has the code UNKNOWN. */
+    private static boolean isRefusedDefragmentation(Incarnation process, EtcdMethods method, Status status) {
+        return method == EtcdMethods.MAINTENANCE_DEFRAGMENT
+                && process.mayLackSpace()
+                && String.valueOf(status.getDescription()).contains("No space left on device");
     }
 
     /** As in etcd, the Lock service passes on the errors of its inner calls with the code UNKNOWN. */
