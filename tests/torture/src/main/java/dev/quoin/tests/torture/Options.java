@@ -4,6 +4,7 @@ import dev.quoin.tests.torture.cluster.Setup;
 import dev.quoin.tests.torture.drill.Drill;
 import dev.quoin.tests.torture.fault.Fault;
 import dev.quoin.tests.torture.traffic.Workload;
+import dev.quoin.tests.torture.validator.PlantedBug;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -21,6 +22,7 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.ParseResult;
 import picocli.CommandLine.TypeConversionException;
 
 /** The command line of {@code quoin torture}. */
@@ -32,6 +34,17 @@ import picocli.CommandLine.TypeConversionException;
         footer = "%nExit codes: 0 no violation, 1 violation, 2 invalid arguments or an aborted run.")
 final class Options {
     private static final String DEFAULT = " (default: ${DEFAULT-VALUE}).";
+
+    /** The options that have no meaning for etcd's traffic and its single round of faults. */
+    private static final List<String> OWN_TRAFFIC_OPTIONS = List.of(
+            "--duration",
+            "--no-faults",
+            "--drills",
+            "--all-drills",
+            "--pause",
+            "--traffic",
+            "--large-megabytes",
+            "--leases");
 
     @Option(
             names = {"-h", "--help"},
@@ -123,6 +136,24 @@ final class Options {
     boolean allDrills;
 
     @Option(
+            names = "--etcd-validator",
+            description = "Uses the traffic and the validator of etcd's robustness suite. Needs Go.")
+    boolean etcdValidator;
+
+    @Option(
+            names = "--histories",
+            paramLabel = "N",
+            description = "Histories that etcd's validator must accept" + DEFAULT)
+    int histories = 20;
+
+    @Option(
+            names = "--plant",
+            paramLabel = "NAME",
+            description = "Plants a bug that etcd's validator must reject: ${COMPLETION-CANDIDATES}.")
+    @Nullable
+    PlantedBug plant;
+
+    @Option(
             names = "--pause",
             paramLabel = "TIME",
             defaultValue = "2s",
@@ -168,22 +199,28 @@ final class Options {
     @Nullable
     String skipFsync;
 
+    /** The program of {@code --etcd-validator}. The start script builds it. */
+    final Path validator = Path.of(System.getProperty("quoin.validator", ""));
+
     CommandLine commandLine() {
         return new CommandLine(this)
                 .setOverwrittenOptionsAllowed(true)
                 .registerConverter(Duration.class, Options::duration)
                 .registerConverter(Fault.class, name -> constant(Fault.values(), name))
                 .registerConverter(Drill.class, name -> constant(Drill.values(), name))
+                .registerConverter(PlantedBug.class, name -> constant(PlantedBug.values(), name))
                 .registerConverter(Workload.class, name -> constant(Workload.values(), name))
                 .registerConverter(Setup.Log.class, name -> constant(Setup.Log.values(), name));
     }
 
     /** Throws {@link IllegalArgumentException} if a value is invalid. */
-    void validate() {
+    void validate(ParseResult given) {
         require(Set.of(1, 3, 5).contains(members), "--members must be 1, 3 or 5, not " + members);
         Map.of(
                         "--rate",
                         rate,
+                        "--histories",
+                        histories,
                         "--large-megabytes",
                         largeMegabytes,
                         "--leases",
@@ -201,6 +238,17 @@ final class Options {
             require(
                     members > 1 || !drills.contains(Drill.PARTIAL_RESTORE),
                     "the drill partial-restore needs 3 or 5 members");
+        }
+        if (etcdValidator) {
+            require(log == Setup.Log.RAFT, "--etcd-validator needs --log raft");
+            for (String option : OWN_TRAFFIC_OPTIONS) {
+                require(!given.hasMatchedOption(option), "--etcd-validator and " + option + " exclude each other");
+            }
+            require(Files.isRegularFile(validator), "--etcd-validator needs the program of tests/validator/build");
+        } else {
+            for (String option : List.of("--histories", "--plant")) {
+                require(!given.hasMatchedOption(option), option + " needs --etcd-validator");
+            }
         }
         Stream.concat(Stream.of(distribution), Stream.ofNullable(previous))
                 .forEach(home -> require(

@@ -40,7 +40,7 @@ final class Plan {
                 options.skipFsync == null || SkippedFsync.isSupported(), "--skip-fsync needs a C compiler (cc)");
         boolean all = options.faults.isEmpty() && !options.noFaults;
         for (Fault fault : all ? EnumSet.allOf(Fault.class) : options.faults) {
-            missing(fault.need()).ifPresentOrElse(what -> omitted.put(fault, what), () -> faults.add(fault));
+            missing(fault).ifPresentOrElse(what -> omitted.put(fault, what), () -> faults.add(fault));
         }
         omitted.forEach((fault, what) -> Options.require(all, "the fault " + fault + " needs " + what));
     }
@@ -91,7 +91,12 @@ final class Plan {
         return Stream.of(needs).anyMatch(need -> faults.stream().anyMatch(fault -> fault.need() == need));
     }
 
-    private Optional<String> missing(Fault.Need need) {
+    private Optional<String> missing(Fault fault) {
+        Fault.Need need = fault.need();
+        if (options.etcdValidator && fault == Fault.FULL_DISK) {
+            // During a NOSPACE alarm, the log has requests that took no effect, which etcd's model does not allow.
+            return Optional.of("a run without --etcd-validator");
+        }
         if (options.hasDrills()) {
             return unless(need == Fault.Need.NOTHING, "a run without drills");
         }

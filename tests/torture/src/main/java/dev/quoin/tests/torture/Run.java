@@ -12,6 +12,8 @@ import dev.quoin.tests.torture.machine.Shell;
 import dev.quoin.tests.torture.traffic.Health;
 import dev.quoin.tests.torture.traffic.Traffic;
 import dev.quoin.tests.torture.traffic.Workload;
+import dev.quoin.tests.torture.validator.Histories;
+import dev.quoin.tests.torture.validator.ValidatorProcess;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
@@ -23,6 +25,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.SplittableRandom;
+import java.util.function.Consumer;
 
 /** One run, from the start of the members to the report. */
 final class Run {
@@ -45,7 +48,13 @@ final class Run {
             plan.omitted().forEach((fault, what) -> journal.event("leaving out " + fault + ", which needs " + what));
         }
         journal.fork("wait for interruption", this::abortAtEndOfInput);
-        journal.guard(options.hasDrills() ? this::runDrills : this::runCluster);
+        if (options.hasDrills()) {
+            journal.guard(this::runDrills);
+        } else if (options.etcdValidator) {
+            journal.guard(this::runHistories);
+        } else {
+            journal.guard(() -> runCluster(plan.setup(directory), this::test));
+        }
         if (journal.failure().isEmpty()) {
             Shell.run("cd \"$1\" && rm -rf m?.img m?.volume m?.data m?.clock log.data", directory);
         }
@@ -56,12 +65,23 @@ final class Run {
         return journal.failure().map(failure -> failure.violation() ? 1 : 2).orElse(0);
     }
 
-    private void runCluster() {
-        try (Cluster cluster = new Cluster(plan.setup(directory), journal)) {
-            journal.guard(() -> test(cluster));
+    private void runCluster(Setup setup, Consumer<Cluster> test) {
+        try (Cluster cluster = new Cluster(setup, journal)) {
+            journal.guard(() -> test.accept(cluster));
             if (journal.failure().isPresent()) {
-                Diagnostics.save(cluster, directory, journal);
+                Diagnostics.save(cluster, setup.directory(), journal);
             }
+        }
+    }
+
+    private void runHistories() {
+        Setup setup = plan.setup(directory, options.encrypted, Histories.FLAGS);
+        try (ValidatorProcess validator =
+                new ValidatorProcess(options.validator, options.rate, options.availability, options.plant, journal)) {
+            runCluster(
+                    setup,
+                    cluster -> new Histories(setup, cluster, validator, options.plant, journal, options.availability)
+                            .run(options.histories, plan.faults(), new SplittableRandom(options.seed)));
         }
     }
 
@@ -90,16 +110,11 @@ final class Run {
         Archive archive = Archive.create(files);
         Setup setup = plan.setup(
                 files, options.encrypted || drill == Drill.KEY_ROTATION, Map.of("--backup-url", archive.url()));
-        try (Cluster cluster = new Cluster(setup, journal)) {
-            journal.guard(() -> {
-                cluster.start();
-                new Episode(setup, cluster, archive, journal, options.availability)
-                        .run(drill, workloads, sizes, plan.faults(), seed);
-            });
-            if (journal.failure().isPresent()) {
-                Diagnostics.save(cluster, files, journal);
-            }
-        }
+        runCluster(setup, cluster -> {
+            cluster.start();
+            new Episode(setup, cluster, archive, journal, options.availability)
+                    .run(drill, workloads, sizes, plan.faults(), seed);
+        });
     }
 
     private void test(Cluster cluster) {
@@ -111,7 +126,7 @@ final class Run {
             health.requireStarted();
             journal.event("the cluster is ready");
             long end = journal.now() + options.duration.toNanos();
-            Nemesis nemesis = new Nemesis(cluster, health, journal, plan.faults(), seed.split());
+            Nemesis nemesis = new Nemesis(cluster, health, journal, plan.faults(), Nemesis.Pace.NORMAL, seed.split());
             traffic.start(
                     EnumSet.copyOf(options.traffic),
                     new Workload.Sizes(options.rate, options.largeMegabytes, options.leases),

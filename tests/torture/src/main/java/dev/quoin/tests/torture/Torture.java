@@ -25,12 +25,12 @@ public final class Torture {
         Options options = new Options();
         CommandLine commandLine = options.commandLine();
         try {
-            commandLine.parseArgs(arguments);
+            CommandLine.ParseResult given = commandLine.parseArgs(arguments);
             if (options.help) {
                 commandLine.usage(System.out);
                 return;
             }
-            options.validate();
+            options.validate(given);
             System.exit(
                     System.getProperty(CHILD_DIRECTORY) != null
                             ? runHere(options, arguments)
@@ -69,6 +69,7 @@ public final class Torture {
                 // Without this, Netty warns that the sandbox has no MAC address.
                 "-Dio.netty.machineId=02:00:00:00:00:01",
                 "-Dquoin.home=" + options.distribution,
+                "-Dquoin.validator=" + options.validator,
                 "-Dquoin.postgres=" + System.getProperty("quoin.postgres", ""),
                 "-cp",
                 System.getProperty("java.class.path"),

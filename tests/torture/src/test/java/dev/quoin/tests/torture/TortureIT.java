@@ -3,25 +3,18 @@ package dev.quoin.tests.torture;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import dev.quoin.tests.harness.Command;
 import dev.quoin.tests.harness.CommandResult;
-import dev.quoin.tests.harness.ServerProgram;
 import dev.quoin.tests.torture.machine.Network;
 import dev.quoin.tests.torture.machine.Sandbox;
 import dev.quoin.tests.torture.machine.SkippedFsync;
 import dev.quoin.tests.torture.machine.Volume;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
-import java.util.ArrayList;
-import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs short forms of {@code quoin torture}. */
 class TortureIT {
-    private static final Duration TIMEOUT = Duration.ofMinutes(10);
-
     @TempDir
     Path directory;
 
@@ -71,19 +64,6 @@ class TortureIT {
     }
 
     private CommandResult torture(String arguments) {
-        Path home = ServerProgram.underTest().executable().getParent().getParent();
-        List<String> words = new ArrayList<>(List.of(
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "-XX:TieredStopAtLevel=1",
-                "-cp",
-                System.getProperty("java.class.path"),
-                Torture.class.getName(),
-                "--availability=3m",
-                "--distribution=" + home,
-                "--directory=" + directory));
-        words.addAll(List.of(arguments.split(" ")));
-        CommandResult result = new Command(words).run("", TIMEOUT);
-        System.out.println(result.text());
-        return result;
+        return TortureCommand.run(directory, arguments);
     }
 }

@@ -57,6 +57,12 @@ public final class Cluster implements AutoCloseable {
 
     /** Creates the machines and starts the members, without waiting until they are ready. */
     public void start() {
+        createMachines();
+        bootstrap();
+    }
+
+    /** Creates the machines, without members. */
+    public void createMachines() {
         Map<String, String> flags = commonFlags();
         Map<String, String> environment = environment();
         Certificates certificates = setup.tls() ? new Certificates() : null;
@@ -71,19 +77,31 @@ public final class Cluster implements AutoCloseable {
             flags.forEach(member.spec()::flag);
             environment.forEach(member.spec()::environment);
         }
-        members.addAll(machines.subList(0, setup.size()));
-        for (Member member : members) {
-            NodeSpec spec = member.spec().flag("--initial-cluster", initialCluster(members));
-            Optional.ofNullable(setup.previous()).map(ServerProgram::quoin).ifPresent(spec::program);
-            journal.history(member + ": " + spec.command());
-            member.start();
-        }
         journal.fork("check processes", () -> {
             while (!closed) {
                 journal.sleep(CHECK_INTERVAL);
                 machines.forEach(Member::checkProcess);
             }
         });
+    }
+
+    /**
+     * Starts the members of a new, empty cluster on the first machines. Any earlier members and their data are lost.
+     */
+    public void bootstrap() {
+        machines.forEach(Member::kill);
+        members.clear();
+        members.addAll(machines.subList(0, setup.size()));
+        for (Member member : members) {
+            member.wipe();
+            member.setMayFail(false);
+            NodeSpec spec = member.spec()
+                    .flag("--initial-cluster", initialCluster(members))
+                    .flag("--initial-cluster-state", "new");
+            Optional.ofNullable(setup.previous()).map(ServerProgram::quoin).ifPresent(spec::program);
+            journal.history(member + ": " + spec.command());
+            member.start();
+        }
     }
 
     /** Returns all machines, including the spare one. */

@@ -87,6 +87,11 @@ public final class Member {
         return spec.dataDir();
     }
 
+    /** Returns the host and the port that clients connect to. */
+    public String clientEndpoint() {
+        return address + ":" + spec.ports().client();
+    }
+
     /** Sets a flag for later processes. */
     public void flag(String name, String value) {
         spec.flag(name, value);
@@ -165,6 +170,11 @@ public final class Member {
                 .map(Incarnation::node)
                 .filter(Node::isAlive)
                 .ifPresent(node -> Shell.succeeds("kill -s \"$1\" \"$2\"", name, node.pid()));
+    }
+
+    /** Deletes the data directory, so that a power loss cannot bring it back. */
+    void wipe() {
+        Shell.run("rm -rf \"$1\" && sync \"$(dirname \"$1\")\"", dataDirectory());
     }
 
     /** Reports an exit that no fault justifies, and any {@code OutOfMemoryError}. */

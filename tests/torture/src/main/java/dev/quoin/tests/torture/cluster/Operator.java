@@ -120,13 +120,9 @@ public final class Operator {
 
     private void wipeAndRestart(Member member) {
         member.kill();
-        wipe(member);
+        member.wipe();
         journal.count("automatic repairs of wiped directories", 1);
         member.start();
-    }
-
-    private static void wipe(Member member) {
-        Shell.run("rm -rf \"$1\" && sync \"$(dirname \"$1\")\"", member.dataDirectory());
     }
 
     /**
@@ -150,7 +146,7 @@ public final class Operator {
     }
 
     private void add(Member joining, List<Member> others, boolean asLearner) {
-        wipe(joining);
+        joining.wipe();
         MemberAddRequest request = MemberAddRequest.newBuilder()
                 .addPeerURLs(joining.peerUrl())
                 .setIsLearner(asLearner)

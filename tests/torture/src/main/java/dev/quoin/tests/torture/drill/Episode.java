@@ -68,7 +68,9 @@ public final class Episode {
             audit.requireReported(1);
             audit.requireReported(traffic.revision() + MIN_REVISIONS);
             Runnable steps = switch (drill) {
-                case MEMBER_FAULTS -> () -> injectFaults(new Nemesis(cluster, health, journal, faults, seed.split()));
+                case MEMBER_FAULTS ->
+                    () -> injectFaults(
+                            new Nemesis(cluster, health, journal, faults, Nemesis.Pace.NORMAL, seed.split()));
                 case OUTAGE -> () -> survive(this::outage);
                 case UNMOUNT -> () -> survive(this::unmount);
                 case LOST_SEGMENT -> () -> survive(this::loseSegment);

@@ -3,8 +3,9 @@ package dev.quoin.tests.torture.fault;
 import dev.quoin.tests.torture.cluster.Cluster;
 import dev.quoin.tests.torture.cluster.Journal;
 import dev.quoin.tests.torture.cluster.Member;
+import dev.quoin.tests.torture.cluster.Monitor;
 import dev.quoin.tests.torture.cluster.Operator;
-import dev.quoin.tests.torture.traffic.Health;
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -21,20 +22,39 @@ import java.util.concurrent.CompletableFuture;
  */
 public final class Nemesis {
     private static final int MAX_BRIEF_MILLIS = 1500;
-    private static final int MAX_HOLD_MILLIS = 8000;
-    private static final int MAX_GAP_MILLIS = 2000;
 
     /** A repair waits for a member to start, removes it, adds it, and waits for it to catch up. */
     private static final int REPAIR_STEPS = 4;
 
     private final Cluster cluster;
-    private final Health health;
+    private final Monitor monitor;
     private final Journal journal;
     private final Operator operator;
     private final Set<Fault> faults;
+    private final Pace pace;
     private final SplittableRandom seed;
     /** The faults that have not yet begun a round. Every fault begins one before any begins a second. */
     private final List<Fault> deck = new ArrayList<>();
+
+    /** The timing of a round. */
+    public enum Pace {
+        /** 20% of the rounds are brief, and end without the check of availability. */
+        NORMAL(true, 0, 8000, 2000),
+        /** Every round lasts about 1 s, and then until the healthy majority is available. */
+        SHORT(false, 500, 1500, 500);
+
+        private final boolean hasBriefRounds;
+        private final int minHoldMillis;
+        private final int maxHoldMillis;
+        private final int maxGapMillis;
+
+        Pace(boolean hasBriefRounds, int minHoldMillis, int maxHoldMillis, int maxGapMillis) {
+            this.hasBriefRounds = hasBriefRounds;
+            this.minHoldMillis = minHoldMillis;
+            this.maxHoldMillis = maxHoldMillis;
+            this.maxGapMillis = maxGapMillis;
+        }
+    }
 
     private record Injection(Fault fault, Member victim) {
         @Override
@@ -45,45 +65,48 @@ public final class Nemesis {
         }
     }
 
-    public Nemesis(Cluster cluster, Health health, Journal journal, Set<Fault> faults, SplittableRandom seed) {
+    public Nemesis(
+            Cluster cluster, Monitor monitor, Journal journal, Set<Fault> faults, Pace pace, SplittableRandom seed) {
         this.cluster = cluster;
-        this.health = health;
+        this.monitor = monitor;
         this.journal = journal;
         this.operator = new Operator(cluster, journal);
         this.faults = faults;
+        this.pace = pace;
         this.seed = seed;
     }
 
-    /** Runs one round on a healthy cluster. */
-    public void runRound() {
+    /** Runs one round on a healthy cluster, and returns its faults. */
+    public List<Fault> runRound() {
         Round round = new Round(cluster, operator, journal, seed.split());
-        boolean brief = round.random.nextInt(5) == 0;
+        boolean brief = round.random.nextInt(5) == 0 && pace.hasBriefRounds;
         Optional<Member> leader = cluster.leader();
         List<Injection> injections = plan(round, leader);
         Deque<Runnable> endings = new ArrayDeque<>();
         for (Injection injection : injections) {
-            round.sleepUpTo(injection == injections.getFirst() ? 1 : MAX_GAP_MILLIS);
+            round.sleepUpTo(injection == injections.getFirst() ? 1 : pace.maxGapMillis);
             journal.event(injection
                     + leader.map(member -> " (leader: " + member + ")").orElse(""));
             journal.count("fault " + injection.fault, 1);
             endings.push(injection.fault.inject(round, injection.victim));
         }
         journal.count("rounds with " + injections.size() + (injections.size() == 1 ? " fault" : " faults"), 1);
-        round.sleepUpTo(brief ? MAX_BRIEF_MILLIS : MAX_HOLD_MILLIS);
+        journal.sleep(Duration.ofMillis(
+                round.random.nextInt(pace.minHoldMillis, brief ? MAX_BRIEF_MILLIS : pace.maxHoldMillis)));
         if (!brief) {
-            health.requireAvailable(round.mustServe(), round.diskIsFull, "in a healthy majority during " + injections);
+            monitor.requireAvailable(round.mustServe(), round.diskIsFull, "in a healthy majority during " + injections);
         }
         for (Injection injection : injections.reversed()) {
-            round.sleepUpTo(injection == injections.getLast() ? 1 : MAX_GAP_MILLIS);
+            round.sleepUpTo(injection == injections.getLast() ? 1 : pace.maxGapMillis);
             journal.event("end of " + injection);
             endings.pop().run();
         }
         for (Runnable repair : round.repairs) {
             CompletableFuture<Void> done = journal.fork("repair", repair);
-            health.require(done::isDone, REPAIR_STEPS, () -> "the operator cannot " + operator.progress());
+            monitor.require(done::isDone, REPAIR_STEPS, () -> "the operator cannot " + operator.progress());
         }
-        health.requireAvailable(cluster.members(), false, "after " + injections);
-        health.requireConverged();
+        monitor.requireRecovered("after " + injections);
+        return injections.stream().map(Injection::fault).toList();
     }
 
     private List<Injection> plan(Round round, Optional<Member> leader) {

@@ -8,6 +8,7 @@ import dev.quoin.testkit.history.StateHistory;
 import dev.quoin.tests.torture.cluster.Cluster;
 import dev.quoin.tests.torture.cluster.Journal;
 import dev.quoin.tests.torture.cluster.Member;
+import dev.quoin.tests.torture.cluster.Monitor;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -23,7 +24,7 @@ import java.util.function.Supplier;
  * Checks that something good happens within a time bound. Each method waits for its condition, and reports a violation
  * if the bound expires. A generous bound therefore does not slow down a run that passes.
  */
-public final class Health {
+public final class Health implements Monitor {
     /** A member is available after this many consecutive writes and reads. A single success could be luck. */
     private static final int PROBES = 6;
 
@@ -49,16 +50,19 @@ public final class Health {
         new Health(cluster, judge, journal, START_BOUND).probeAll(cluster.members(), false, "after the first start");
     }
 
-    /**
-     * Requires that each of the members serves writes and linearizable reads.
-     *
-     * @param diskIsFull true if a disk is full, which entitles the whole cluster to reject puts
-     */
+    /** Requires that each of the members serves writes and linearizable reads. */
+    @Override
     public void requireAvailable(List<Member> members, boolean diskIsFull, String situation) {
         long start = journal.now();
         probeAll(members, diskIsFull, situation);
         journal.count("availability checks", members.size());
         journal.maximum("longest availability check, ms", (journal.now() - start) / 1_000_000);
+    }
+
+    @Override
+    public void requireRecovered(String situation) {
+        requireAvailable(cluster.members(), false, situation);
+        requireConverged();
     }
 
     /** Requires that all members have the same hash, and that the ledger has every revision acknowledged so far. */
@@ -89,7 +93,7 @@ public final class Health {
                 () -> "a response has revision " + judge.awaited() + ", but the last revision is " + judge.observed());
     }
 
-    /** Waits for a condition that needs the given number of steps. Each step may take as long as the bound. */
+    @Override
     public void require(BooleanSupplier condition, int steps, Supplier<String> violation) {
         await(condition, journal.now() + steps * bound.toNanos(), violation);
     }
