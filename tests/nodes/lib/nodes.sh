@@ -7,6 +7,9 @@ check() {
   [ "$(uname -s)" = Linux ] || fail "the lab needs Linux"
   [ "$(id -u)" = 0 ] || fail "the lab needs root"
   require ip nsenter pgrep setsid unshare
+  [ -x "$LAB_DIR/k8s/bin/kubeadm" ] || require micromamba
+  [ -x "$LAB_DIR/k8s/bin/crictl" ] || require go
+  [ -f "$LAB_DIR/base.tar" ] && [ -d "$LAB_DIR/root" ] || require mmdebstrap
   [ "$(stat -fc %T /sys/fs/cgroup)" != cgroup2fs ] || fail "this machine uses cgroup v2, but the lab supports only v1"
   local controller
   for controller in $controllers; do

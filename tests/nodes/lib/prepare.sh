@@ -36,20 +36,17 @@ prepare() {
 }
 
 install_programs() {
-  require micromamba
   MAMBA_ROOT_PREFIX=$LAB_DIR/mamba micromamba create -qy -p "$LAB_DIR/k8s" -c conda-forge \
     kubernetes-{node,server,client}=$kubernetes kubernetes-helm coredns
 }
 
 # Neither Debian nor conda-forge has crictl.
 build_crictl() {
-  require go
   CGO_ENABLED=0 GOBIN=$LAB_DIR/k8s/bin go install $crictl
 }
 
 # debian TARGET OPTION...: installs Debian into a directory, or into an archive if TARGET ends in .tar.
 debian() {
-  require mmdebstrap
   rm -rf "partial-$1"
   unshare -m mmdebstrap "${@:2}" trixie "partial-$1" ${DEBIAN_MIRROR:+"$DEBIAN_MIRROR"}
   mv "partial-$1" "$1"

@@ -141,11 +141,7 @@ class ChartUpgradeIT {
 
     /** Returns the block of the manual's chart section that contains a text. */
     private static String manual(String text) throws IOException {
-        return Page.of("kubernetes").section("The Helm chart").stream()
-                .map(step -> String.join("\n", step.commands()))
-                .filter(block -> block.contains(text))
-                .findFirst()
-                .orElseThrow();
+        return Page.of("kubernetes").block("The Helm chart", text);
     }
 
     private void assertRefused(String commands, String message) {

@@ -4,9 +4,12 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * Parses the shell commands from the {@code sh} code blocks of a manual page.
@@ -22,6 +25,7 @@ public final class Page {
     private static final List<String> ALL = List.of("m1", "m2", "m3");
 
     private final List<Step> steps = new ArrayList<>();
+    private final Map<String, List<String>> yamlBlocks = new HashMap<>();
     private String section = "";
 
     private Page() {}
@@ -40,6 +44,10 @@ public final class Page {
                 switch (line) {
                     case FENCE + "sh" -> page.commands(i + 2, block);
                     case FENCE -> page.shown(block);
+                    case FENCE + "yaml" ->
+                        page.yamlBlocks
+                                .computeIfAbsent(page.section, heading -> new ArrayList<>())
+                                .add(String.join("\n", block) + "\n");
                     default -> {
                         // Other blocks show file contents, not commands.
                     }
@@ -62,6 +70,24 @@ public final class Page {
             throw new IllegalArgumentException("no commands under the heading " + heading);
         }
         return found;
+    }
+
+    /** Returns the commands of the only step under a heading that contains a text. */
+    public String block(String heading, String text) {
+        return only(section(heading).stream().map(step -> String.join("\n", step.commands())), heading, text);
+    }
+
+    /** Returns the only YAML block under a heading that contains a text. */
+    public String yaml(String heading, String text) {
+        return only(yamlBlocks.getOrDefault(heading, List.of()).stream(), heading, text);
+    }
+
+    private static String only(Stream<String> blocks, String heading, String text) {
+        List<String> found = blocks.filter(block -> block.contains(text)).toList();
+        if (found.size() != 1) {
+            throw new IllegalArgumentException(found.size() + " blocks under " + heading + " contain " + text);
+        }
+        return found.getFirst();
     }
 
     private void commands(int first, List<String> block) {
