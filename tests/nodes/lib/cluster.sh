@@ -18,6 +18,7 @@ build() {
   archive
   on cp1 bash -ec '
     cd "$(mktemp -d -p /var/tmp)"
+    chmod 755 .
     podman import -q /share/base.tar localhost/debian:stable-slim
     tar -xzf /share/quoin.tar.gz --strip-components=1
     podman build --pull=never --build-arg=BASE=debian:stable-slim -t $image -f deploy/container/Containerfile .
