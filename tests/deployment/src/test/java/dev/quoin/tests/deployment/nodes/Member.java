@@ -39,7 +39,7 @@ final class Member {
         return new Member(lab, pod + ".quoin.default.svc", true);
     }
 
-    /** Puts 10 keys per second until a request fails, and returns the acknowledged keys. */
+    /** Puts 5 keys per second until a request fails, and returns the acknowledged keys. */
     List<String> put(List<String> keys) {
         if (options.isEmpty() && !connect()) {
             return List.of();
@@ -48,7 +48,7 @@ final class Member {
                 .map(key -> request("kv/put", "{'key': '%1$s', 'value': '%1$s'}".formatted(encode(key)), 5)
                         + "output = /dev/null\nwrite-out = \"%{http_code} %{exitcode}\\n\"\n")
                 .collect(Collectors.joining("next\n"));
-        CommandResult result = lab.shell("cp1", "curl -s --rate 10/s --fail-early -K -", requests);
+        CommandResult result = lab.shell("cp1", "curl -s --rate 5/s --fail-early -K -", requests);
         if (result.exitCode() != 0) {
             options = "";
         }

@@ -95,7 +95,9 @@ class NewClusterIT {
                   --connect-to ::$(kubectl get pod quoin-0 -o jsonpath={.status.podIP}): \\
                   https://quoin.default.svc:%2$d/version""";
         assertThat(LAB.run("cp1", request.formatted("application", 2379))).isEqualTo("200");
-        assertThat(LAB.run("cp1", request.formatted("quoin", 2380))).isEqualTo("200");
+        // The pods' own certificate is valid only for their addresses.
+        LAB.run("cp1", "./addons sign member /CN=quoin");
+        assertThat(LAB.run("cp1", request.formatted("member", 2380))).isEqualTo("200");
         assertThat(LAB.attempt("cp1", request.formatted("application", 2380)).text())
                 .as("an application on the peer port")
                 .isEqualTo("000");

@@ -15,10 +15,9 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -28,8 +27,12 @@ import java.util.stream.Stream;
  */
 final class Writes {
     private static final String PREFIX = "/app/writes/";
-    private static final int BATCH = 25;
-    private static final Duration RETRY_INTERVAL = Duration.ofSeconds(2);
+    private static final int SHORT_BATCH = 5;
+
+    /** Starting curl costs more CPU than its requests, so long batches leave more CPU for the procedure. */
+    private static final int LONG_BATCH = 50;
+
+    private static final Duration RETRY_INTERVAL = Duration.ofSeconds(4);
 
     private final Path record;
     private final Function<String, Member> members;
@@ -52,20 +55,24 @@ final class Writes {
 
     /** Runs a procedure. Each of the members before it and after it must acknowledge a write at that time. */
     void during(String name, List<String> before, List<String> after, Runnable procedure) {
-        AtomicBoolean stop = new AtomicBoolean();
-        Map<String, Integer> counts = new ConcurrentHashMap<>();
-        List<CompletableFuture<Void>> writers = Stream.concat(before.stream(), after.stream())
+        long started = System.nanoTime();
+        Map<String, Writer> writers = Stream.concat(before.stream(), after.stream())
                 .distinct()
-                .map(member ->
-                        CompletableFuture.runAsync(() -> write(member, counts, stop), Thread.ofPlatform().daemon()::start))
+                .collect(Collectors.toMap(member -> member, member -> new Writer(members.apply(member))));
+        List<CompletableFuture<Integer>> counts = writers.values().stream()
+                .map(writer -> CompletableFuture.supplyAsync(writer::run, Thread.ofPlatform().daemon()::start))
                 .toList();
+        int count;
         try {
-            awaitWrites(before, counts);
+            before.forEach(member -> writers.get(member).awaitWriteSince(started));
+            writers.values().forEach(writer -> writer.batch = LONG_BATCH);
             procedure.run();
-            awaitWrites(after, counts);
+            writers.values().forEach(writer -> writer.batch = SHORT_BATCH);
+            long ended = System.nanoTime();
+            after.forEach(member -> writers.get(member).awaitWriteSince(ended));
         } finally {
-            stop.set(true);
-            writers.forEach(CompletableFuture::join);
+            writers.values().forEach(writer -> writer.batch = 0);
+            count = counts.stream().mapToInt(CompletableFuture::join).sum();
         }
         List<String> acknowledged = recorded();
         for (String member : after) {
@@ -73,7 +80,6 @@ final class Writes {
             keys(member).forEach(lost::remove);
             assertThat(lost).as("acknowledged writes that %s lacks", member).isEmpty();
         }
-        int count = counts.values().stream().mapToInt(Integer::intValue).sum();
         System.out.printf(
                 "%s: %d writes acknowledged; all %d so far are on %s%n", name, count, acknowledged.size(), after);
     }
@@ -105,31 +111,6 @@ final class Writes {
                 "the keys of " + member, Lab.TIMEOUT, () -> members.apply(member).keys(PREFIX));
     }
 
-    private void write(String name, Map<String, Integer> counts, AtomicBoolean stop) {
-        Member member = members.apply(name);
-        while (!stop.get()) {
-            String batch = PREFIX + UUID.randomUUID() + "/";
-            List<String> acknowledged =
-                    member.put(IntStream.range(0, BATCH).mapToObj(i -> batch + i).toList());
-            append(acknowledged);
-            counts.merge(name, acknowledged.size(), Integer::sum);
-            if (acknowledged.size() < BATCH) {
-                LockSupport.parkNanos(RETRY_INTERVAL.toNanos());
-            }
-        }
-    }
-
-    /** Waits for more than one batch from each member, because the current batch may have begun earlier. */
-    private static void awaitWrites(List<String> names, Map<String, Integer> counts) {
-        Map<String, Integer> start = Map.copyOf(counts);
-        for (String name : names) {
-            Poll.untilSuccess(
-                    "writes to " + name,
-                    Lab.TIMEOUT,
-                    () -> assertThat(counts.getOrDefault(name, 0)).isGreaterThan(start.getOrDefault(name, 0) + BATCH));
-        }
-    }
-
     private synchronized void append(List<String> keys) {
         try {
             Files.write(record, keys, StandardOpenOption.CREATE, StandardOpenOption.APPEND);
@@ -143,6 +124,46 @@ final class Writes {
             return Files.readAllLines(record);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
+        }
+    }
+
+    /** Writes to one member, on its own thread. */
+    private final class Writer {
+        private final Member member;
+
+        /** The number of keys for each run of curl, or 0 to stop. */
+        private volatile int batch = SHORT_BATCH;
+
+        /** The time at which the latest batch with an acknowledged write began. */
+        private volatile long lastSuccess = Long.MIN_VALUE;
+
+        Writer(Member member) {
+            this.member = member;
+        }
+
+        /** Returns the number of acknowledged writes. */
+        int run() {
+            int count = 0;
+            for (int size = batch; size > 0; size = batch) {
+                long began = System.nanoTime();
+                String prefix = PREFIX + UUID.randomUUID() + "/";
+                List<String> acknowledged = member.put(
+                        IntStream.range(0, size).mapToObj(i -> prefix + i).toList());
+                append(acknowledged);
+                count += acknowledged.size();
+                if (!acknowledged.isEmpty()) {
+                    lastSuccess = began;
+                }
+                if (acknowledged.size() < size) {
+                    LockSupport.parkNanos(RETRY_INTERVAL.toNanos());
+                }
+            }
+            return count;
+        }
+
+        void awaitWriteSince(long time) {
+            Poll.untilSuccess(
+                    "a write to " + member, Lab.TIMEOUT, () -> assertThat(lastSuccess).isGreaterThan(time));
         }
     }
 }
