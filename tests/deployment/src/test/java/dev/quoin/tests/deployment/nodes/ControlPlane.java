@@ -46,7 +46,9 @@ final class ControlPlane {
 
     /** Asserts that the member's container runs an image. */
     void assertRuns(String node, String image) {
-        assertThat(runningImageId(node)).as("the image of the member on %s", node).isEqualTo(imageId(node, image));
+        assertThat(runningImageId(node))
+                .as("the image of the member on %s", node)
+                .isEqualTo(imageId(node, image));
     }
 
     private String runningImageId(String node) {

@@ -97,7 +97,8 @@ final class Lab implements BeforeAllCallback, BeforeEachCallback, TestWatcher, A
 
     /** Starts shell commands on a node. The result is as for {@link #run}. */
     CompletableFuture<String> runAsync(String node, String commands) {
-        return CompletableFuture.supplyAsync(() -> run(node, commands), Thread.ofPlatform().daemon()::start);
+        return CompletableFuture.supplyAsync(
+                () -> run(node, commands), Thread.ofPlatform().daemon()::start);
     }
 
     /** Runs shell commands on several nodes at the same time. */
@@ -140,8 +141,8 @@ final class Lab implements BeforeAllCallback, BeforeEachCallback, TestWatcher, A
 
     private static Command command(String... arguments) {
         String script = CHECKOUT.resolve("tests/nodes/lab").toString();
-        Command command = new Command(Stream.concat(Stream.of(script), Stream.of(arguments))
-                        .toList())
+        Command command = new Command(
+                        Stream.concat(Stream.of(script), Stream.of(arguments)).toList())
                 .with("LAB_DIR", DIRECTORY)
                 .with("QUOIN_ARCHIVE", System.getenv().getOrDefault("QUOIN_ARCHIVE", ""));
         Peer.findNewest()

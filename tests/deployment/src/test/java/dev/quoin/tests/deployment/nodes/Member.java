@@ -101,7 +101,8 @@ final class Member {
         options = certificates("/var/tmp", "anonymous") + "connect-to = \"::" + address + ":\"\n";
         CommandResult login = send("auth/authenticate", "{'name': 'ann', 'password': 'secret'}", ".token");
         boolean loggedIn = login.exitCode() == 0;
-        options = loggedIn ? options + "header = \"Authorization: " + login.text().strip() + "\"\n" : "";
+        options =
+                loggedIn ? options + "header = \"Authorization: " + login.text().strip() + "\"\n" : "";
         return loggedIn;
     }
 

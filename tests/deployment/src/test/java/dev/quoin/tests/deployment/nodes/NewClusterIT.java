@@ -24,7 +24,8 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 
 /**
  * Follows the manual on a new kubeadm cluster that stores its data in Quoin, and on the Helm chart in that cluster. The
- * other two nodes join last, because an idle control plane node uses CPU. {@code tests/nodes/README.md} has the options.
+ * other two nodes join last, because an idle control plane node uses CPU. {@code tests/nodes/README.md} has the
+ * options.
  */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class NewClusterIT {

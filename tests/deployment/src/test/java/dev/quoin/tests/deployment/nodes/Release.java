@@ -77,7 +77,8 @@ final class Release {
     /** Returns a text that changes if one of the pods is deleted or its container restarts. */
     String incarnations(String pods) {
         String fields = ".metadata.uid, .metadata.deletionTimestamp, .status.containerStatuses[0].containerID";
-        return lab.run("cp1", "set -o pipefail; kubectl get pods " + pods + " -o json | jq '.items[] | " + fields + "'");
+        return lab.run(
+                "cp1", "set -o pipefail; kubectl get pods " + pods + " -o json | jq '.items[] | " + fields + "'");
     }
 
     /** Asserts that a command fails with a message. */

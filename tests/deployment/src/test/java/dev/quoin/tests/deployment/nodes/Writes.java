@@ -60,7 +60,8 @@ final class Writes {
                 .distinct()
                 .collect(Collectors.toMap(member -> member, member -> new Writer(members.apply(member))));
         List<CompletableFuture<Integer>> counts = writers.values().stream()
-                .map(writer -> CompletableFuture.supplyAsync(writer::run, Thread.ofPlatform().daemon()::start))
+                .map(writer -> CompletableFuture.supplyAsync(
+                        writer::run, Thread.ofPlatform().daemon()::start))
                 .toList();
         int count;
         try {
@@ -108,7 +109,9 @@ final class Writes {
 
     private List<String> keys(String member) {
         return Poll.untilSuccess(
-                "the keys of " + member, Lab.TIMEOUT, () -> members.apply(member).keys(PREFIX));
+                "the keys of " + member,
+                Lab.TIMEOUT,
+                () -> members.apply(member).keys(PREFIX));
     }
 
     private synchronized void append(List<String> keys) {
@@ -163,7 +166,9 @@ final class Writes {
 
         void awaitWriteSince(long time) {
             Poll.untilSuccess(
-                    "a write to " + member, Lab.TIMEOUT, () -> assertThat(lastSuccess).isGreaterThan(time));
+                    "a write to " + member,
+                    Lab.TIMEOUT,
+                    () -> assertThat(lastSuccess).isGreaterThan(time));
         }
     }
 }
