@@ -27,6 +27,7 @@ class FlagsTest {
             "--http2",
             "--set",
             "--reuse-values",
+            "--from-literal",
             "--build-arg",
             "--upload-certs",
             "--etcd-upgrade",
