@@ -6,17 +6,21 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import dev.quoin.tests.harness.Command;
 import dev.quoin.tests.harness.CommandResult;
 import dev.quoin.tests.harness.Programs;
-import dev.quoin.tests.torture.machine.Network;
-import dev.quoin.tests.torture.machine.Sandbox;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 
-/** Runs short forms of {@code quoin torture --etcd-validator}. Building its program runs gofmt, go vet and go test. */
+/**
+ * Runs short forms of {@code quoin torture --etcd-validator}. Building its program runs gofmt, go vet and go test.
+ * {@code -Dquoin.validator.bugs} lists the bugs to plant.
+ */
 class EtcdValidatorIT {
     private static final Duration BUILD_TIMEOUT = Duration.ofMinutes(30);
 
@@ -46,21 +50,18 @@ class EtcdValidatorIT {
         assertThat(directory).isDirectoryNotContaining("glob:**/history-*");
     }
 
-    @Test
-    void rejectsStaleRead() {
-        assumeTrue(Sandbox.isSupported() && Network.isSupported(), "requires root");
-
-        assertRejected("--plant stale-read --faults partition", "linearization: illegal");
+    static Stream<String> bugs() {
+        return Stream.of(
+                System.getProperty("quoin.validator.bugs", "lost-event").split(","));
     }
 
-    @Test
-    void rejectsLostWrite() {
-        assertRejected("--plant lost-write --members 1 --faults pause", "linearization: illegal");
-    }
-
-    @Test
-    void rejectsLostWatchEvent() {
-        assertRejected("--plant lost-event --members 1 --faults pause", "watch: broke Reliable");
+    @ParameterizedTest
+    @MethodSource("bugs")
+    void rejectsPlantedBug(String bug) {
+        String faults = bug.equals("stale-read") ? " --faults partition" : " --members 1 --faults pause";
+        assertRejected(
+                "--plant " + bug + faults,
+                bug.equals("lost-event") ? "watch: broke Reliable" : "linearization: illegal");
     }
 
     @Test

@@ -42,7 +42,6 @@ public final class Histories {
     /** The number of revisions before the faults, and again after them. */
     private static final int REVISIONS = 60;
 
-    private static final int MAX_REPETITIONS = 3;
     private static final Duration DUMP_TIMEOUT = Duration.ofMinutes(5);
 
     private final Setup setup;
@@ -56,8 +55,6 @@ public final class Histories {
     private enum Outcome {
         ACCEPTED("accepted"),
         REJECTED("rejected"),
-        /** Every member trimmed its log or received a snapshot, so the history could not be validated. */
-        REPEATED("repeated for lack of a complete log"),
         /** The validator timed out or skipped a check, or the run failed before the validation. */
         UNDECIDED("without a verdict");
 
@@ -94,7 +91,6 @@ public final class Histories {
         }
         Nemesis nemesis = new Nemesis(cluster, monitor, journal, faults, Nemesis.Pace.SHORT, seed);
         int accepted = 0;
-        int repetitions = 0;
         for (int number = 1; accepted < histories; number++) {
             Path directory = setup.directory().resolve("history-" + number);
             Outcome outcome = Outcome.UNDECIDED;
@@ -105,9 +101,6 @@ public final class Histories {
             }
             if (outcome == Outcome.ACCEPTED) {
                 accepted++;
-                repetitions = 0;
-            } else if (outcome == Outcome.REPEATED && ++repetitions > MAX_REPETITIONS) {
-                journal.abort("no member had a complete log in " + repetitions + " consecutive histories");
             }
             // This throws if the history has failed, which keeps its files.
             journal.sleep(Duration.ZERO);
@@ -132,9 +125,9 @@ public final class Histories {
         monitor.requireRecovered("after the traffic");
         String name = directory.getFileName() + " (" + profile + ", faults " + faults + ")";
         Optional<Path> log = dumpCompleteLog(directory);
-        if (log.isEmpty()) {
-            journal.event(name + " is " + Outcome.REPEATED.text);
-            return Outcome.REPEATED;
+        if (log.isEmpty() || faults.isEmpty()) {
+            journal.abort(name + (log.isEmpty() ? " has no member with a complete log" : " had no fault"));
+            return Outcome.UNDECIDED;
         }
         return validate(name, log.get());
     }
