@@ -39,9 +39,11 @@ final class ControlPlane {
                         .filter(node -> Member.onNode(lab, node).isLeader())
                         .findFirst()
                         .orElseThrow());
-        return Stream.concat(NODES.stream().filter(node -> !node.equals(leader)), Stream.of(leader))
+        List<String> nodes = Stream.concat(NODES.stream().filter(node -> !node.equals(leader)), Stream.of(leader))
                 .filter(node -> !runningImageId(node).equals(imageId(node, image)))
                 .toList();
+        assertThat(nodes).as("the nodes without %s", image).isNotEmpty();
+        return nodes;
     }
 
     /** Asserts that the member's container runs an image. */

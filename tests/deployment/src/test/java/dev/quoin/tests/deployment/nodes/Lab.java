@@ -1,7 +1,6 @@
 package dev.quoin.tests.deployment.nodes;
 
 import static org.junit.jupiter.api.Assumptions.assumeFalse;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.quoin.tests.harness.Command;
 import dev.quoin.tests.harness.CommandResult;
@@ -44,8 +43,7 @@ final class Lab implements BeforeAllCallback, BeforeEachCallback, TestWatcher, A
     @Override
     public void beforeAll(ExtensionContext context) {
         assumeFalse(DIRECTORY.isEmpty(), "-Dquoin.lab does not name a directory for the nodes");
-        CommandResult check = command("check").run("", TIMEOUT);
-        assumeTrue(check.exitCode() == 0, check.errors());
+        command("check").run("", TIMEOUT).expectSuccess();
         usable = true;
     }
 

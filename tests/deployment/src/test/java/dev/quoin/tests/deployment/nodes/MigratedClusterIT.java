@@ -5,7 +5,6 @@ import static dev.quoin.tests.deployment.nodes.ControlPlane.NEW_IMAGE;
 import static dev.quoin.tests.deployment.nodes.ControlPlane.NODES;
 import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.quoin.tests.deployment.manual.Page;
 import dev.quoin.tests.harness.Peer;
@@ -42,7 +41,7 @@ class MigratedClusterIT {
 
     @BeforeAll
     static void requireEtcd() {
-        assumeTrue(Peer.findNewest().isPresent(), Peer.missing());
+        assertThat(Peer.findNewest()).as(Peer.missing()).isPresent();
     }
 
     @Test

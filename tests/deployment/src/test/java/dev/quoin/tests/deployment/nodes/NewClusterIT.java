@@ -5,7 +5,6 @@ import static dev.quoin.tests.deployment.nodes.ControlPlane.NEW_IMAGE;
 import static dev.quoin.tests.deployment.nodes.ControlPlane.NODES;
 import static dev.quoin.tests.deployment.nodes.Release.pods;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.quoin.tests.deployment.manual.Page;
 import dev.quoin.tests.harness.Programs;
@@ -45,7 +44,7 @@ class NewClusterIT {
 
     @BeforeAll
     static void requireMinio() {
-        assumeTrue(Programs.onPath("minio").isPresent(), "no minio on PATH");
+        assertThat(Programs.onPath("minio")).as("minio on the PATH").isPresent();
     }
 
     /** Uses the current chart, also on a lab that was kept. */
