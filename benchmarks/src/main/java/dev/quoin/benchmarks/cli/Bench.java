@@ -38,7 +38,7 @@ import picocli.CommandLine.Spec;
         name = "bench",
         sortOptions = false,
         mixinStandardHelpOptions = true,
-        subcommands = {Profile.class, Render.class, Join.class, Diff.class},
+        subcommands = {Cluster.class, Profile.class, Render.class, Join.class, Diff.class},
         description = {
             "Measures requests/s, latency and server CPU per request.",
             "With --compare, every server is started in turn on loopback, in its own directory."
@@ -54,7 +54,8 @@ import picocli.CommandLine.Spec;
             "  optimizations  Disables one optimization at a time.",
             "  regression     Compares this checkout with an earlier commit.",
             "  layout         Compares two table layouts.",
-            "  jmh            Runs the microbenchmarks."
+            "  jmh            Runs the microbenchmarks.",
+            "  record-objects Records the values of bench cluster from an API server."
         })
 public final class Bench implements Callable<Integer> {
     private static final int FAILED = 1;

@@ -98,10 +98,14 @@ final class ServerOptions {
     }
 
     List<ServerSpec> specs() {
-        Optional<Path> launcher = quoin != null
-                ? Optional.of(quoin)
+        return new ServerSpecs(launcher(quoin), serverFlags, tls).read(compare);
+    }
+
+    /** Returns the given Quoin launcher, or else the one that this checkout has built. */
+    static Optional<Path> launcher(@Nullable Path given) {
+        return given != null
+                ? Optional.of(given)
                 : Optional.ofNullable(System.getProperty("quoin.launcher")).map(Path::of);
-        return new ServerSpecs(launcher, serverFlags, tls).read(compare);
     }
 
     String baseline(List<ServerSpec> specs) {

@@ -22,6 +22,7 @@ import io.netty.handler.ssl.SslContext;
 import io.netty.handler.ssl.SslContextBuilder;
 import io.netty.handler.ssl.util.InsecureTrustManagerFactory;
 import java.net.InetSocketAddress;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -52,17 +53,23 @@ public final class GrpcConnector implements AutoCloseable {
 
     /** Enables or disables TLS for new connections. Server certificates are not verified. */
     public void tls(boolean on) throws SSLException {
-        tls = on
-                ? SslContextBuilder.forClient()
-                        .trustManager(InsecureTrustManagerFactory.INSTANCE)
-                        .endpointIdentificationAlgorithm("")
-                        .applicationProtocolConfig(new ApplicationProtocolConfig(
-                                Protocol.ALPN,
-                                SelectorFailureBehavior.NO_ADVERTISE,
-                                SelectedListenerFailureBehavior.ACCEPT,
-                                "h2"))
-                        .build()
-                : null;
+        tls = on ? clientTls().build() : null;
+    }
+
+    /** Enables TLS with a client certificate for new connections. Server certificates are not verified. */
+    public void tls(Path certificate, Path key) throws SSLException {
+        tls = clientTls().keyManager(certificate.toFile(), key.toFile()).build();
+    }
+
+    private static SslContextBuilder clientTls() {
+        return SslContextBuilder.forClient()
+                .trustManager(InsecureTrustManagerFactory.INSTANCE)
+                .endpointIdentificationAlgorithm("")
+                .applicationProtocolConfig(new ApplicationProtocolConfig(
+                        Protocol.ALPN,
+                        SelectorFailureBehavior.NO_ADVERTISE,
+                        SelectedListenerFailureBehavior.ACCEPT,
+                        "h2"));
     }
 
     /** Connects to a resolved address. The future completes when the server's HTTP/2 settings arrive. */

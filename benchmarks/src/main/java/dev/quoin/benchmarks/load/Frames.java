@@ -6,11 +6,11 @@ import java.nio.ByteBuffer;
 import java.util.List;
 
 /** Encodes messages in gRPC's wire format. */
-final class Frames {
+public final class Frames {
     private Frames() {}
 
     /** Concatenates the messages, each with its gRPC prefix. */
-    static byte[] of(List<? extends MessageLite> messages) {
+    public static byte[] of(List<? extends MessageLite> messages) {
         int size = 0;
         for (MessageLite message : messages) {
             size += GrpcCall.PREFIX_BYTES + message.getSerializedSize();

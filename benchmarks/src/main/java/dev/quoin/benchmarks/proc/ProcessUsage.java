@@ -12,6 +12,7 @@ import java.util.stream.Stream;
 /** Reads the resource usage of one or more processes, without adding overhead to them. */
 public final class ProcessUsage {
     private static final Path PROC = Path.of("/proc");
+    private static final String WRITE_BYTES = "write_bytes:";
 
     private final List<Long> pids;
     private final boolean withChildren;
@@ -37,6 +38,19 @@ public final class ProcessUsage {
         long sum = 0;
         for (Path process : processes()) {
             sum += ProcStat.parse(Files.readString(process.resolve("stat"))).nanos();
+        }
+        return sum;
+    }
+
+    /** Returns the bytes that the processes have sent to the storage layer so far. See proc_pid_io(5). */
+    public long writeBytes() throws IOException {
+        long sum = 0;
+        for (Path process : processes()) {
+            for (String line : Files.readAllLines(process.resolve("io"))) {
+                if (line.startsWith(WRITE_BYTES)) {
+                    sum += Long.parseLong(line.substring(WRITE_BYTES.length()).trim());
+                }
+            }
         }
         return sum;
     }

@@ -1,5 +1,6 @@
 package dev.quoin.benchmarks.server;
 
+import dev.quoin.benchmarks.http2.GrpcConnector;
 import java.io.IOException;
 import java.net.BindException;
 import java.net.InetAddress;
@@ -9,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -24,7 +26,12 @@ public final class ServerHome implements AutoCloseable {
     /** The start of Linux's ephemeral port range. */
     private static final int EPHEMERAL_PORTS = 32_768;
 
+    /** Large enough for any benchmark, and below the default size limit of the LMDB backend. */
+    private static final long LARGE_QUOTA_BYTES = 60L << 30;
+
     private final ServerSpec spec;
+    private final List<String> prefix;
+    private final boolean likeKubeadm;
     private final Path directory;
     private final @Nullable Certificate certificate;
     private final List<InetSocketAddress> clients = new ArrayList<>();
@@ -32,7 +39,14 @@ public final class ServerHome implements AutoCloseable {
 
     /** Chooses the members' ports and creates an empty directory under {@code parent}. */
     public ServerHome(ServerSpec spec, Path parent, int members) throws IOException {
+        this(spec, parent, members, List.of(), false);
+    }
+
+    private ServerHome(ServerSpec spec, Path parent, int members, List<String> prefix, boolean likeKubeadm)
+            throws IOException {
         this.spec = spec;
+        this.prefix = List.copyOf(prefix);
+        this.likeKubeadm = likeKubeadm;
         for (int i = 0; i < members; i++) {
             clients.add(freeAddress());
             peers.add(freeAddress());
@@ -40,6 +54,23 @@ public final class ServerHome implements AutoCloseable {
         // Use an absolute path, because this is also the servers' working directory.
         directory = Files.createTempDirectory(parent.toAbsolutePath(), "quoin-bench-" + spec.label() + "-");
         certificate = spec.tls() ? Certificate.in(directory) : null;
+    }
+
+    /**
+     * Creates a cluster with a large quota whose members require certificates from clients and peers, as under kubeadm.
+     *
+     * @param prefix the command that runs each member, or an empty list
+     */
+    public static ServerHome likeKubeadm(ServerSpec spec, Path parent, int members, List<String> prefix)
+            throws IOException {
+        ServerSpec withTls = new ServerSpec(spec.label(), spec.executable(), spec.flags(), true);
+        return new ServerHome(withTls, parent, members, prefix, true);
+    }
+
+    /** Makes the connector's new connections present a certificate that the members trust. Requires TLS. */
+    public void authenticate(GrpcConnector connector) throws IOException {
+        Certificate trusted = Objects.requireNonNull(certificate);
+        connector.tls(trusted.certificate(), trusted.key());
     }
 
     /**
@@ -73,6 +104,15 @@ public final class ServerHome implements AutoCloseable {
         return clients;
     }
 
+    /** Returns the peer port of each member. */
+    public List<Integer> peerPorts() {
+        return peers.stream().map(InetSocketAddress::getPort).toList();
+    }
+
+    boolean hasPrefix() {
+        return !prefix.isEmpty();
+    }
+
     Path log(int member) {
         return directory.resolve("server-" + member + ".log");
     }
@@ -85,10 +125,12 @@ public final class ServerHome implements AutoCloseable {
         return directory.resolve("data");
     }
 
-    List<String> command(int member) {
+    /** Returns the command that starts a member. */
+    public List<String> command(int member) {
         String clientUrl = url(clients.get(member));
         String peerUrl = url(peers.get(member));
-        List<String> command = new ArrayList<>(List.of(
+        List<String> command = new ArrayList<>(prefix);
+        command.addAll(List.of(
                 spec.executable().toString(),
                 "--name=" + NAME + member,
                 "--data-dir=" + data().resolve(NAME + member),
@@ -99,6 +141,14 @@ public final class ServerHome implements AutoCloseable {
                 "--initial-cluster=" + initialCluster()));
         if (certificate != null) {
             command.addAll(certificate.flags());
+            if (likeKubeadm) {
+                command.addAll(List.of(
+                        "--trusted-ca-file=" + certificate.certificate(),
+                        "--client-cert-auth=true",
+                        "--peer-client-cert-auth=true",
+                        "--snapshot-count=10000",
+                        "--quota-backend-bytes=" + LARGE_QUOTA_BYTES));
+            }
         }
         command.addAll(spec.flags());
         return command;

@@ -59,8 +59,18 @@ public final class ServerProcess implements AutoCloseable {
         }
     }
 
-    private synchronized void kill() {
-        members.forEach(Process::destroyForcibly);
+    /** Sends SIGKILL to the members. */
+    public synchronized void kill() {
+        for (Process member : members) {
+            List<ProcessHandle> wrapped = wrapped(member);
+            wrapped.forEach(ProcessHandle::destroyForcibly);
+            member.destroyForcibly();
+        }
+    }
+
+    /** Returns the processes that a command prefix has started. A prefix such as strace does not forward signals. */
+    private List<ProcessHandle> wrapped(Process member) {
+        return home.hasPrefix() && member.isAlive() ? member.descendants().toList() : List.of();
     }
 
     private static String lastLine(Path log) throws IOException {
@@ -91,7 +101,13 @@ public final class ServerProcess implements AutoCloseable {
     /** Sends SIGTERM to the members, and kills them if they do not exit in time. */
     @Override
     public void close() throws IOException {
-        members.forEach(Process::destroy);
+        for (Process member : members) {
+            List<ProcessHandle> wrapped = wrapped(member);
+            wrapped.forEach(ProcessHandle::destroy);
+            if (wrapped.isEmpty()) {
+                member.destroy();
+            }
+        }
         try {
             for (Process member : members) {
                 if (!member.waitFor(STOP_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)) {

@@ -1,0 +1,230 @@
+package dev.quoin.benchmarks.cli;
+
+import dev.quoin.benchmarks.cluster.CapacitySearch;
+import dev.quoin.benchmarks.cluster.Settings;
+import dev.quoin.benchmarks.cluster.Trial;
+import dev.quoin.benchmarks.compare.Machine;
+import dev.quoin.benchmarks.report.Caveats;
+import dev.quoin.benchmarks.report.ClusterReport;
+import dev.quoin.benchmarks.report.ClusterReport.Run;
+import dev.quoin.benchmarks.report.JsonReport;
+import dev.quoin.benchmarks.report.ServerInfo;
+import dev.quoin.benchmarks.server.ServerSpec;
+import dev.quoin.benchmarks.server.ServerSpecs;
+import dev.quoin.benchmarks.server.ServerVersion;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.Callable;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
+
+/** Compares servers under the load of a large Kubernetes cluster. */
+@Command(
+        name = "cluster",
+        sortOptions = false,
+        mixinStandardHelpOptions = true,
+        description = "Compares servers under the simulated load of a Kubernetes cluster, at a fixed rate over TLS.")
+final class Cluster implements Callable<Integer> {
+    private static final int MAX_PODS = 5_000_000;
+    private static final int MAX_GIGABYTES = 100;
+
+    @Option(
+            names = "--compare",
+            required = true,
+            split = ",",
+            paramLabel = "SERVER",
+            description = "servers to start: a backend of Quoin, or label=PATH of an executable with etcd's flags; "
+                    + "ratios refer to the first one")
+    List<String> compare = List.of();
+
+    @Option(
+            names = "--nodes",
+            description = "nodes of the cluster; 0 is an idle control plane with 7 writes/s (default: 5000)")
+    int nodes = 5000;
+
+    @Option(
+            names = "--capacity",
+            description = "starting at --nodes, search for the largest cluster with no failed request and a Lease p99 "
+                    + "below 100 ms")
+    boolean capacity;
+
+    @Option(names = "--members", description = "1 or 3 (default: 1)")
+    int members = 1;
+
+    @Option(
+            names = "--pods",
+            description = "stored pods; raised to the pods that are replaced in 10 s (default: from --nodes)")
+    @Nullable
+    Integer pods;
+
+    @Option(
+            names = "--history-gigabytes",
+            paramLabel = "GB",
+            description = "history to load, which the first compaction removes (default: the writes of one "
+                    + "compaction interval)")
+    @Nullable
+    Double historyGigabytes;
+
+    @Option(names = "--values", description = "recorded or incompressible (default: recorded)")
+    String values = "recorded";
+
+    @Option(names = "--warmup", description = "load before the measurement (default: 1m)")
+    Duration warmUp = Duration.ofMinutes(1);
+
+    @Option(names = "--duration", description = "measured time per server and round (default: 5m)")
+    Duration duration = Duration.ofMinutes(5);
+
+    @Option(names = "--compact-every", description = "compaction interval; 0 for none (default: 5m)")
+    Duration compactEvery = Duration.ofMinutes(5);
+
+    @Option(names = "--list-every", description = "interval between lists of all pods; 0 for none (default: 5m)")
+    Duration listEvery = Duration.ofMinutes(5);
+
+    @Option(names = "--page-size", description = "pods per page of a list (default: 10000)")
+    int pageSize = 10_000;
+
+    @Option(names = "--rounds", description = "rounds, in which the servers take turns (default: 3)")
+    int rounds = 3;
+
+    @Option(
+            names = "--quoin",
+            paramLabel = "PATH",
+            description = "the Quoin launcher (default: the one built in this checkout)")
+    @Nullable
+    Path quoin;
+
+    @Option(
+            names = "--server-flag",
+            paramLabel = "LABEL=FLAG",
+            description = "a flag for one of the servers: rocksdb=--some-flag=value; may be repeated")
+    List<String> serverFlags = List.of();
+
+    @Option(
+            names = "--prefix",
+            paramLabel = "COMMAND",
+            description = "a command that runs every member, such as 'strace -f --seccomp-bpf ...'; split at spaces")
+    String prefix = "";
+
+    @Option(
+            names = "--work-dir",
+            description = "parent of the temporary data directories (default: the system's temporary directory)")
+    Path folder = Path.of(System.getProperty("java.io.tmpdir"));
+
+    @Option(names = "--keep-data", description = "keep the data directories and logs, and print each member's command")
+    boolean keepData;
+
+    @Option(names = "--json", paramLabel = "FILE", description = "write every round as JSON")
+    @Nullable
+    Path json;
+
+    @Spec
+    @Nullable
+    CommandSpec spec;
+
+    @Override
+    public Integer call() throws IOException, InterruptedException {
+        CommandLine command = Objects.requireNonNull(spec).commandLine();
+        Settings settings = settings();
+        List<ServerSpec> specs = new ServerSpecs(ServerOptions.launcher(quoin), serverFlags, List.of()).read(compare);
+        List<ServerInfo> servers = new ArrayList<>();
+        for (ServerSpec server : specs) {
+            servers.add(new ServerInfo(server.label(), ServerVersion.of(server), server.flags()));
+        }
+        Map<String, String> machine = Machine.facts(folder);
+        Caveats.busy(machine).ifPresent(warning -> command.getErr().println("bench: " + warning));
+        String commandText = CommandText.of(command.getParent().getParseResult().originalArgs());
+        ClusterReport report = new ClusterReport(commandText, machine, servers, new ArrayList<>(), new ArrayList<>());
+        for (int round = 1; round <= rounds; round++) {
+            for (ServerSpec server : specs) {
+                Run run = capacity ? search(settings, server, round, report) : trial(settings, server, round, nodes);
+                report.results().add(run);
+                // A run takes long, so an interruption must not lose the finished rounds.
+                OutputOptions.write(json, JsonReport.of(report));
+            }
+        }
+        command.getOut().print(report.text());
+        command.getOut().flush();
+        return report.results().stream().allMatch(run -> run.errors().isEmpty()) ? 0 : 1;
+    }
+
+    private Settings settings() {
+        requireRange("--nodes", nodes, capacity ? CapacitySearch.MIN_NODES : 0, CapacitySearch.MAX_NODES);
+        requireRange("--pods", pods == null ? 0 : pods, 0, MAX_PODS);
+        requireRange("--history-gigabytes", historyGigabytes == null ? 0 : historyGigabytes, 0, MAX_GIGABYTES);
+        requireRange("--page-size", pageSize, 1, MAX_PODS);
+        requireRange("--rounds", rounds, 1, 100);
+        require(members == 1 || members == 3, "--members must be 1 or 3, not " + members);
+        boolean incompressible = values.equals("incompressible");
+        require(
+                incompressible || values.equals("recorded"),
+                "--values must be recorded or incompressible, not " + values);
+        require(duration.toSeconds() >= 1 && duration.toDays() < 1, "--duration must be at least 1s and below 24h");
+        require(
+                !capacity || (compactEvery.isPositive() && listEvery.isPositive()),
+                "--capacity needs compactions and lists: --compact-every and --list-every must not be 0");
+        return new Settings(
+                members,
+                pods,
+                historyGigabytes,
+                incompressible,
+                warmUp,
+                duration,
+                compactEvery,
+                listEvery,
+                pageSize,
+                prefix.isBlank() ? List.of() : List.of(prefix.strip().split("\\s+")),
+                folder,
+                keepData,
+                capacity);
+    }
+
+    private static void requireRange(String option, double value, int min, int max) {
+        require(value >= min && value <= max, option + " must be from " + min + " to " + max);
+    }
+
+    private static void require(boolean condition, String message) {
+        if (!condition) {
+            throw new IllegalArgumentException(message);
+        }
+    }
+
+    /** Finds a server's capacity, starting at its result from the previous round. Adds the trials to the report. */
+    private Run search(Settings settings, ServerSpec server, int round, ClusterReport report)
+            throws IOException, InterruptedException {
+        int previous = 0;
+        for (Run run : report.results()) {
+            if (run.server().equals(server.label())) {
+                previous = run.nodes();
+            }
+        }
+        int largest = CapacitySearch.largest(previous > 0 ? previous : nodes, previous > 0, size -> {
+            Run run = trial(settings, server, round, size);
+            report.probes().add(run);
+            OutputOptions.write(json, JsonReport.of(report));
+            return CapacitySearch.held(run);
+        });
+        return new Run(round, server.label(), largest, Map.of("capacity, nodes", (double) largest), Map.of(), Map.of());
+    }
+
+    private Run trial(Settings settings, ServerSpec server, int round, int size)
+            throws IOException, InterruptedException {
+        CommandLine command = Objects.requireNonNull(spec).commandLine();
+        String title = "round " + round + ", " + server.label() + ", " + size + " nodes: ";
+        Consumer<String> progress = line -> command.getErr().println(title + line);
+        Run run = Trial.run(settings, server, round, size, progress);
+        Double p99 = run.figures().get(ClusterReport.LEASE_P99);
+        progress.accept("Lease p99 " + (p99 == null ? "unknown" : Math.round(p99) + " ms") + ", "
+                + (run.errors().isEmpty() ? "no failures" : "failures " + run.errors()));
+        return run;
+    }
+}

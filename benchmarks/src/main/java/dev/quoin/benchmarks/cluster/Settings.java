@@ -1,0 +1,32 @@
+package dev.quoin.benchmarks.cluster;
+
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The settings that all trials of a run share.
+ *
+ * @param pods the number of stored pods, or null to derive it from the number of nodes
+ * @param historyGigabytes the history to load, or null for the writes of one compaction interval
+ * @param compactEvery the compaction interval, or zero for no compactions
+ * @param listEvery the interval between full lists, or zero for no lists
+ * @param prefix the command that runs each member, or an empty list
+ * @param folder the parent of the data directories
+ * @param stopAtFailure whether a trial ends at the first failed request after the warm-up
+ */
+public record Settings(
+        int members,
+        @Nullable Integer pods,
+        @Nullable Double historyGigabytes,
+        boolean incompressible,
+        Duration warmUp,
+        Duration duration,
+        Duration compactEvery,
+        Duration listEvery,
+        int pageSize,
+        List<String> prefix,
+        Path folder,
+        boolean keepData,
+        boolean stopAtFailure) {}

@@ -1,0 +1,140 @@
+package dev.quoin.benchmarks.report;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.function.Function;
+
+/**
+ * The results of {@code bench cluster}.
+ *
+ * @param servers the compared servers; ratios refer to the first one
+ * @param results one entry per round and server
+ * @param probes the trials of a capacity search
+ */
+public record ClusterReport(
+        String command, Map<String, String> machine, List<ServerInfo> servers, List<Run> results, List<Run> probes) {
+    /** The name of the figure that limits the capacity. */
+    public static final String LEASE_P99 = "Lease update p99, ms";
+
+    private static final int SHOWN_THREADS = 12;
+
+    /**
+     * The measurements of one server in one round.
+     *
+     * @param figures the values by name; a name includes the unit
+     * @param cpuByThread the CPU per write in µs, by thread group
+     * @param errors the number of failures by error
+     */
+    public record Run(
+            int round,
+            String server,
+            int nodes,
+            Map<String, Double> figures,
+            Map<String, Double> cpuByThread,
+            Map<String, Long> errors) {}
+
+    /** Returns the tables, followed by the errors and warnings. */
+    public String text() {
+        List<Grid> tables = new ArrayList<>(List.of(comparison()));
+        for (ServerInfo server : servers) {
+            Grid threads = threads(server.label());
+            if (!threads.rows().isEmpty()) {
+                tables.add(threads);
+            }
+        }
+        StringBuilder text = new StringBuilder(TerminalReport.text(tables));
+        for (Run run : results) {
+            if (!run.errors().isEmpty()) {
+                text.append("\nErrors of " + run.server() + " in round " + run.round() + ":\n");
+                run.errors().forEach((error, count) -> text.append("  " + count + ": " + error + "\n"));
+            }
+        }
+        Caveats.busy(machine).ifPresent(warning -> text.append("\nWARNING: " + warning + "\n"));
+        return text.toString();
+    }
+
+    private Grid comparison() {
+        List<String> labels = servers.stream().map(ServerInfo::label).toList();
+        List<String> others = labels.subList(1, labels.size());
+        List<String> header = new ArrayList<>(List.of(""));
+        header.addAll(labels);
+        others.forEach(label -> header.add(label + " / " + labels.getFirst()));
+        List<List<String>> rows = new ArrayList<>();
+        for (String name : names(results, Run::figures)) {
+            List<String> row = new ArrayList<>(List.of(name));
+            labels.forEach(label -> row.add(cell(values(runsOf(label), Run::figures, name))));
+            others.forEach(label -> row.add(cell(ratios(label, labels.getFirst(), name))));
+            rows.add(row);
+        }
+        return new Grid("Kubernetes cluster: median (lowest to highest round)", header, rows);
+    }
+
+    private Grid threads(String label) {
+        List<Run> runs = runsOf(label);
+        Comparator<String> byCpu = Comparator.comparingDouble(
+                group -> Median.of(values(runs, Run::cpuByThread, group)).value());
+        List<List<String>> rows = names(runs, Run::cpuByThread).stream()
+                .sorted(byCpu.reversed())
+                .limit(SHOWN_THREADS)
+                .map(group -> List.of(group, cell(values(runs, Run::cpuByThread, group))))
+                .toList();
+        return new Grid("CPU of " + label + " by thread group", List.of("threads", "µs per write"), rows);
+    }
+
+    private List<Run> runsOf(String label) {
+        return results.stream().filter(run -> run.server().equals(label)).toList();
+    }
+
+    /** Returns the ratio of each round in which both servers have the figure. */
+    private List<Double> ratios(String label, String baseline, String name) {
+        List<Double> ratios = new ArrayList<>();
+        for (Run run : runsOf(label)) {
+            for (Run base : runsOf(baseline)) {
+                Double value = run.figures().get(name);
+                Double divisor = base.figures().get(name);
+                if (run.round() == base.round() && value != null && divisor != null && divisor > 0) {
+                    ratios.add(value / divisor);
+                }
+            }
+        }
+        return ratios;
+    }
+
+    private static List<String> names(List<Run> runs, Function<Run, Map<String, Double>> table) {
+        return runs.stream()
+                .flatMap(run -> table.apply(run).keySet().stream())
+                .distinct()
+                .toList();
+    }
+
+    private static List<Double> values(List<Run> runs, Function<Run, Map<String, Double>> table, String name) {
+        List<Double> values = new ArrayList<>();
+        for (Run run : runs) {
+            Double value = table.apply(run).get(name);
+            if (value != null) {
+                values.add(value);
+            }
+        }
+        return values;
+    }
+
+    private static String cell(List<Double> values) {
+        if (values.isEmpty()) {
+            return "";
+        }
+        Median median = Median.of(values);
+        return values.size() == 1
+                ? number(median.value())
+                : number(median.value()) + " (" + number(median.min()) + " to " + number(median.max()) + ")";
+    }
+
+    private static String number(double value) {
+        if (value >= 100 || value == Math.rint(value)) {
+            return String.format(Locale.ROOT, "%,.0f", value);
+        }
+        return value >= 10 ? String.format(Locale.ROOT, "%.1f", value) : String.format(Locale.ROOT, "%.2f", value);
+    }
+}

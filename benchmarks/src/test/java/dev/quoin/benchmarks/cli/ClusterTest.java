@@ -1,0 +1,74 @@
+package dev.quoin.benchmarks.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assumptions.assumeThat;
+
+import com.google.gson.Gson;
+import dev.quoin.benchmarks.report.ClusterReport;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import picocli.CommandLine;
+
+/** Runs {@code bench cluster} with a tiny cluster. Requires etcd in the directory {@code QUOIN_PEER_BIN}. */
+@Tag("full")
+class ClusterTest {
+    @TempDir
+    Path directory;
+
+    private final StringWriter out = new StringWriter();
+    private final StringWriter err = new StringWriter();
+
+    private int run(String arguments) {
+        CommandLine command = Bench.commandLine();
+        command.setOut(new PrintWriter(out)).setErr(new PrintWriter(err, true));
+        return command.execute(("cluster " + arguments).split(" +"));
+    }
+
+    @Test
+    void runsThroughCompactionAndListWithoutFailures() throws IOException {
+        String peers = System.getenv("QUOIN_PEER_BIN");
+        assumeThat(peers).as("QUOIN_PEER_BIN").isNotNull();
+        Path data = Files.createDirectory(directory.resolve("data"));
+        Path json = directory.resolve("report.json");
+
+        int code = run("--compare etcd=" + peers + " --nodes 300 --pods 200 --history-gigabytes 0.002 --page-size 70 "
+                + "--warmup 0s --duration 5s --rounds 1 --work-dir " + data + " --json " + json);
+
+        assertThat(code).as("%s%s", err, out).isZero();
+        assertThat(data).isEmptyDirectory();
+        ClusterReport report = new Gson().fromJson(Files.readString(json), ClusterReport.class);
+        assertThat(report.results()).hasSize(1);
+        assertThat(report.results().getFirst().figures())
+                .containsEntry("failed requests", 0.0)
+                .containsKeys(
+                        ClusterReport.LEASE_P99,
+                        "watch delay p99, ms",
+                        "longest full list, s",
+                        "longest compaction, s",
+                        "CPU per write, all members, µs",
+                        "disk use per member, MiB");
+        assertThat(out.toString()).contains(ClusterReport.LEASE_P99, "CPU of etcd by thread group");
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "--members 2          | --members must be 1 or 3, not 2",
+                "--values random      | --values must be recorded or incompressible, not random",
+                "--capacity --nodes 0 | --nodes must be from 100 to 200000",
+                "--duration 0         | --duration must be at least 1s and below 24h",
+            })
+    void rejectsInvalidOptionsWithOneLineError(String arguments, String message) {
+        assertThat(run("--compare a=/bin/cat " + arguments)).isEqualTo(2);
+        assertThat(err.toString().strip()).isEqualTo("bench: " + message);
+    }
+}
