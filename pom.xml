@@ -37,6 +37,7 @@
     <module>modules/protocol</module>
     <module>modules/etcd-files</module>
     <module>modules/core</module>
+    <module>modules/compress</module>
     <module>modules/consensus-raft</module>
     <module>modules/consensus-shared-log</module>
     <module>modules/log-folder</module>
@@ -123,6 +124,7 @@
     <jose-jwt.version>10.10</jose-jwt.version>
     <bouncycastle.version>1.87</bouncycastle.version>
     <jctools.version>4.0.7</jctools.version>
+    <zstd.version>1.5.7-17</zstd.version>
     <picocli.version>4.7.7</picocli.version>
     <jline.version>4.5.0</jline.version>
     <slf4j.version>2.0.20</slf4j.version>
@@ -258,6 +260,11 @@
       <dependency>
         <groupId>dev.quoin</groupId>
         <artifactId>quoin-archive-s3</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.quoin</groupId>
+        <artifactId>quoin-compress</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>
@@ -510,6 +517,11 @@
         <groupId>com.nimbusds</groupId>
         <artifactId>nimbus-jose-jwt</artifactId>
         <version>${jose-jwt.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>com.github.luben</groupId>
+        <artifactId>zstd-jni</artifactId>
+        <version>${zstd.version}</version>
       </dependency>
       <dependency>
         <groupId>org.jctools</groupId>

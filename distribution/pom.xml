@@ -43,6 +43,10 @@
     </dependency>
     <dependency>
       <groupId>dev.quoin</groupId>
+      <artifactId>quoin-compress</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>dev.quoin</groupId>
       <artifactId>quoin-seal</artifactId>
     </dependency>
     <dependency>
@@ -297,6 +301,12 @@
                   <fileMappers>
                     <org.codehaus.plexus.components.io.filemappers.FlattenFileMapper/>
                   </fileMappers>
+                </artifactItem>
+                <artifactItem>
+                  <groupId>com.github.luben</groupId>
+                  <artifactId>zstd-jni</artifactId>
+                  <includes>linux/amd64/*.so,linux/aarch64/*.so</includes>
+                  <outputDirectory>${project.build.directory}/native/zstd</outputDirectory>
                 </artifactItem>
                 <artifactItem>
                   <groupId>io.netty</groupId>

@@ -214,6 +214,10 @@
       <outputDirectory>lib/native</outputDirectory>
     </fileSet>
     <fileSet>
+      <directory>${project.build.directory}/native/zstd</directory>
+      <outputDirectory>lib/native</outputDirectory>
+    </fileSet>
+    <fileSet>
       <directory>${project.build.directory}/shared</directory>
       <outputDirectory>plugins</outputDirectory>
     </fileSet>

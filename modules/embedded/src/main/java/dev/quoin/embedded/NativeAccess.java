@@ -13,6 +13,7 @@ final class NativeAccess {
     private static final Logger LOG = LoggerFactory.getLogger(NativeAccess.class);
 
     private static final List<String> USERS = List.of(
+            "com.github.luben.zstd_jni",
             "dev.quoin.backend.lmdb",
             "dev.quoin.backend.rocksdb",
             "dev.quoin.distribution",

@@ -26,7 +26,7 @@ final class SlimJar {
         Path extracted = jar.resolveSibling("native");
         try (ZipFile full = new ZipFile(jar.toFile())) {
             List<ZipEntry> entries = full.stream().map(ZipEntry.class::cast).toList();
-            boolean slim = entries.stream().anyMatch(entry -> Files.exists(extracted.resolve(fileName(entry))));
+            boolean slim = entries.stream().anyMatch(entry -> isExtracted(entry, extracted));
             boolean isStored = entries.stream().noneMatch(entry -> entry.getMethod() == ZipEntry.DEFLATED);
             if (!slim && stored == isStored) {
                 Files.copy(jar, target);
@@ -42,13 +42,12 @@ final class SlimJar {
         }
     }
 
-    /**
-     * Returns the entry's file name if the entry is a native library. For any other entry, returns a placeholder that
-     * matches no file in {@code native}.
-     */
-    private static String fileName(ZipEntry entry) {
+    /** Returns true if the entry is a native library that is in the directory, with or without its path in the jar. */
+    private static boolean isExtracted(ZipEntry entry, Path directory) {
         String name = entry.getName();
-        return LIBRARY.matcher(name).matches() ? name.substring(name.lastIndexOf('/') + 1) : "no library";
+        return LIBRARY.matcher(name).matches()
+                && (Files.exists(directory.resolve(name))
+                        || Files.exists(directory.resolve(name.substring(name.lastIndexOf('/') + 1))));
     }
 
     private static void add(ZipOutputStream jar, ZipEntry old, InputStream content, boolean stored) throws IOException {

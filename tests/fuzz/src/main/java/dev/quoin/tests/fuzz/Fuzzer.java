@@ -22,6 +22,7 @@ enum Fuzzer {
     PEER,
     ETCD_PEER,
     LOG,
+    CHUNK,
     SNAPSHOT,
     BBOLT,
     ETCD_WAL,
@@ -35,6 +36,7 @@ enum Fuzzer {
             case PEER -> new PeerTarget();
             case ETCD_PEER -> Target.oneOf(new EtcdMessageTarget(), new EtcdStreamTarget());
             case LOG -> new SegmentTarget();
+            case CHUNK -> new ChunkTarget();
             case SNAPSHOT -> Target.oneOf(new RowsTarget(), new SpoolTarget());
             case BBOLT -> new BboltTarget();
             case ETCD_WAL -> new WalTarget();

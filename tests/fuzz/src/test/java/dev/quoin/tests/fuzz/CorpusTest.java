@@ -28,8 +28,8 @@ final class CorpusTest {
             replay(oracle, seeds.get(i), fuzzer + " seed " + i);
         }
         List<Path> findings = fuzzer.pastFindings(Path.of(""));
-        // Only the peer fuzzer has no directory in the corpus.
-        if (fuzzer != Fuzzer.PEER) {
+        // Only these fuzzers have no directory in the corpus.
+        if (fuzzer != Fuzzer.PEER && fuzzer != Fuzzer.CHUNK) {
             assertThat(findings).as("the files in corpus/%s", fuzzer).isNotEmpty();
         }
         for (Path finding : findings) {
