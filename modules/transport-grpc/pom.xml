@@ -22,6 +22,10 @@
     </dependency>
     <dependency>
       <groupId>dev.quoin</groupId>
+      <artifactId>quoin-compress</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>dev.quoin</groupId>
       <artifactId>quoin-net</artifactId>
     </dependency>
     <dependency>

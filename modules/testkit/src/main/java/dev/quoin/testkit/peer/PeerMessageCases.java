@@ -7,6 +7,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.quoin.api.peer.PeerTransport.Lane;
 import dev.quoin.api.transport.TransportException;
 import dev.quoin.testkit.peer.PeerHarness.Running;
+import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
@@ -49,6 +51,41 @@ public interface PeerMessageCases extends PeerCases {
         PeerHarness.sendUntilTaken(one, two, Lane.BULK, new byte[0]);
         assertThat(PeerHarness.next(two.told().messages, "the large one")).isEqualTo(large);
         assertThat(PeerHarness.next(two.told().messages, "the empty one")).isEmpty();
+    }
+
+    /** A transport may compress a message against earlier ones, which a restarted receiver does not have. */
+    @Test
+    default void similarMessagesArriveUnchangedAfterRestart() throws InterruptedException {
+        Running one = harness().start(CLUSTER, 1);
+        Running two = harness().start(CLUSTER, 2);
+        one.knows(two);
+        Random random = new Random(1);
+        byte[] message = new byte[20_000];
+        random.nextBytes(message);
+        for (int life = 0; life < 2; life++) {
+            byte @Nullable [] first = null;
+            for (int i = 0; i < 1000 && first == null; i++) {
+                PeerHarness.sendUntilTaken(one, two, Lane.BULK, message.clone());
+                first = two.told().messages.poll(50, TimeUnit.MILLISECONDS);
+            }
+            assertThat(first).isEqualTo(message);
+            List<byte[]> sent = new ArrayList<>();
+            for (int i = 0; i < 100; i++) {
+                message[i]++;
+                sent.add(i % 5 == 4 ? bytes("small " + i) : message.clone());
+                PeerHarness.sendUntilTaken(one, two, Lane.BULK, sent.getLast());
+            }
+            byte[] next = first;
+            while (Arrays.equals(next, first)) {
+                next = PeerHarness.next(two.told().messages, "the first changed message");
+            }
+            assertThat(next).isEqualTo(sent.removeFirst());
+            for (byte[] expected : sent) {
+                assertThat(PeerHarness.next(two.told().messages, "a message")).isEqualTo(expected);
+            }
+            two.transport().close();
+            two = harness().start(CLUSTER, 2, two.url());
+        }
     }
 
     @Test

@@ -1,5 +1,6 @@
 package dev.quoin.transport.grpc.peer.accept;
 
+import dev.quoin.compress.Chunks;
 import dev.quoin.transport.grpc.peer.stream.Grpc;
 import dev.quoin.transport.grpc.peer.stream.Grpc.Ending;
 import dev.quoin.transport.grpc.peer.stream.Hello;
@@ -80,13 +81,23 @@ final class AcceptedStream extends StreamEnd {
 
     private void accept(Channel stream, Hello hello, String path) {
         Purpose accepted = purpose;
+        Http2Headers response = Grpc.accepted();
+        boolean compresses = path.equals(Grpc.MESSAGES) && reception.settings().compresses() && Chunks.isAvailable();
+        if (compresses) {
+            Grpc.permitCompression(response);
+            acceptCompressed();
+        }
         if (accepted != null && path.equals(Grpc.MESSAGES) && reception.leavesHttp2(hello)) {
-            stream.writeAndFlush(new DefaultHttp2HeadersFrame(Grpc.setPlain(Grpc.accepted())));
+            stream.writeAndFlush(new DefaultHttp2HeadersFrame(Grpc.setPlain(response)));
             // The HTTP/2 stream ends here, but its handler continues on the plain connection.
             end();
-            new PlainInlet(accepted, reception).takeOver(stream.parent());
+            PlainInlet inlet = new PlainInlet(accepted, reception);
+            if (compresses) {
+                inlet.acceptCompressed();
+            }
+            inlet.takeOver(stream.parent());
         } else {
-            stream.writeAndFlush(new DefaultHttp2HeadersFrame(Grpc.accepted()));
+            stream.writeAndFlush(new DefaultHttp2HeadersFrame(response));
         }
     }
 

@@ -26,6 +26,7 @@ final class LinkStream extends ClientStream {
 
     @Override
     void accepted(Channel stream, Http2Headers response) {
+        link.accepted(Grpc.permitsCompression(response));
         if (Grpc.isPlain(response)) {
             // The switch to plain framing ends this stream, which is not a failure.
             end();

@@ -1,11 +1,13 @@
 package dev.quoin.transport.grpc.peer.dial;
 
+import dev.quoin.compress.Compressor;
 import dev.quoin.transport.grpc.peer.stream.Grpc;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufAllocator;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.LongAdder;
 import org.jctools.queues.MpscArrayQueue;
 import org.jspecify.annotations.Nullable;
 
@@ -23,11 +25,16 @@ final class OutboundQueue {
     private final AtomicLong bytes = new AtomicLong();
     private final long maxBytes;
     private final ArrayList<Outbound> batch = new ArrayList<>();
+    private final LongAdder sentBytes;
+    private final Compressor compressor = new Compressor();
+    private boolean compresses;
     private @Nullable ByteBuf kept;
 
-    private record Outbound(List<byte[]> parts, int bytes) {}
+    private record Outbound(List<byte[]> parts, int bytes, boolean isCompressed) {}
 
-    OutboundQueue(int maxMessages, long maxBytes) {
+    /** Creates a queue that adds the size of each polled message, before compression, to {@code sentBytes}. */
+    OutboundQueue(int maxMessages, long maxBytes, LongAdder sentBytes) {
+        this.sentBytes = sentBytes;
         this.messages = new MpscArrayQueue<>(maxMessages);
         this.maxBytes = maxBytes;
     }
@@ -38,11 +45,17 @@ final class OutboundQueue {
         for (int i = 0; i < parts.size(); i++) {
             size += parts.get(i).length;
         }
-        if (bytes.addAndGet(size) > maxBytes || !messages.offer(new Outbound(parts, size))) {
+        if (bytes.addAndGet(size) > maxBytes || !messages.offer(new Outbound(parts, size, false))) {
             bytes.addAndGet(-size);
             return false;
         }
         return true;
+    }
+
+    /** Prepares for a new connection, whose receiver knows no earlier message. Consumer thread only. */
+    void startStream(boolean compressed) {
+        compresses = compressed;
+        compressor.restart();
     }
 
     /**
@@ -53,13 +66,18 @@ final class OutboundQueue {
     @Nullable
     ByteBuf poll(ByteBufAllocator memory) {
         int size = 0;
-        while (size < BATCH_BYTES) {
+        for (int taken = 0; taken < BATCH_BYTES; ) {
             Outbound next = messages.poll();
             if (next == null) {
                 break;
             }
-            batch.add(next);
-            size += Grpc.PREFIX_BYTES + next.bytes;
+            bytes.addAndGet(-next.bytes);
+            sentBytes.add(Grpc.PREFIX_BYTES + next.bytes);
+            taken += Grpc.PREFIX_BYTES + next.bytes;
+            byte[] chunk = compresses ? compressor.compress(next.parts, next.bytes) : null;
+            Outbound sent = chunk == null ? next : new Outbound(List.of(chunk), chunk.length, true);
+            batch.add(sent);
+            size += Grpc.PREFIX_BYTES + sent.bytes;
         }
         if (batch.isEmpty()) {
             return null;
@@ -71,7 +89,6 @@ final class OutboundQueue {
             }
             return together;
         } finally {
-            bytes.addAndGet((long) Grpc.PREFIX_BYTES * batch.size() - size);
             batch.clear();
         }
     }
@@ -95,7 +112,7 @@ final class OutboundQueue {
     }
 
     private static void write(Outbound message, ByteBuf into) {
-        Grpc.prefix(into, message.bytes);
+        into.writeByte(message.isCompressed ? Grpc.COMPRESSED : 0).writeInt(message.bytes);
         for (int i = 0; i < message.parts.size(); i++) {
             into.writeBytes(message.parts.get(i));
         }
@@ -108,6 +125,7 @@ final class OutboundQueue {
     /** Discards all messages. Consumer thread only. */
     void clear() {
         forget();
+        compressor.close();
         for (Outbound next = messages.poll(); next != null; next = messages.poll()) {
             bytes.addAndGet(-next.bytes);
         }

@@ -28,6 +28,9 @@ final class PeerLink {
      */
     private static final long REST = TimeUnit.MILLISECONDS.toNanos(100);
 
+    /** Bounds the time that compression takes from the loop, which also runs the consensus engine. */
+    private static final int BATCHES_PER_TURN = 8;
+
     private final LinkContext shared;
     private final RemotePeer peer;
     private final Lane lane;
@@ -52,7 +55,7 @@ final class PeerLink {
         this.urls = urls;
         this.plain = shared.settings().plain();
         this.queue = new OutboundQueue(
-                shared.settings().queueMessages(), shared.settings().queueBytes());
+                shared.settings().queueMessages(), shared.settings().queueBytes(), peer.metrics().bytes());
     }
 
     void start() {
@@ -102,12 +105,17 @@ final class PeerLink {
             return;
         }
         boolean wrote = false;
-        while (open.isWritable()) {
+        for (int batches = 0; open.isWritable(); batches++) {
+            if (batches == BATCHES_PER_TURN) {
+                scheduled.set(true);
+                // Unlike a task, a timer lets the loop read its sockets first.
+                loop.schedule(drain, 0, TimeUnit.NANOSECONDS);
+                break;
+            }
             ByteBuf next = queue.poll(open.alloc());
             if (next == null) {
                 break;
             }
-            peer.metrics().bytes().add(next.readableBytes());
             open.write(open instanceof Http2StreamChannel ? new DefaultHttp2DataFrame(next) : next);
             wrote = true;
         }
@@ -151,6 +159,11 @@ final class PeerLink {
         Hello hello = Hello.of(
                 shared.identity().clusterId(), shared.identity().memberId(), peer.id(), lane, shared.ownUrls(), plain);
         handler.open(channel, hello, shared.settings().dialTimeout());
+    }
+
+    /** Called when the peer has accepted the handshake of a new connection. */
+    void accepted(boolean permitsCompression) {
+        queue.startStream(permitsCompression && shared.settings().compresses());
     }
 
     /** Switches to plain framing after the peer has agreed to it in the handshake. */

@@ -125,6 +125,16 @@ public abstract class PlainEnd extends ChannelDuplexHandler implements MessageAs
         }
     }
 
+    /** Accepts compressed messages from now on. */
+    public final void acceptCompressed() {
+        assembler.acceptCompressed();
+    }
+
+    @Override
+    public final void handlerRemoved(ChannelHandlerContext context) {
+        assembler.close();
+    }
+
     /** Decodes received bytes. */
     protected void read(ByteBuf bytes) throws IOException {
         assembler.add(bytes, this);

@@ -35,7 +35,15 @@ public final class Grpc {
 
     private static final AsciiString PLAIN = AsciiString.cached("plain");
 
+    /** In the response to a message stream, permits compressed messages. */
+    private static final AsciiString COMPRESSION = AsciiString.cached("quoin-compression");
+
+    private static final AsciiString ZSTD = AsciiString.cached("zstd/1");
+
     public static final int PREFIX_BYTES = 5;
+
+    /** The first byte of the prefix of a compressed message. */
+    public static final int COMPRESSED = 4;
 
     private Grpc() {}
 
@@ -65,6 +73,16 @@ public final class Grpc {
     /** Adds the header that selects plain framing. */
     public static Http2Headers setPlain(Http2Headers headers) {
         return headers.set(FRAMING, PLAIN);
+    }
+
+    /** Adds the header that permits compressed messages. */
+    public static void permitCompression(Http2Headers response) {
+        response.set(COMPRESSION, ZSTD);
+    }
+
+    /** Returns true if a response permits compressed messages. */
+    public static boolean permitsCompression(Http2Headers response) {
+        return response.contains(COMPRESSION, ZSTD);
     }
 
     /** Returns true if the headers select plain framing. */

@@ -1,7 +1,10 @@
 package dev.quoin.transport.grpc.peer.stream;
 
+import dev.quoin.compress.Chunks;
+import dev.quoin.compress.Decompressor;
 import io.netty.buffer.ByteBuf;
 import java.io.IOException;
+import java.util.zip.DataFormatException;
 import org.jspecify.annotations.Nullable;
 
 /** Reassembles messages from the chunks in which they arrive. Not thread-safe. */
@@ -14,6 +17,8 @@ public final class MessageAssembler {
     private int length;
     private byte @Nullable [] message;
     private int filled;
+    private boolean acceptsCompressed;
+    private @Nullable Decompressor decompressor;
 
     /** Receives reassembled messages. */
     @FunctionalInterface
@@ -40,6 +45,20 @@ public final class MessageAssembler {
         this.maxBytes = maxBytes;
     }
 
+    /** Accepts compressed messages from now on. The owner must then call {@link #close}. */
+    public void acceptCompressed() {
+        acceptsCompressed = true;
+    }
+
+    /** Frees the native memory, and refuses further compressed messages. */
+    public void close() {
+        acceptsCompressed = false;
+        if (decompressor != null) {
+            decompressor.close();
+            decompressor = null;
+        }
+    }
+
     /**
      * Consumes a chunk and delivers the messages that it completes.
      *
@@ -55,8 +74,22 @@ public final class MessageAssembler {
             if (message != null && filled == message.length) {
                 byte[] done = message;
                 message = null;
-                whole.message(done);
+                whole.message(flag == Grpc.COMPRESSED ? decompress(done) : done);
             }
+        }
+    }
+
+    private byte[] decompress(byte[] chunk) throws IOException {
+        if (!acceptsCompressed) {
+            throw new IOException("the stream has ended");
+        }
+        if (decompressor == null) {
+            decompressor = new Decompressor();
+        }
+        try {
+            return decompressor.decompress(chunk, maxBytes);
+        } catch (DataFormatException e) {
+            throw new IOException(e.getMessage(), e);
         }
     }
 
@@ -90,10 +123,11 @@ public final class MessageAssembler {
             whole.signal(flag);
             return;
         }
-        if (flag != 0) {
+        boolean isCompressed = flag == Grpc.COMPRESSED && acceptsCompressed;
+        if (flag != 0 && !isCompressed) {
             throw new IOException("received a compressed or malformed message");
         }
-        if (length < 0 || length > maxBytes) {
+        if (length < 0 || length > (isCompressed ? Chunks.maxChunkBytes(maxBytes) : maxBytes)) {
             throw new IOException(
                     "message has " + Integer.toUnsignedString(length) + " bytes, at most " + maxBytes + " are allowed");
         }

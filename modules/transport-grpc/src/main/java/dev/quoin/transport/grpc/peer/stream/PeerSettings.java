@@ -19,6 +19,7 @@ import java.util.List;
  * @param idleTimeout the time without input after which a connection is closed
  * @param maxConnections the maximum number of inbound peer connections
  * @param plain whether message connections switch from HTTP/2 to plain framing after the handshake
+ * @param compresses whether messages are compressed if the other member supports that
  */
 public record PeerSettings(
         int queueMessages,
@@ -27,7 +28,8 @@ public record PeerSettings(
         Duration callTimeout,
         Duration idleTimeout,
         int maxConnections,
-        boolean plain) {
+        boolean plain,
+        boolean compresses) {
     private static final String QUEUE_MESSAGES = "peer-queue-messages";
     private static final String QUEUE_BYTES = "peer-queue-bytes";
     private static final String DIAL_TIMEOUT = "peer-dial-timeout";
@@ -36,6 +38,8 @@ public record PeerSettings(
     private static final String MAX_CONNECTIONS = "peer-max-connections";
     private static final String FRAMING = "peer-framing";
     private static final String PLAIN = "plain";
+    private static final String COMPRESSION = "peer-compression";
+    private static final String ZSTD = "zstd";
 
     /** Reads the settings from configuration values. */
     public static PeerSettings of(ConfigValues values) {
@@ -46,7 +50,8 @@ public record PeerSettings(
                 values.duration(CALL_TIMEOUT),
                 values.duration(IDLE_TIMEOUT),
                 (int) values.number(MAX_CONNECTIONS),
-                values.text(FRAMING).equals(PLAIN));
+                values.text(FRAMING).equals(PLAIN),
+                values.text(COMPRESSION).equals(ZSTD));
     }
 
     /** Returns the specification of the configuration keys. */
@@ -94,6 +99,7 @@ public record PeerSettings(
                         List.of(PLAIN, "http2"),
                         "Framing of messages after the handshake between members. plain costs less, proxies may"
                                 + " need http2.")
+                .choice(COMPRESSION, ZSTD, List.of(ZSTD, "none"), "Compression of messages between members.")
                 .build();
     }
 }

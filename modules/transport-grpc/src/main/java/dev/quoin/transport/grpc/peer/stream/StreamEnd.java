@@ -83,6 +83,16 @@ public abstract class StreamEnd extends ChannelInboundHandlerAdapter {
         }
     }
 
+    /** Accepts compressed messages from now on. */
+    public final void acceptCompressed() {
+        assembler.acceptCompressed();
+    }
+
+    @Override
+    public final void handlerRemoved(ChannelHandlerContext context) {
+        assembler.close();
+    }
+
     /** Suppresses further callbacks for this stream. */
     protected final void end() {
         ended = true;
