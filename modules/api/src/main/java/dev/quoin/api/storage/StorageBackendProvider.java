@@ -16,6 +16,14 @@ public interface StorageBackendProvider extends Provider {
     Set<StorageCapability> capabilities();
 
     /**
+     * Returns the size of keys and history up to which this engine has been tested, in bytes. If the operator sets no
+     * quota, the node derives one from the size of the volume, up to this size. It is never below 2 GiB.
+     */
+    default long testedBytes() {
+        return 2L << 30;
+    }
+
+    /**
      * Opens a store. The directory is either empty or holds the state that an earlier process left behind, possibly
      * after a crash of that process or of the machine.
      *

@@ -1,9 +1,9 @@
 package dev.quoin.backend.rocksdb;
 
 import java.io.IOException;
-import java.lang.reflect.Constructor;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Map;
 import org.rocksdb.BlockBasedTableConfig;
 import org.rocksdb.ColumnFamilyHandle;
 import org.rocksdb.MutableColumnFamilyOptions;
@@ -75,17 +75,9 @@ final class LongKeyMode {
         }
     }
 
-    /** Uses reflection, because the builder in the Java library has no setters for a table format's options. */
     private static MutableColumnFamilyOptions indexOptions() {
-        try {
-            Constructor<MutableColumnFamilyOptions> byName =
-                    MutableColumnFamilyOptions.class.getDeclaredConstructor(String[].class, String[].class);
-            byName.setAccessible(true);
-            String value = "{pin_top_level_index_and_filter=false;pin_l0_filter_and_index_blocks_in_cache=false;"
-                    + "index_block_restart_interval=" + RESTART_INTERVAL + "}";
-            return byName.newInstance(new String[] {"block_based_table_factory"}, new String[] {value});
-        } catch (ReflectiveOperationException e) {
-            throw new LinkageError("unsupported version of rocksdbjni", e);
-        }
+        String value = "{pin_top_level_index_and_filter=false;pin_l0_filter_and_index_blocks_in_cache=false;"
+                + "index_block_restart_interval=" + RESTART_INTERVAL + "}";
+        return NativeOptions.byName(Map.of("block_based_table_factory", value));
     }
 }

@@ -1,9 +1,11 @@
 package dev.quoin.backend.rocksdb;
 
+import java.lang.reflect.Constructor;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Properties;
 import org.rocksdb.BlockBasedTableConfig;
@@ -17,6 +19,7 @@ import org.rocksdb.Env;
 import org.rocksdb.HyperClockCache;
 import org.rocksdb.IndexType;
 import org.rocksdb.InfoLogLevel;
+import org.rocksdb.MutableColumnFamilyOptions;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.WriteBufferManager;
 
@@ -29,7 +32,8 @@ final class NativeOptions {
 
     private static final double BLOOM_SHARE = 0.02;
     private static final long ARENA_BLOCK = 16 << 10;
-    private static final int LEVELS = 7;
+    static final int LEVELS = 7;
+    static final int FILES_IN_BASE_LEVEL = 4;
     private static final int MANY_FILES = 16;
 
     /** Database and table options that have no working setter in the Java library. */
@@ -86,6 +90,19 @@ final class NativeOptions {
                 .setBlobCompressionType(config.compression());
     }
 
+    /** Returns options for an open table. Uses reflection, because the Java library lacks setters for some. */
+    static MutableColumnFamilyOptions byName(Map<String, String> options) {
+        try {
+            Constructor<MutableColumnFamilyOptions> byName =
+                    MutableColumnFamilyOptions.class.getDeclaredConstructor(String[].class, String[].class);
+            byName.setAccessible(true);
+            return byName.newInstance(
+                    options.keySet().toArray(String[]::new), options.values().toArray(String[]::new));
+        } catch (ReflectiveOperationException e) {
+            throw new LinkageError("unsupported version of rocksdbjni", e);
+        }
+    }
+
     private void durability() {
         database.setAtomicFlush(true) // across all tables, so the state on disk always ends at a commit boundary
                 .setAvoidFlushDuringShutdown(true) // the backend syncs on close and reports the result
@@ -126,7 +143,7 @@ final class NativeOptions {
                 .setCompressionPerLevel(compression(config.compression()))
                 .setTargetFileSizeBase(config.fileSize())
                 .setMaxCompactionBytes(diskSpace.maxCompactionStep())
-                .setMaxBytesForLevelBase(config.fileSize() * 4);
+                .setMaxBytesForLevelBase(config.fileSize() * FILES_IN_BASE_LEVEL);
     }
 
     /** Returns the compression per level. Level 0 is uncompressed, because compaction soon rewrites its files. */

@@ -13,6 +13,7 @@ import org.rocksdb.RocksDBException;
 final class RocksdbBackend implements StorageBackend {
     private final RocksdbStore store;
     private final NativeObjects natives;
+    private final DenseMode dense;
     private final DurableMark mark;
     private final DiskSpaceGuard room;
     private final Maintenance maintenance;
@@ -22,8 +23,9 @@ final class RocksdbBackend implements StorageBackend {
     private final FlushOptions flushOptions;
     private final Object syncing = new Object();
 
-    RocksdbBackend(RocksdbStore store, NativeOptions options, DurableMark mark, long index, NativeObjects natives) {
+    RocksdbBackend(RocksdbStore store, NativeOptions options, DenseMode dense, DurableMark mark, long index, NativeObjects natives) {
         this.store = store;
+        this.dense = dense;
         this.mark = mark;
         this.natives = natives;
         this.lifecycle = new StoreLife(store.directory().toString(), index);
@@ -44,7 +46,7 @@ final class RocksdbBackend implements StorageBackend {
 
     @Override
     public WriteTxn begin() {
-        return lifecycle.begin(() -> new RocksdbWriteTxn(store, lifecycle.gate(), snapshots.latest(), commits));
+        return lifecycle.begin(() -> new RocksdbWriteTxn(store, lifecycle.gate(), snapshots.latest(), commits, dense));
     }
 
     @Override

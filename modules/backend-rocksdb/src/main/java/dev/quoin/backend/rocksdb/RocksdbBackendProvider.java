@@ -48,6 +48,11 @@ public final class RocksdbBackendProvider implements StorageBackendProvider {
     }
 
     @Override
+    public long testedBytes() {
+        return 20_000_000_000L;
+    }
+
+    @Override
     public StorageBackend open(ConfigValues config, StorageBackendContext context) {
         RocksdbConfig read = RocksdbConfig.from(config);
         String version = NativeLibrary.load(read.nativeLibraryDir());

@@ -19,6 +19,7 @@ import org.rocksdb.CompressionType;
  * @param memtableSize the size of one table's memtable, in bytes
  * @param memtableTotalSize the total size of all memtables, in bytes. This memory counts toward {@code blockCacheSize}.
  * @param blobSize a value size, in bytes. In rarely read tables, values of at least this size go to blob files.
+ * @param adaptsCompression true if {@link DenseMode} may replace the compression and the blob files
  */
 record RocksdbConfig(
         long blockCacheSize,
@@ -28,6 +29,7 @@ record RocksdbConfig(
         long fileSize,
         long blobSize,
         CompressionType compression,
+        boolean adaptsCompression,
         double bloomBits,
         int backgroundJobs,
         int openFiles,
@@ -78,9 +80,9 @@ record RocksdbConfig(
                     ConfigRange.between("1B", "1GiB"))
             .choice(
                     "compression",
-                    "lz4",
-                    List.of("none", "lz4", "zstd", "snappy"),
-                    "Compression algorithm for data blocks.")
+                    "auto",
+                    List.of("auto", "none", "lz4", "zstd", "snappy"),
+                    "Compression of data blocks. auto selects zstd for large values that compress, and else lz4.")
             .key(
                     "bloom-bits",
                     ConfigType.DECIMAL,
@@ -125,6 +127,7 @@ record RocksdbConfig(
                 Math.min(fileSize, max),
                 blobSize,
                 compression,
+                adaptsCompression,
                 bloomBits,
                 backgroundJobs,
                 openFiles,
@@ -140,6 +143,7 @@ record RocksdbConfig(
                 values.number("file-size"),
                 values.number("blob-size"),
                 compression(values.text("compression")),
+                values.text("compression").equals("auto"),
                 values.decimal("bloom-bits"),
                 (int) values.number("background-jobs"),
                 (int) values.number("open-files"),
@@ -155,7 +159,7 @@ record RocksdbConfig(
     private static CompressionType compression(String name) {
         return switch (name) {
             case "none" -> CompressionType.NO_COMPRESSION;
-            case "lz4" -> CompressionType.LZ4_COMPRESSION;
+            case "lz4", "auto" -> CompressionType.LZ4_COMPRESSION;
             case "zstd" -> CompressionType.ZSTD_COMPRESSION;
             case "snappy" -> CompressionType.SNAPPY_COMPRESSION;
             default -> throw new IllegalArgumentException(name);

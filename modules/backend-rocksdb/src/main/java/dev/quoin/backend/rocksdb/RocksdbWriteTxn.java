@@ -11,10 +11,12 @@ import org.jspecify.annotations.Nullable;
 final class RocksdbWriteTxn extends RocksdbView implements WriteTxn {
     private final PendingWrites pending;
     private final CommitPath path;
+    private final DenseMode dense;
 
-    RocksdbWriteTxn(RocksdbStore store, Gate gate, Snapshots.Shared latest, CommitPath path) {
+    RocksdbWriteTxn(RocksdbStore store, Gate gate, Snapshots.Shared latest, CommitPath path, DenseMode dense) {
         super(store, gate, latest);
         this.path = path;
+        this.dense = dense;
         pending = new PendingWrites(store.families().byOrdinal().size());
     }
 
@@ -54,6 +56,7 @@ final class RocksdbWriteTxn extends RocksdbView implements WriteTxn {
         try {
             store.families().of(table);
             path.longKeys().prepareFor(key);
+            dense.observe(key, value);
             pending.put(table, key, value);
         } finally {
             done();

@@ -73,7 +73,8 @@ final class StoreOpening {
             growMemtables(db, handles, config.memtableSize());
         }
         RocksdbStore store = new RocksdbStore(db, Families.of(families, handles, tables), directory, scansDirectly);
-        return new RocksdbBackend(store, options, mark, applied(store, mark), natives);
+        DenseMode dense = new DenseMode(store, onDisk, tables);
+        return new RocksdbBackend(store, options, dense, mark, applied(store, mark), natives);
     }
 
     /**

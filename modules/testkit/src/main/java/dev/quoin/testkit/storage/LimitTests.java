@@ -47,6 +47,12 @@ public interface LimitTests extends StorageFixture {
         }
     }
 
+    /** The default quota is never below etcd's, so a backend must hold that much. */
+    @Test
+    default void testedSizeCoversSmallestDefaultQuota() {
+        assertThat(provider().testedBytes()).isGreaterThanOrEqualTo(2L << 30);
+    }
+
     /** A deletion may write at least as much as any other request. */
     @Test
     default void roomForDeletionsIncludesRoom() {
