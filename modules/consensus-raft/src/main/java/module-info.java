@@ -5,6 +5,7 @@
 module dev.quoin.consensus.raft {
     requires static org.jspecify;
     requires dev.quoin.api;
+    requires dev.quoin.compress;
     requires org.jctools.core;
     requires org.slf4j;
 

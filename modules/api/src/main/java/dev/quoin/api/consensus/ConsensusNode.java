@@ -146,6 +146,16 @@ public interface ConsensusNode extends AutoCloseable {
     }
 
     /**
+     * Reports the format level that all Quoin members of the cluster support. Level 0 is that of the first release, and
+     * each release that adds a format raises it. An engine SHOULD NOT write a format before its level is reported, so
+     * that an operator can abandon a rolling upgrade. The node calls this method repeatedly after {@link #start}, and a
+     * later level may be lower.
+     *
+     * <p>Blocks: no.
+     */
+    default void allowFormats(int level) {}
+
+    /**
      * Returns true if writes require a majority of the members to be running. If so, a node rejects membership changes
      * that could lose the quorum.
      *

@@ -121,6 +121,24 @@ public interface LogCases extends EngineCases {
         cluster.proposeAndAwait(member, "next");
     }
 
+    /** A restarted engine reads its newest formats, although no format level has been reported to it yet. */
+    @Test
+    default void newestFormatsAreReadAfterRestart() {
+        SimCluster cluster = single(14);
+        SimMember member = startedAlone(cluster);
+        member.node().allowFormats(Integer.MAX_VALUE);
+        String padding = "x".repeat(60_000);
+        for (int i = 0; i < 100; i++) {
+            cluster.proposeAndAwait(member, i + padding);
+        }
+        member.node().allowFormats(0);
+        member.crash();
+        member.start();
+        cluster.awaitLeader();
+        cluster.proposeAndAwait(member, "next");
+        assertThat(SimCluster.commandsOf(member)).hasSize(101).endsWith(99 + padding, "next");
+    }
+
     @Test
     default void theLogOfAnotherMemberIsRefused() {
         SimCluster cluster = single(15);

@@ -39,6 +39,9 @@ final class RaftMember implements ConsensusNode {
 
     static RaftMember open(RaftOptions options, ConsensusContext context) {
         LogStore log = LogStore.open(context.host().disk(), context.directory(), context.identity(), options.log());
+        if (options.compressesLog() && log.isCompressed()) {
+            log.compress();
+        }
         try {
             SnapshotSpool spool =
                     new SnapshotSpool(context.host(), context.directory(), LogStore.ownerOf(context.identity()));
@@ -165,6 +168,13 @@ final class RaftMember implements ConsensusNode {
         if (running != null && cut - log.firstIndex() >= minEntries) {
             // If this request is refused, the next compaction, which is due soon, covers it.
             running.request(driver -> driver.compact(cut), () -> {});
+        }
+    }
+
+    @Override
+    public void allowFormats(int level) {
+        if (level >= 1 && options.compressesLog()) {
+            log.compress();
         }
     }
 

@@ -8,6 +8,7 @@ import dev.quoin.api.config.ConfigValues;
 import dev.quoin.api.config.MemoryPart;
 import dev.quoin.api.config.MemoryShare;
 import dev.quoin.consensus.raft.wal.LogOptions;
+import java.util.List;
 
 /**
  * The settings of the Raft engine.
@@ -25,6 +26,7 @@ import dev.quoin.consensus.raft.wal.LogOptions;
  * @param maxUncommittedBytes the limit on the total size of the leader's unapplied proposals; further proposals wait
  * @param writeWindowBytes the limit on in-flight writes, or 0 for no limit. The limit applies only while clients are
  *     reading
+ * @param compressesLog whether the log is compressed once all members support that
  * @param log the size settings of the log
  */
 record RaftOptions(
@@ -38,6 +40,7 @@ record RaftOptions(
         int maxProposals,
         long maxUncommittedBytes,
         int writeWindowBytes,
+        boolean compressesLog,
         LogOptions log) {
     private static final long MAX_ELECTION_MILLIS = 50_000;
     private static final long MIN_HEARTBEATS_PER_ELECTION = 5;
@@ -112,6 +115,7 @@ record RaftOptions(
                         "64MiB",
                         "Size at which a segment of the log is closed.",
                         ConfigRange.between("64KiB", "1GiB"))
+                .choice("log-compression", "zstd", List.of("zstd", "none"), "Compression of an unencrypted log.")
                 .key(
                         "max-wals",
                         ConfigType.INTEGER,
@@ -147,6 +151,7 @@ record RaftOptions(
                 (int) values.number("max-proposals"),
                 values.number("max-uncommitted-bytes"),
                 (int) values.number("write-window-bytes"),
+                values.text("log-compression").equals("zstd"),
                 new LogOptions(
                         values.number("segment-bytes"),
                         LogOptions.DEFAULT.growthBytes(),

@@ -18,6 +18,7 @@ final class EntryReader implements AutoCloseable {
 
     private final Opener opener;
     private final LogIndex index;
+    private final EntryExpander expander = new EntryExpander();
     private @Nullable OpenSegment segment;
     private @Nullable DiskFile file;
 
@@ -59,7 +60,7 @@ final class EntryReader implements AutoCloseable {
         for (long next = point.index(); next < range.endIndex(); next++) {
             advanceToEntry(scanner, next);
             if (next >= from) {
-                Entry entry = decode(scanner, point.segment().seal());
+                Entry entry = decode(scanner, point.segment(), in);
                 bytesLeft -= entry.encodedSize();
                 if (bytesLeft < 0 && !target.isEmpty()) {
                     return bytesLeft;
@@ -84,10 +85,14 @@ final class EntryReader implements AutoCloseable {
         }
     }
 
-    private static Entry decode(SegmentScanner scanner, @Nullable Seal seal)
+    private Entry decode(SegmentScanner scanner, OpenSegment source, SegmentInput in)
             throws IOException, CorruptSegmentException {
-        EntryType type = EntryType.ofCode(scanner.type() - RecordHeader.ENTRY);
+        EntryType type = RecordHeader.entryType(scanner.type());
         long index = scanner.bodyLong(0);
+        if (scanner.type() == RecordHeader.COMPRESSED_ENTRY) {
+            return new Entry(scanner.bodyLong(Long.BYTES), index, type, expander.expand(source, in, scanner));
+        }
+        Seal seal = source.seal();
         byte[] data = scanner.bodyLength() == RecordHeader.ENTRY_PREFIX
                 ? Entry.NO_DATA
                 : scanner.bodyFrom(RecordHeader.ENTRY_PREFIX);
@@ -119,6 +124,7 @@ final class EntryReader implements AutoCloseable {
 
     @Override
     public synchronized void close() throws IOException {
+        expander.release();
         DiskFile open = file;
         file = null;
         segment = null;

@@ -12,6 +12,9 @@ import java.util.List;
  * {@link #tail}.
  */
 final class LiveSegments {
+    /** Once compression is on, a segment that does not allow it is closed at this size. */
+    private static final long UNCOMPRESSED_BYTES = 4 << 20;
+
     private final SegmentFiles files;
     private final LogOptions options;
     private final Deque<OpenSegment> segments;
@@ -60,7 +63,15 @@ final class LiveSegments {
 
     /** Returns true if the next batch belongs in a new segment. */
     boolean isFull() {
-        return tail.nextPosition() >= files.volume().segmentBytes() && records.isEmpty();
+        long bytes = tail.nextPosition();
+        boolean delaysCompression = bytes >= UNCOMPRESSED_BYTES
+                && !tail.segment().allowsCompression()
+                && files.newVersion() == SegmentHeader.COMPRESSED_VERSION;
+        return (bytes >= files.volume().segmentBytes() || delaysCompression) && records.isEmpty();
+    }
+
+    EntryCompressor compressor() {
+        return files.compressor();
     }
 
     /**

@@ -106,6 +106,16 @@ public final class LogStore implements AutoCloseable {
         return OpenSegment.ownerOf(identity);
     }
 
+    /** Compresses later entries, unless the log is encrypted. Releases that lack log format 3 then refuse the log. */
+    public void compress() {
+        segments.compressor().turnOn();
+    }
+
+    /** Returns true if the newest segment has format 3. */
+    public boolean isCompressed() {
+        return segments.tail().segment().allowsCompression();
+    }
+
     /** Returns true if nothing was ever written. */
     public boolean isEmpty() {
         return lastIndex() == 0 && latest.isEmpty();
@@ -291,6 +301,8 @@ public final class LogStore implements AutoCloseable {
             reader.close();
         } catch (IOException e) {
             throw failed("close", segments.tail().segment().path(), e);
+        } finally {
+            segments.compressor().close();
         }
     }
 

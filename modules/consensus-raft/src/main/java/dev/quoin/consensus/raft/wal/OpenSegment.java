@@ -37,6 +37,10 @@ final class OpenSegment {
         return header.crc();
     }
 
+    boolean allowsCompression() {
+        return header.version() == SegmentHeader.COMPRESSED_VERSION;
+    }
+
     /** Returns the cipher for this segment's entry data, or null if it is unencrypted. */
     @Nullable
     Seal seal() {

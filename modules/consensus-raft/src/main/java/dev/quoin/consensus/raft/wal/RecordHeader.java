@@ -1,5 +1,6 @@
 package dev.quoin.consensus.raft.wal;
 
+import dev.quoin.consensus.raft.algorithm.message.EntryType;
 import java.util.zip.CRC32C;
 
 /**
@@ -21,7 +22,9 @@ final class RecordHeader {
      */
     static final byte ENTRY = 1;
 
-    static final byte LAST_ENTRY_TYPE = 3;
+    /** The record of a normal entry whose data is compressed. It has the highest type of all entries. */
+    static final byte COMPRESSED_ENTRY = 4;
+
     static final byte HARD_STATE = 16;
     static final byte START = 17;
 
@@ -40,7 +43,12 @@ final class RecordHeader {
     private RecordHeader() {}
 
     static boolean isEntry(byte type) {
-        return type >= ENTRY && type <= LAST_ENTRY_TYPE;
+        return type >= ENTRY && type <= COMPRESSED_ENTRY;
+    }
+
+    /** Returns the type of the entry in a record. */
+    static EntryType entryType(byte type) {
+        return type == COMPRESSED_ENTRY ? EntryType.NORMAL : EntryType.ofCode(type - ENTRY);
     }
 
     static boolean isKnown(byte type) {

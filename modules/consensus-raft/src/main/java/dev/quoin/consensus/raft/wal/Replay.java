@@ -1,7 +1,6 @@
 package dev.quoin.consensus.raft.wal;
 
 import dev.quoin.api.host.Sealing;
-import dev.quoin.consensus.raft.algorithm.message.EntryType;
 import dev.quoin.consensus.raft.algorithm.message.HardState;
 import java.io.IOException;
 import java.nio.BufferUnderflowException;
@@ -136,7 +135,7 @@ final class Replay {
         index.placed(
                 entryIndex,
                 scanner.bodyLong(Long.BYTES),
-                EntryType.ofCode(scanner.type() - RecordHeader.ENTRY),
+                RecordHeader.entryType(scanner.type()),
                 points.next(entryIndex, segment, scanner.position(), scanner.crcBefore()));
     }
 

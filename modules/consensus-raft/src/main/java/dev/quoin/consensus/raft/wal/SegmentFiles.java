@@ -20,6 +20,7 @@ final class SegmentFiles {
     private final MemberIdentity identity;
     private final LogOptions options;
     private final LogVolume volume;
+    private final EntryCompressor compressor = new EntryCompressor();
 
     SegmentFiles(Disk disk, Path directory, MemberIdentity identity, LogOptions options) {
         this.disk = disk;
@@ -39,7 +40,19 @@ final class SegmentFiles {
 
     /** Creates a writer that appends to a segment. */
     TailWriter writer(OpenSegment segment, DiskFile file, RecordBuffer records, long end) {
-        return new TailWriter(segment, file, volume, options.growthBytes(), records, end);
+        return new TailWriter(segment, file, volume, options.growthBytes(), records, compressor, end);
+    }
+
+    EntryCompressor compressor() {
+        return compressor;
+    }
+
+    /** Returns the format of new segments. Encrypted entries are not compressed, because their sizes would leak data. */
+    int newVersion() {
+        if (disk.sealing().isOn()) {
+            return SegmentHeader.SEALED_VERSION;
+        }
+        return compressor.isOn() ? SegmentHeader.COMPRESSED_VERSION : SegmentHeader.VERSION;
     }
 
     LogVolume volume() {
@@ -84,7 +97,7 @@ final class SegmentFiles {
      */
     TailWriter create(long sequence, long firstIndex, RecordBuffer records, Content content) throws IOException {
         Sealing sealing = disk.sealing();
-        SegmentHeader header = SegmentHeader.create(sealing.isOn(), records.chain(), identity, sequence, firstIndex);
+        SegmentHeader header = SegmentHeader.create(newVersion(), records.chain(), identity, sequence, firstIndex);
         Segment segment = Segment.named(directory, sequence, firstIndex);
         Path unfinished = directory.resolve(UNFINISHED);
         DiskFile file = begin(unfinished, header, options.growthBytes());

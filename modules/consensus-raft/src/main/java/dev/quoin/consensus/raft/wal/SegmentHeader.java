@@ -26,12 +26,13 @@ record SegmentHeader(int version, int previousCrc, MemberIdentity identity, long
     /** The version of a segment with encrypted entries. Its first record identifies the key. */
     static final int SEALED_VERSION = 2;
 
+    /** The version of a segment that may have compressed entries. */
+    static final int COMPRESSED_VERSION = 3;
+
     private static final long MAGIC = 0x474f4c4e494f5551L; // "QUOINLOG"
     private static final int CRC_AT = 60;
 
-    static SegmentHeader create(
-            boolean sealed, int previousCrc, MemberIdentity identity, long sequence, long firstIndex) {
-        int version = sealed ? SEALED_VERSION : VERSION;
+    static SegmentHeader create(int version, int previousCrc, MemberIdentity identity, long sequence, long firstIndex) {
         SegmentHeader unchecked = new SegmentHeader(version, previousCrc, identity, sequence, firstIndex, 0);
         return new SegmentHeader(version, previousCrc, identity, sequence, firstIndex, crcOf(unchecked.encode()));
     }
@@ -66,9 +67,9 @@ record SegmentHeader(int version, int previousCrc, MemberIdentity identity, long
         if (crcOf(header) != decoded.crc) {
             throw new IllegalArgumentException("header checksum does not match");
         }
-        if (version != VERSION && version != SEALED_VERSION) {
+        if (version < VERSION || version > COMPRESSED_VERSION) {
             throw new IllegalArgumentException(
-                    "format version " + version + ", this program knows " + SEALED_VERSION,
+                    "format version " + version + ", this program knows " + COMPRESSED_VERSION,
                     new ConfigException("the log needs another version of Quoin"));
         }
         return decoded;

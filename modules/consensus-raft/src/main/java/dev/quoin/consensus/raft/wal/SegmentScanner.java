@@ -91,6 +91,12 @@ final class SegmentScanner {
         return in.bytes().getLong(at);
     }
 
+    /** Reads an int at an offset in the current record's body. */
+    int bodyInt(int offset) throws IOException {
+        int at = in.load(position + RecordHeader.BYTES + offset, Integer.BYTES);
+        return in.bytes().getInt(at);
+    }
+
     /** Returns a copy of the current record's body from an offset on. */
     byte[] bodyFrom(int offset) throws IOException {
         return in.copy(position + RecordHeader.BYTES + offset, bodyLength - offset);

@@ -3,6 +3,7 @@ package dev.quoin.consensus.raft.wal;
 import dev.quoin.api.host.DiskFile;
 import dev.quoin.api.host.Seal;
 import dev.quoin.consensus.raft.algorithm.message.Entry;
+import dev.quoin.consensus.raft.algorithm.message.EntryType;
 import dev.quoin.consensus.raft.algorithm.message.HardState;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -14,16 +15,18 @@ final class TailWriter {
     private final LogVolume volume;
     private final int growthBytes;
     private final RecordBuffer records;
+    private final EntryCompressor compressor;
     private long end;
     private boolean unsynced;
 
     /** Creates a writer that continues after the segment's last valid record. */
-    TailWriter(OpenSegment segment, DiskFile file, LogVolume volume, int growthBytes, RecordBuffer records, long end) {
+    TailWriter(OpenSegment segment, DiskFile file, LogVolume volume, int growthBytes, RecordBuffer records, EntryCompressor compressor, long end) {
         this.segment = segment;
         this.file = file;
         this.volume = volume;
         this.growthBytes = growthBytes;
         this.records = records;
+        this.compressor = compressor;
         this.end = end;
     }
 
@@ -43,12 +46,29 @@ final class TailWriter {
 
     /** Appends an entry and returns the offset of its record. */
     long entry(Entry entry) throws IOException {
+        byte[] chunk =
+                entry.type() == EntryType.NORMAL ? compressor.compress(entry.data(), segment, nextPosition()) : null;
+        if (chunk != null) {
+            return compressedEntry(entry, chunk);
+        }
         Seal seal = segment.seal();
         byte[] data = seal == null || entry.data().length == 0 ? entry.data() : seal.seal(entry.index(), entry.data());
         ByteBuffer body = records.begin(
                 (byte) (RecordHeader.ENTRY + entry.type().code()), RecordHeader.ENTRY_PREFIX + data.length);
         long position = nextPosition() - RecordHeader.BYTES;
         body.putLong(entry.index()).putLong(entry.term()).put(data);
+        writeIfFull();
+        return position;
+    }
+
+    private long compressedEntry(Entry entry, byte[] chunk) throws IOException {
+        long position = nextPosition();
+        ByteBuffer body = records.begin(
+                RecordHeader.COMPRESSED_ENTRY,
+                RecordHeader.ENTRY_PREFIX + EntryCompressor.REFERENCE_BYTES + chunk.length);
+        body.putLong(entry.index()).putLong(entry.term());
+        compressor.putReference(body, position, records.chain());
+        body.put(chunk);
         writeIfFull();
         return position;
     }

@@ -96,6 +96,9 @@ class LogCrashTest {
                     .as("seed %d, %s: found %s %s, expected %s", seed, phase, found, log.hardState(), expected)
                     .isTrue();
             checkTerms(log);
+            if (seed % 3 != 0) {
+                log.compress();
+            }
             return log;
         }
 

@@ -119,12 +119,12 @@ class LogDamageTest {
         Logs.open(disk).close();
         Path segment = Logs.segments(disk).getFirst();
         byte[] header = java.util.Arrays.copyOf(disk.content(segment), SegmentHeader.BYTES);
-        header[8] = 3;
+        header[8] = 4;
         CRC32C crc = new CRC32C();
         crc.update(header, 0, 60);
         ByteBuffer.wrap(header).order(java.nio.ByteOrder.LITTLE_ENDIAN).putInt(60, (int) crc.getValue());
         disk.damage(segment, 0, header);
-        assertThatThrownBy(() -> Logs.open(disk)).hasMessageContaining("format version 3, this program knows 2");
+        assertThatThrownBy(() -> Logs.open(disk)).hasMessageContaining("format version 4, this program knows 3");
     }
 
     @Test

@@ -59,7 +59,22 @@ public final class SegmentTarget implements Target {
                 seeds.add(Inputs.prefixed(Inputs.REPAIR, Inputs.join(files)));
             }
         }
+        seeds.add(compressedSeed());
         return seeds;
+    }
+
+    private static byte[] compressedSeed() throws IOException {
+        SimDisk disk = Disks.empty();
+        try (LogStore log = LogStore.open(disk, Disks.DIRECTORY, IDENTITY, OPTIONS)) {
+            log.compress();
+            for (long index : new long[] {1, 2, 3, 3, 4}) {
+                log.append(List.of(new Entry(1, index, EntryType.NORMAL, Inputs.bytes("data".repeat(130)))), null);
+                log.flush(true);
+            }
+        }
+        List<byte[]> files =
+                disk.list(Disks.DIRECTORY).stream().sorted().map(disk::content).toList();
+        return Inputs.prefixed(Inputs.REPAIR, Inputs.join(files));
     }
 
     @Override
