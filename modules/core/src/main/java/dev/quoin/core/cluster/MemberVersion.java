@@ -16,20 +16,25 @@ import org.jspecify.annotations.Nullable;
  * @param server the API version that the member serves, such as {@code 3.7.1}
  * @param cluster the cluster version known to the member, such as {@code 3.7.0}
  * @param rules the highest {@link StateRules} version that the member supports
+ * @param formats the highest level of formats and peer RPCs that the member supports
  * @param etcd whether the member runs etcd
  */
-public record MemberVersion(String server, String cluster, int rules, boolean etcd) {
+public record MemberVersion(String server, String cluster, int rules, int formats, boolean etcd) {
+    /** The format level of this release. Level 1 adds log format 3 and the RPC {@code scan-checksum}. */
+    public static final int FORMATS = 1;
+
     /** The cluster version reported before one is agreed. */
     public static final String NOT_DECIDED = "not_decided";
 
     private static final String SUPPORTED_ETCD_VERSIONS = "3\\.[567]\\..*";
     private static final String OWN = "quoin";
     private static final String RULES = "rules";
+    private static final String FORMAT_LEVEL = "formats";
 
     /** Returns this member's versions for the given state. */
     public static MemberVersion own(ReadView state, String apiVersion) {
         String agreed = ClusterTable.version(state);
-        return new MemberVersion(apiVersion, agreed == null ? NOT_DECIDED : agreed, StateRules.NEWEST, false);
+        return new MemberVersion(apiVersion, agreed == null ? NOT_DECIDED : agreed, StateRules.NEWEST, FORMATS, false);
     }
 
     /**
@@ -37,7 +42,7 @@ public record MemberVersion(String server, String cluster, int rules, boolean et
      * those releases serve the same API version.
      */
     public static MemberVersion early(String apiVersion) {
-        return new MemberVersion(apiVersion, NOT_DECIDED, 0, false);
+        return new MemberVersion(apiVersion, NOT_DECIDED, 0, 0, false);
     }
 
     /** Returns true if the member keeps working after the state machine adopts the newest rules. */
@@ -78,6 +83,7 @@ public record MemberVersion(String server, String cluster, int rules, boolean et
         if (!etcd) {
             JsonObject own = new JsonObject();
             own.addProperty(RULES, rules);
+            own.addProperty(FORMAT_LEVEL, formats);
             json.add(OWN, own);
         }
         return json.toString();
@@ -96,7 +102,8 @@ public record MemberVersion(String server, String cluster, int rules, boolean et
             return new MemberVersion(
                     server.getAsString(),
                     cluster == null ? NOT_DECIDED : cluster.getAsString(),
-                    reported.has(OWN) ? rules(reported.getAsJsonObject(OWN)) : 0,
+                    ownNumber(reported, RULES),
+                    ownNumber(reported, FORMAT_LEVEL),
                     !reported.has(OWN));
         } catch (JsonParseException
                 | IllegalStateException
@@ -107,7 +114,8 @@ public record MemberVersion(String server, String cluster, int rules, boolean et
         }
     }
 
-    private static int rules(JsonObject own) {
-        return own.has(RULES) ? own.get(RULES).getAsInt() : 0;
+    private static int ownNumber(JsonObject reported, String name) {
+        JsonObject own = reported.getAsJsonObject(OWN);
+        return own != null && own.has(name) ? own.get(name).getAsInt() : 0;
     }
 }

@@ -25,6 +25,9 @@ import org.slf4j.LoggerFactory;
  * Periodically compares the members' hashes while this member is the leader, and raises a CORRUPT alarm for members
  * that differ. Hashing reads the whole store, so the pause between comparisons is at least 20 times the duration of the
  * last hash. With automatic repair, a member that a majority of the voters contradicts is told to stop instead.
+ *
+ * <p>If {@link HashPolicy} prefers it, the members first compare the much cheaper scan checksum, and compute hashes
+ * only if the checksums differ. A member without peers scans too, because that reveals damaged files.
  */
 public final class CorruptionCheck {
     private static final Logger LOG = LoggerFactory.getLogger(CorruptionCheck.class);
@@ -36,7 +39,9 @@ public final class CorruptionCheck {
     private static final long TICKS_PER_PERIOD = 10;
 
     private static final long PAUSE_FACTOR = 20;
-    /** The timeout of a comparison. Members that have no hash by then are skipped. */
+    /** Keeps the scans below 1% of a core. */
+    private static final long SCAN_PAUSE_FACTOR = 100;
+    /** The timeout of a comparison, unless the scans are slow. Members that have no hash by then are skipped. */
     private static final long TIMEOUT_NANOS = 600 * SECOND;
 
     /** How long a comparison confirms this member's hash for a repair. */
@@ -50,6 +55,7 @@ public final class CorruptionCheck {
     private final HashKeeper hashes;
     private final long ownId;
     private final CorruptionOptions options;
+    private final HashPolicy policy;
     private final StateRules rules;
     private final Clock clock;
     private final Agent agent;
@@ -59,8 +65,13 @@ public final class CorruptionCheck {
     private long lastAtCompaction;
     private long lastAtPresent;
     private long pausedUntil;
+    private long scansPausedUntil;
     private boolean roundIsAtPresent;
     private boolean confirmationWanted;
+    /** True from a difference in the checksums until the hashes have been compared. */
+    private boolean isSuspected;
+    /** The duration of the last scan. */
+    private long scanNanos;
     /** The time at which a majority of the voters last had this leader's current hash, or null. */
     private @Nullable Long confirmedAt;
 
@@ -75,6 +86,7 @@ public final class CorruptionCheck {
             DivergentMembers divergent,
             HashKeeper hashes,
             CorruptionOptions options,
+            HashPolicy policy,
             StateRules rules) {
         this.agent = context.agent();
         this.clock = context.clock();
@@ -86,6 +98,7 @@ public final class CorruptionCheck {
         this.divergent = divergent;
         this.hashes = hashes;
         this.options = options;
+        this.policy = policy;
         this.rules = rules;
         this.pollNanos = divergent.isEnabled()
                 ? TICK
@@ -106,6 +119,7 @@ public final class CorruptionCheck {
             lastAtCompaction = now();
             lastAtPresent = now();
             pausedUntil = now();
+            scansPausedUntil = now();
             tick();
         });
     }
@@ -124,6 +138,7 @@ public final class CorruptionCheck {
         boolean leader = consensus.status().leader();
         if (!leader) {
             confirmedAt = null;
+            isSuspected = false;
         }
         if (round != null) {
             proceed(round);
@@ -146,6 +161,15 @@ public final class CorruptionCheck {
     }
 
     private void beginIfDue() {
+        if (isSuspected) {
+            roundIsAtPresent = true;
+            begin(present());
+            return;
+        }
+        if (!confirmationWanted && policy.prefersScan()) {
+            beginScanIfDue();
+            return;
+        }
         if (!confirmationWanted && isDue(options.atCompactions().toNanos(), lastAtCompaction)) {
             lastAtCompaction = now();
             HashPoint compaction = compaction();
@@ -160,6 +184,18 @@ public final class CorruptionCheck {
             roundIsAtPresent = true;
             lastAtPresent = now();
             begin(present());
+        }
+    }
+
+    private void beginScanIfDue() {
+        boolean isCompacted = now() - scansPausedUntil >= 0
+                && isDue(options.atCompactions().toNanos(), lastAtCompaction)
+                && store.compacted() > complete.compacted();
+        if (isCompacted || isDue(options.atPresent().toNanos(), lastAtPresent)) {
+            lastAtCompaction = now();
+            lastAtPresent = now();
+            roundIsAtPresent = false;
+            begin(present().ofScan());
         }
     }
 
@@ -190,21 +226,26 @@ public final class CorruptionCheck {
 
     private void begin(HashPoint point) {
         Map<Long, List<URI>> others = PeerDirectory.others(store, ownId);
-        if (!others.isEmpty()) {
+        if (!others.isEmpty() || point.isScan()) {
             HashRound begun = new HashRound(point, now(), others);
             round = begun;
             proceed(begun);
+        } else {
+            isSuspected = false;
         }
     }
 
     private void proceed(HashRound current) {
         HashReply own = hashes.query(current.point());
         current.query(peers);
-        boolean late = now() - current.begunNanos() > TIMEOUT_NANOS;
+        boolean late = now() - current.begunNanos() > Math.max(TIMEOUT_NANOS, SCAN_PAUSE_FACTOR * scanNanos);
         if (own.state() == State.GONE || late && own.state() != State.KNOWN) {
             end();
+        } else if (own.state() == State.KNOWN && (current.isOver() || late) && current.point().isScan()) {
+            endScan(current, own.hash());
         } else if (own.state() == State.KNOWN && (current.isOver() || late)) {
             end();
+            isSuspected = false;
             Set<Long> voters = consensus.status().membership().voters();
             List<Long> outvoted = HashVerdict.outvoted(current.hashes(ownId, own.hash()), voters);
             if (!consensus.status().leader()) {
@@ -214,6 +255,23 @@ public final class CorruptionCheck {
             } else if (!divergent.isEnabled() || !stopOutvoted(current, outvoted)) {
                 judge(current, current.verdict(ownId, own.hash(), voters));
             }
+        }
+    }
+
+    /** Ends a comparison of checksums. Only etcd's hash decides which member is corrupt. */
+    private void endScan(HashRound over, int ownChecksum) {
+        end();
+        scanNanos = hashes.lastNanos();
+        scansPausedUntil = now() + SCAN_PAUSE_FACTOR * scanNanos;
+        HashVerdict verdict = over.verdict(ownId, ownChecksum, consensus.status().membership().voters());
+        if (verdict.corrupt().isEmpty()) {
+            judge(over, verdict);
+        } else if (consensus.status().leader()) {
+            LOG.atWarn()
+                    .addKeyValue("revision", over.point().revision())
+                    .log("members have different checksums; comparing their hashes");
+            isSuspected = true;
+            pausedUntil = now();
         }
     }
 

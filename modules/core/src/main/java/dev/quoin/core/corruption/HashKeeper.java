@@ -4,10 +4,12 @@ import dev.quoin.api.host.Agent;
 import dev.quoin.api.host.Host;
 import dev.quoin.core.peer.PeerHub;
 import dev.quoin.core.store.KeyHash;
+import dev.quoin.core.store.ScanChecksum;
 import dev.quoin.core.store.Store;
 import dev.quoin.core.store.StoreView;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -17,6 +19,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class HashKeeper implements AutoCloseable {
     static final String RPC_METHOD = "compact-hash";
+    static final String SCAN_METHOD = "scan-checksum";
 
     private static final int KEPT = 10;
     private static final int INBOX = 16;
@@ -62,6 +65,10 @@ public final class HashKeeper implements AutoCloseable {
                 RPC_METHOD,
                 (request, respond) ->
                         respond.done(query(HashPoint.decode(request)).encode()));
+        peers.respond(
+                SCAN_METHOD,
+                (request, respond) ->
+                        respond.done(query(HashPoint.decode(request).ofScan()).encode()));
     }
 
     /**
@@ -86,6 +93,11 @@ public final class HashKeeper implements AutoCloseable {
         }
     }
 
+    /** Called instead of {@link #compacting} for a compaction that gets no hash. */
+    public synchronized void skipCompaction() {
+        lastCompaction = null;
+    }
+
     /** Returns the last compaction whose hash is known, or null. */
     synchronized @Nullable HashPoint lastCompaction() {
         return lastCompaction;
@@ -107,7 +119,9 @@ public final class HashKeeper implements AutoCloseable {
         if (store.compacted() > point.compacted()) {
             return HashReply.GONE;
         }
-        boolean isHere = store.compacted() == point.compacted() && store.revision() >= point.revision();
+        boolean isHere = store.compacted() == point.compacted()
+                && store.revision() >= point.revision()
+                && (!point.isScan() || store.compactedDone() >= point.compacted());
         int state = generation;
         if (isHere && computing == null && agent.offer(() -> compute(point, state, store.openView(), false))) {
             computing = point;
@@ -133,8 +147,13 @@ public final class HashKeeper implements AutoCloseable {
         long begun = host.clock().nanoTime();
         KeyHash.Result hash = null;
         try (StoreView view = opened) {
-            if (view.compacted() == point.compacted() && !closed) {
-                hash = KeyHash.of(view, point.revision(), () -> closed || generation != state);
+            boolean isReady = !point.isScan() || view.compactedDone() >= point.compacted();
+            if (view.compacted() == point.compacted() && isReady && !closed) {
+                BooleanSupplier stop = () -> closed || generation != state;
+                hash = point.isScan()
+                        ? new KeyHash.Result(
+                                ScanChecksum.of(view, point.revision(), stop), point.revision(), point.compacted())
+                        : KeyHash.of(view, point.revision(), stop);
             }
         } catch (KeyHash.Interrupted e) {
             // The result is no longer needed.

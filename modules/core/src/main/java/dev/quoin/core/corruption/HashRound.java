@@ -50,7 +50,7 @@ final class HashRound {
         others.forEach((id, urls) -> {
             URI url = begin(id, urls);
             if (url != null) {
-                peers.call(url, HashKeeper.RPC_METHOD, point.encode(), new Completion<>() {
+                peers.call(url, point.method(), point.encode(), new Completion<>() {
                     @Override
                     public void done(byte[] response) {
                         onResponse(id, HashReply.decode(response));

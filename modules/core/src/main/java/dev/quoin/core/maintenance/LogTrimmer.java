@@ -32,6 +32,12 @@ public final class LogTrimmer implements AutoCloseable {
 
     private static final long MIN_BYTES = 1 << 20;
 
+    /**
+     * Stretches the sync interval while space is ample. Each sync writes several small files, which would otherwise be
+     * most of an idle member's disk writes.
+     */
+    private static final long AMPLE_INTERVAL_FACTOR = 6;
+
     /** The retry delay after a sync failed for lack of disk space. */
     private static final long RETRY_NANOS = 500_000_000L;
 
@@ -134,9 +140,8 @@ public final class LogTrimmer implements AutoCloseable {
         if (nanos < policy.syncPause().toNanos() && bytes < PAUSE_ENDS_AT * maxBytes) {
             return false;
         }
-        return behind >= policy.syncEntries()
-                || bytes >= maxBytes
-                || nanos >= policy.syncInterval().toNanos();
+        long interval = policy.syncInterval().toNanos() * (maxBytes < policy.syncBytes() ? 1 : AMPLE_INTERVAL_FACTOR);
+        return behind >= policy.syncEntries() || bytes >= maxBytes || nanos >= interval;
     }
 
     @Override

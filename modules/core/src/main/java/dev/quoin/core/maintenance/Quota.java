@@ -6,6 +6,7 @@ import dev.quoin.core.response.RequestException;
 import dev.quoin.core.store.Store;
 import dev.quoin.protocol.error.EtcdError;
 import dev.quoin.protocol.rpc.AlarmType;
+import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -26,7 +27,7 @@ public final class Quota {
     private final ConsensusNode consensus;
     private final AlarmRaiser alarms;
     private final long memberId;
-    private final long quotaBytes;
+    private final LongSupplier limit;
     private final Volumes volumes;
     private final DeletionSpace deletions;
     private volatile boolean exceeded;
@@ -39,14 +40,14 @@ public final class Quota {
             LogTrimmer syncs,
             AlarmRaiser alarms,
             long memberId,
-            long quotaBytes) {
+            LongSupplier limit) {
         this.volumes = new Volumes(store, consensus, syncs);
         this.deletions = new DeletionSpace(store);
         this.store = store;
         this.consensus = consensus;
         this.alarms = alarms;
         this.memberId = memberId;
-        this.quotaBytes = quotaBytes;
+        this.limit = limit;
     }
 
     /** Refuses a request that adds data while this member is out of space. Thread-safe. */
@@ -54,6 +55,11 @@ public final class Quota {
         if (exceeded) {
             throw new RequestException(EtcdError.NO_SPACE);
         }
+    }
+
+    /** Returns the size above which writes are refused; 0 or less for no limit. Thread-safe. */
+    public long bytes() {
+        return limit.getAsLong();
     }
 
     /** Returns the check for requests that delete data. */
@@ -95,6 +101,7 @@ public final class Quota {
         deletions.poll();
         boolean full = volumes.areFull();
         long used = store.inUseBytes();
+        long quotaBytes = bytes();
         boolean large = quotaBytes > 0 && used > quotaBytes;
         boolean over = large || full;
         boolean raised = isRaised();
@@ -116,13 +123,14 @@ public final class Quota {
      * Returns true if usage is low enough and this member raised the alarm. A manual alarm must be cleared manually.
      */
     private boolean mayClear(long used) {
+        long quotaBytes = bytes();
         return (quotaBytes <= 0 || used < quotaBytes * CLEAR_BELOW) && alarms.isOwn(AlarmType.NOSPACE, memberId);
     }
 
     private void propose(boolean raise, boolean large, long used, Runnable seen) {
         String why = large ? "the store exceeds its quota" : "a volume of this member is nearly full";
         LOG.atWarn()
-                .addKeyValue("quota-size-bytes", quotaBytes)
+                .addKeyValue("quota-size-bytes", bytes())
                 .addKeyValue("in-use-bytes", used)
                 .log(raise ? why + "; raising the NOSPACE alarm" : "clearing the NOSPACE alarm");
         proposed = true;

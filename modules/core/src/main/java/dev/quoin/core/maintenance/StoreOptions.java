@@ -6,15 +6,27 @@ import java.time.Duration;
  * The quota and sync policy of the store.
  *
  * @param quotaBytes the logical size above which writes are refused; 0 or less for no limit
+ * @param quotaWithEtcdBytes the quota while some member runs etcd
  * @param syncEntries the number of applied entries that triggers a sync
  * @param syncBytes the size of applied requests that triggers a sync
- * @param syncInterval the time after which a sync is triggered if anything was applied
+ * @param syncInterval the time after which a sync is triggered if anything was applied and the volume is nearly full.
+ *     Otherwise, the time is 6 times as long
  * @param syncPause the minimum time between syncs, unless 4 times {@code syncBytes} were applied. Under load, a sync
  *     every few thousand entries costs more than the entries themselves
  */
 public record StoreOptions(
-        long quotaBytes, long syncEntries, long syncBytes, Duration syncInterval, Duration syncPause) {
+        long quotaBytes, long quotaWithEtcdBytes, long syncEntries, long syncBytes, Duration syncInterval, Duration syncPause) {
     /** The defaults, with etcd's quota and snapshot count. */
     public static final StoreOptions DEFAULT =
             new StoreOptions(2L << 30, 10_000, 16L << 20, Duration.ofSeconds(10), Duration.ofSeconds(1));
+
+    /** Creates options with a quota that does not depend on the other members. */
+    public StoreOptions(long quotaBytes, long syncEntries, long syncBytes, Duration syncInterval, Duration syncPause) {
+        this(quotaBytes, quotaBytes, syncEntries, syncBytes, syncInterval, syncPause);
+    }
+
+    /** Returns the quota that applies to a cluster with or without etcd members. */
+    public long quotaBytes(boolean hasEtcd) {
+        return hasEtcd ? quotaWithEtcdBytes : quotaBytes;
+    }
 }

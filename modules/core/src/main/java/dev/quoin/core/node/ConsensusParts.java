@@ -120,7 +120,7 @@ final class ConsensusParts {
                         storage.auth.rules,
                         new AuthOperations(storage.auth.rules, storage.auth.tokens, storage.headers::message),
                         storage.rules,
-                        options.corruption().atCompactions().isZero() ? revision -> {} : storage.hashes::compacting),
+                        options.corruption().atCompactions().isZero() ? revision -> {} : storage::compacting),
                 new MemberChanges(options.cluster().maxLearners()),
                 pending,
                 events,
@@ -162,7 +162,7 @@ final class ConsensusParts {
                 trimmer,
                 alarms,
                 ownId,
-                options.store().quotaBytes());
+                () -> options.store().quotaBytes(storage.peerVersions.hasEtcd()));
         maintenance = new PeriodicMaintenance(
                 context,
                 proposer,
@@ -173,11 +173,11 @@ final class ConsensusParts {
                 options.cluster().electionTimeout().toNanos());
         VersionGauge gauge =
                 new VersionGauge(host.meters(), storage.store, config.member().apiVersion());
-        versions = new VersionMonitor(context, peers, proposer, storage.rules, config.member(), gauge);
+        versions = new VersionMonitor(context, peers, proposer, storage.rules, config.member(), gauge, storage.peerVersions);
         ClusterOptions cluster = options.cluster();
         divergent = new DivergentMembers(peers, ownId, cluster.repairs(), host.meters());
         corruption = new CorruptionCheck(
-                context, peers, alarms, divergent, storage.hashes, options.corruption(), storage.rules);
+                context, peers, alarms, divergent, storage.hashes, options.corruption(), storage.hashPolicy, storage.rules);
         RepairSteps steps = new RepairSteps(context, peers, changes, alarms, storage.rules, cluster, host.meters());
         repairs = new RepairCoordinator(context, peers, reads, steps, corruption, cluster, host.meters());
         priority = new LeaderPriority(context, peers, moves, cluster, host.meters());

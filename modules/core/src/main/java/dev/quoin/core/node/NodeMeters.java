@@ -37,6 +37,8 @@ final class NodeMeters {
         shown.watches(storage.watches);
         shown.leases(storage.lessor.counts());
         meters.gauge(
+                "etcd_server_quota_backend_bytes", "Current backend storage quota size in bytes.", log.quota::bytes);
+        meters.gauge(
                 "etcd_debugging_auth_revision",
                 "The current revision of auth store.",
                 () -> storage.auth.rules.now().revision());
@@ -110,11 +112,6 @@ final class NodeMeters {
                 "Which version is running. 1 for 'server_version' label with current version.",
                 () -> 1,
                 version);
-
-        meters.gauge(
-                "etcd_server_quota_backend_bytes",
-                "Current backend storage quota size in bytes.",
-                () -> config.options().store().quotaBytes());
     }
 
     private void alarms(Store store, long ownId) {

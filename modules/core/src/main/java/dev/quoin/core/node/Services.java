@@ -233,8 +233,7 @@ final class Services {
 
     private void maintenance(Defragmenter defragmenter) {
         FullScanTimes times = new FullScanTimes(environment.host());
-        long quota = config.options().store().quotaBytes();
-        new StatusService(state, log.consensus, log.role, config.member(), quota).register(methods);
+        new StatusService(state, log.consensus, log.role, config.member(), log.quota::bytes).register(methods);
         new HashService(state, hasher, storage.hashCache, times).register(methods);
         new MaintenanceService(state, readers, writes, times)
                 .register(methods, storage.compactor, defragmenter, log.maintenance, log.moves);

@@ -3,9 +3,11 @@ package dev.quoin.core.node;
 import dev.quoin.api.host.Host;
 import dev.quoin.core.audit.AuditedWatches;
 import dev.quoin.core.cluster.MemberInfo;
+import dev.quoin.core.cluster.PeerVersions;
 import dev.quoin.core.cluster.StateRules;
 import dev.quoin.core.corruption.HashCache;
 import dev.quoin.core.corruption.HashKeeper;
+import dev.quoin.core.corruption.HashPolicy;
 import dev.quoin.core.kv.KvCounts;
 import dev.quoin.core.lease.Lessor;
 import dev.quoin.core.maintenance.Compactor;
@@ -28,6 +30,8 @@ final class StorageParts {
     final KvCounts counts = new KvCounts();
     final ResponseHeaders headers;
     final StateRules rules;
+    final PeerVersions peerVersions = new PeerVersions();
+    final HashPolicy hashPolicy;
     final HashKeeper hashes;
     final HashCache hashCache = new HashCache();
     final Lessor lessor;
@@ -49,6 +53,8 @@ final class StorageParts {
             rules = new StateRules(view.backend());
         }
         auth = new AuthParts(options.auth(), options.requests().timeout(), host, backend, store, rules, parts);
+        long maxHashedBytes = tuning.scanAboveBytes() == 0 ? Long.MAX_VALUE : tuning.scanAboveBytes();
+        hashPolicy = new HashPolicy(store, peerVersions, maxHashedBytes);
         hashes = parts.add(new HashKeeper(host, store, hashCache::keep));
         quotas = parts.add(new PrefixQuotas(host, store));
         lessor = parts.add(new Lessor(host, store, options.cluster().electionTimeout()));
@@ -62,5 +68,14 @@ final class StorageParts {
                 options.requests().totalHeapBytes(),
                 options.requests().storeHeapBytes() + options.watch().heapBytes());
         watches = parts.add(new WatchHub(store, host, headers, limits, rules, heap));
+    }
+
+    /** Starts the hash of a compaction, if the corruption check needs it. Called by the apply thread. */
+    void compacting(long revision) {
+        if (hashPolicy.prefersScan()) {
+            hashes.skipCompaction();
+        } else {
+            hashes.compacting(revision);
+        }
     }
 }

@@ -22,6 +22,7 @@ import dev.quoin.protocol.rpc.AlarmMember;
 import dev.quoin.protocol.rpc.AlarmType;
 import dev.quoin.protocol.rpc.StatusResponse;
 import java.nio.ByteBuffer;
+import java.util.function.LongSupplier;
 
 /** The Status method of the Maintenance service. */
 public final class StatusService {
@@ -37,9 +38,9 @@ public final class StatusService {
     private final ConsensusNode consensus;
     private final MemberRole role;
     private final MemberInfo info;
-    private final long quotaBytes;
+    private final LongSupplier quotaBytes;
 
-    public StatusService(LocalState state, ConsensusNode consensus, MemberRole role, MemberInfo info, long quotaBytes) {
+    public StatusService(LocalState state, ConsensusNode consensus, MemberRole role, MemberInfo info, LongSupplier quotaBytes) {
         this.store = state.store();
         this.views = state.views();
         this.headers = state.headers();
@@ -68,7 +69,7 @@ public final class StatusService {
                 .setRaftTerm(raft.term())
                 .setDbSize(stats.diskBytes())
                 .setDbSizeInUse(Math.min(Math.max(store.inUseBytes(), EMPTY_BYTES), stats.diskBytes()))
-                .setDbSizeQuota(quotaBytes)
+                .setDbSizeQuota(quotaBytes.getAsLong())
                 .setIsLearner(raft.learner())
                 .setStorageVersion(version == null ? "" : version)
                 .setDowngradeInfo(Downgrades.info(view.backend()));

@@ -21,6 +21,8 @@ import dev.quoin.api.host.Knobs;
  *     committed separately
  * @param pacedRejections the number of calls over a prefix quota whose errors may wait for up to 200 ms. A client that
  *     floods the prefix then uses little CPU, but each waiting call keeps its stream open
+ * @param scanAboveBytes the store size above which the corruption check scans the store instead of hashing it at each
+ *     compaction. {@code hashkv} at the compacted revision then covers the state after the compaction
  */
 public record Tuning(
         int knownBlocks,
@@ -29,7 +31,8 @@ public record Tuning(
         int sweepBytes,
         int compactionRest,
         int partBytes,
-        int pacedRejections) {
+        int pacedRejections,
+        int scanAboveBytes) {
     /** The default values, for tools that have no host to read them from. */
     public static final Tuning DEFAULT = of((name, defaultValue) -> defaultValue);
 
@@ -42,6 +45,7 @@ public record Tuning(
                 knobs.number("core.sweep-bytes", 16 << 20),
                 knobs.number("core.compaction-rest", 6),
                 knobs.number("core.part-bytes", 4 << 20),
-                knobs.number("core.paced-rejections", 4096));
+                knobs.number("core.paced-rejections", 4096),
+                knobs.number("core.scan-above-bytes", 32 << 20));
     }
 }

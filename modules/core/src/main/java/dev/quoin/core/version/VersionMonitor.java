@@ -10,6 +10,7 @@ import dev.quoin.core.cluster.ClusterVersion;
 import dev.quoin.core.cluster.MemberContext;
 import dev.quoin.core.cluster.MemberInfo;
 import dev.quoin.core.cluster.MemberVersion;
+import dev.quoin.core.cluster.PeerVersions;
 import dev.quoin.core.cluster.StateRules;
 import dev.quoin.core.peer.PeerDirectory;
 import dev.quoin.core.propose.Proposal;
@@ -28,12 +29,15 @@ import org.slf4j.LoggerFactory;
 /**
  * Maintains the cluster version. As in etcd, the leader sets it to the version that all members serve. The leader also
  * switches the state machine to the newest rules after all members support them. An etcd leader does not know these
- * rules, so under an etcd leader the Quoin member with the lowest ID proposes the switch. Confined to one agent.
+ * rules, so under an etcd leader the Quoin member with the lowest ID proposes the switch. Every member also keeps
+ * its {@link PeerVersions} current. Confined to one agent.
  */
 public final class VersionMonitor {
     private static final Logger LOG = LoggerFactory.getLogger(VersionMonitor.class);
     private static final long SECOND = 1_000_000_000L;
     private static final long EVERY = 4 * SECOND;
+    /** The interval at which a follower repeats its query after all members have responded. */
+    private static final long FOLLOWER_EVERY = 30 * SECOND;
     /** The tick interval while the cluster has no version. */
     private static final long SOON = SECOND / 20;
     /**
@@ -53,10 +57,12 @@ public final class VersionMonitor {
     private final StateRules rules;
     private final MemberInfo info;
     private final VersionGauge gauge;
+    private final PeerVersions known;
     /** No new round starts before this time, because a response is pending. */
     private long busyUntil;
 
     private long begun;
+    private long queriedAt;
     private String loggedDowngrade = "";
 
     /** Creates a monitor that is not yet started. */
@@ -66,7 +72,8 @@ public final class VersionMonitor {
             Proposer proposer,
             StateRules rules,
             MemberInfo info,
-            VersionGauge gauge) {
+            VersionGauge gauge,
+            PeerVersions known) {
         this.agent = context.agent();
         this.clock = context.clock();
         this.store = context.store();
@@ -76,6 +83,7 @@ public final class VersionMonitor {
         this.rules = rules;
         this.info = info;
         this.gauge = gauge;
+        this.known = known;
     }
 
     /** Starts the periodic check. */
@@ -83,6 +91,7 @@ public final class VersionMonitor {
         agent.offer(() -> {
             begun = clock.nanoTime();
             busyUntil = begun;
+            queriedAt = begun - FOLLOWER_EVERY;
             tick();
         });
     }
@@ -110,15 +119,22 @@ public final class VersionMonitor {
         warnOfDowngrade(agreed.downgrade);
         ConsensusStatus status = consensus.status();
         agent.schedule(agreed.version != null ? EVERY : status.leaderId() == 0 ? AT_ONCE : SOON, this::tick);
-        boolean shouldQuery = status.leader() || status.leaderId() != 0 && agreed.version != null && !rules.areNewest();
+        Map<Long, List<URI>> others = PeerDirectory.others(store, info.id());
+        boolean isOutdated =
+                !rules.areNewest() || !known.covers(others.keySet()) || clock.nanoTime() - queriedAt >= FOLLOWER_EVERY;
+        boolean shouldQuery = status.leader() || status.leaderId() != 0 && agreed.version != null && isOutdated;
         if (shouldQuery && clock.nanoTime() - busyUntil >= 0) {
             busyUntil = clock.nanoTime() + TIMEOUT_NANOS;
-            Map<Long, List<URI>> others = PeerDirectory.others(store, info.id());
+            queriedAt = clock.nanoTime();
             VersionRound.query(
                     peers,
                     others,
                     info.apiVersion(),
-                    versions -> agent.offer(() -> onResponse(versions, versions.size() == others.size())));
+                    versions -> agent.offer(() -> {
+                        known.update(others.keySet(), versions);
+                        consensus.allowFormats(known.commonFormats());
+                        onResponse(versions, versions.size() == others.size());
+                    }));
         }
     }
 

@@ -43,7 +43,7 @@ class VersionRoundTest {
         Map<Long, MemberVersion> versions = query();
         assertThat(versions).containsOnlyKeys(2L, 3L);
         assertThat(versions.get(2L))
-                .isEqualTo(new MemberVersion(VERSION, MemberVersion.NOT_DECIDED, StateRules.NEWEST, false));
+                .isEqualTo(new MemberVersion(VERSION, MemberVersion.NOT_DECIDED, StateRules.NEWEST, MemberVersion.FORMATS, false));
         assertThat(versions.get(3L).server()).isEqualTo(VERSION);
         assertThat(versions.get(3L).understandsNewestRules()).isFalse();
         present.close();
@@ -60,7 +60,7 @@ class VersionRoundTest {
     void detectsEtcdByMissingQuoinField() {
         MemberVersion etcd =
                 MemberVersion.read("{\"etcdserver\":\"3.5.33\",\"etcdcluster\":\"3.5.0\"}".getBytes(UTF_8));
-        assertThat(etcd).isEqualTo(new MemberVersion("3.5.33", "3.5.0", 0, true));
+        assertThat(etcd).isEqualTo(new MemberVersion("3.5.33", "3.5.0", 0, 0, true));
         assertThat(etcd.understandsNewestRules()).isTrue();
         assertThat(etcd.isBehind("3.7.0")).isTrue();
         assertThat(etcd.isBehind("3.5.0")).isFalse();

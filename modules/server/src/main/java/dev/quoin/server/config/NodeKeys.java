@@ -144,7 +144,7 @@ public final class NodeKeys {
                         "quota-backend-bytes",
                         ConfigType.INTEGER,
                         "0",
-                        "Size of the store, in bytes, at which it refuses writes; 0 for 2 GiB.")
+                        "Size of the store, in bytes, at which it refuses writes; 0 derives it from the volume.")
                 .key(
                         "max-txn-ops",
                         ConfigType.INTEGER,

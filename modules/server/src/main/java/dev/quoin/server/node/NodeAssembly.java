@@ -283,9 +283,18 @@ final class NodeAssembly implements AutoCloseable {
         BootstrapPlan plan = home.plan();
         PeerHub hub = new PeerHub(around.peers(peers), plan.joinsRestore());
         return new Node(
-                NodeConfigs.node(options, observing, plan.identity(), home.directoryId(), storeHeapBytes()),
+                NodeConfigs.node(options, observing, plan.identity(), home.directoryId(), storeHeapBytes(), quota(home)),
                 new NodeEnvironment(seen, store, hub, plan.known(), audit, tracing, backup()),
                 machine -> engine(home, hub, machine));
+    }
+
+    private long quota(MemberHome home) {
+        long volumeBytes = home.directory().store().toFile().getTotalSpace();
+        // Large stores have been tested only without encryption.
+        long testedBytes = host.disk().sealing().isOn() ? 0 : providers.backend().testedBytes();
+        long quota = options.limits().quotaOn(volumeBytes, testedBytes);
+        StartLog.quota(quota);
+        return quota;
     }
 
     /** Returns the heap that the backend's buffers and the encrypted store may use. */

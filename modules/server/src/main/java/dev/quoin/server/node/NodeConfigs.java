@@ -36,7 +36,8 @@ final class NodeConfigs {
             ObservabilityOptions observing,
             MemberIdentity identity,
             long life,
-            long storeHeapBytes) {
+            long storeHeapBytes,
+            long quotaBytes) {
         NodeLimits limits = options.limits();
         MemberInfo member = new MemberInfo(
                 identity,
@@ -59,7 +60,8 @@ final class NodeConfigs {
                 new LeaseOptions(minLeaseTtl(options), limits.fastLeaseKeepAlive(), limits.priorityRequest()),
                 new WatchOptions(limits.watchProgressInterval(), budget.ofHeap(5, WatchOptions.DEFAULT.heapBytes())),
                 new StoreOptions(
-                        limits.quotaBytes(),
+                        quotaBytes,
+                        limits.quotaWithEtcd(),
                         options.durability().snapshotCount(),
                         options.durability().syncBytes(),
                         StoreOptions.DEFAULT.syncInterval(),

@@ -35,6 +35,10 @@ final class StartLog {
         start(options);
     }
 
+    static void quota(long bytes) {
+        LOG.atInfo().addKeyValue("quota-size-bytes", bytes).log(bytes > 0 ? "enabled backend quota" : "disabled backend quota");
+    }
+
     /** Warns about each given setting that has no effect. */
     private static void withoutEffect(Settings settings) {
         ConfigValues values = settings.node();

@@ -24,7 +24,10 @@ class NodeOptionsTest {
         assertThat(options.identity().dataDir()).isEqualTo(Path.of("default.quoin"));
         assertThat(options.urls().listenClient()).containsExactly(URI.create("http://localhost:2379"));
         assertThat(options.joining().cluster()).hasToString("default=http://localhost:2380");
-        assertThat(options.limits().quotaBytes()).isEqualTo(2L << 30);
+        assertThat(options.limits().quotaWithEtcd()).isEqualTo(2L << 30);
+        assertThat(options.limits().quotaOn(1L << 30, 30L << 30)).isEqualTo(2L << 30);
+        assertThat(options.limits().quotaOn(40L << 30, 30L << 30)).isEqualTo(10L << 30);
+        assertThat(options.limits().quotaOn(1L << 40, 30L << 30)).isEqualTo(30L << 30);
         assertThat(options.limits().maxRequestBytes()).isEqualTo(1_572_864);
         assertThat(options.plugins())
                 .isEqualTo(new NodeOptions.Chosen("rocksdb", "raft", null, List.of("grpc", "http"), "grpc", List.of()));

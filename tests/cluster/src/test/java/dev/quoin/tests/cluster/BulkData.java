@@ -5,8 +5,10 @@ import dev.quoin.protocol.method.EtcdMethods;
 import dev.quoin.protocol.rpc.PutRequest;
 import dev.quoin.protocol.rpc.RequestOp;
 import dev.quoin.protocol.rpc.TxnRequest;
+import java.util.Base64;
 import java.util.Random;
 import java.util.concurrent.Semaphore;
+import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicReference;
 
 /** Fills a store with bulk data: incompressible 16 KiB values, 64 per transaction. */
@@ -47,5 +49,12 @@ final class BulkData {
                             .setValue(ByteString.copyFrom(value))));
         }
         return txn.build();
+    }
+
+    /** Returns text that fills a log, because it hardly compresses. */
+    static String noise(int length) {
+        byte[] bytes = new byte[length];
+        ThreadLocalRandom.current().nextBytes(bytes);
+        return Base64.getEncoder().encodeToString(bytes).substring(0, length);
     }
 }

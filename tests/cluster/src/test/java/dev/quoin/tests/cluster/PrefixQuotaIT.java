@@ -46,7 +46,7 @@ class PrefixQuotaIT {
                 client.put("/events/2", "two");
                 long missed = client.status().getRaftIndex();
                 Eventually.until("the leader has compacted its log", () -> {
-                    client.put("/other", "x".repeat(4096));
+                    client.put("/other", BulkData.noise(4096));
                     return SnapshotCatchUpIT.firstIndexAtLeast(leader) > missed + LOG_ENTRIES;
                 });
             }

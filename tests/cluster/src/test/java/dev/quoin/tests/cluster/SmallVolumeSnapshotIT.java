@@ -79,7 +79,7 @@ class SmallVolumeSnapshotIT {
         try (MemberClient client = members.leader().client()) {
             long missed = client.status().getRaftIndex() + 1;
             Eventually.until("the logs are compacted", () -> {
-                client.put("filler", "x".repeat(32 << 10));
+                client.put("filler", BulkData.noise(32 << 10));
                 return members.up().stream().allMatch(member -> SnapshotCatchUpIT.firstIndexAtLeast(member) > missed);
             });
             return client.revision();

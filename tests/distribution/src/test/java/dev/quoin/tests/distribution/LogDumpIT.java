@@ -115,6 +115,7 @@ class LogDumpIT {
                 "--store-sync-bytes=512KiB",
                 "--raft-log-bytes=4MiB",
                 "--max-wals=1",
+                "--raft-log-compression=none",
                 "--raft-segment-bytes=1MiB"))) {
             for (int i = 0; i < 200; i++) {
                 node.put("key" + i, large);

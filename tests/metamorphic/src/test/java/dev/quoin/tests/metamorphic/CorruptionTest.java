@@ -1,12 +1,14 @@
 package dev.quoin.tests.metamorphic;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
 import dev.quoin.api.storage.StorageBackend;
 import dev.quoin.api.storage.WriteTxn;
 import dev.quoin.backend.mapdb.MapdbBackendProvider;
+import dev.quoin.backend.rocksdb.RocksdbBackendProvider;
 import dev.quoin.core.fixture.RecordedCall;
 import dev.quoin.core.store.Tables;
 import dev.quoin.protocol.method.EtcdMethods;
@@ -17,6 +19,8 @@ import dev.quoin.protocol.rpc.AlarmResponse;
 import dev.quoin.protocol.rpc.AlarmType;
 import dev.quoin.protocol.rpc.CompactionRequest;
 import dev.quoin.protocol.rpc.DeleteRangeRequest;
+import dev.quoin.protocol.rpc.HashKVRequest;
+import dev.quoin.protocol.rpc.HashKVResponse;
 import dev.quoin.protocol.rpc.LeaseGrantRequest;
 import dev.quoin.protocol.rpc.PutRequest;
 import dev.quoin.protocol.rpc.RangeRequest;
@@ -81,6 +85,39 @@ class CorruptionTest {
                     .build();
             assertThat(asked.call(EtcdMethods.MAINTENANCE_ALARM, disarm).isOk()).isTrue();
             assertThat(asked.call(EtcdMethods.KV_PUT, put("again", "")).isOk()).isTrue();
+        }
+    }
+
+    @Test
+    void largeStoreIsNotHashedAtCompactionAndStillChecked() throws Exception {
+        try (ThreeMemberCluster trio = ThreeMemberCluster.start(new RocksdbBackendProvider(), folder)) {
+            ThreeMemberCluster.Member asked = trio.member(0);
+            for (int i = 0; i < 40; i++) {
+                assertThat(asked.call(EtcdMethods.KV_PUT, put("key" + i, "value".repeat(200_000)))
+                                .isOk())
+                        .isTrue();
+            }
+            trio.run(Duration.ofSeconds(15));
+            compact(asked, 10);
+            trio.run(CHECKED);
+            assertThat(alarms(asked)).isEmpty();
+            // A hash that the compaction had computed would report the compacted revision from before it.
+            RecordedCall hash = asked.call(
+                    EtcdMethods.MAINTENANCE_HASH_KV,
+                    HashKVRequest.newBuilder().setRevision(10).build());
+            assertThat(HashKVResponse.parseFrom(hash.messages().getFirst()).getCompactRevision())
+                    .isEqualTo(10);
+
+            ThreeMemberCluster.Member altered = trio.member(2);
+            altered.stop();
+            alter(altered, "key3");
+            altered.start();
+            altered.awaitReady();
+            compact(asked, 15);
+            trio.run(CHECKED);
+            assertThat(alarms(asked))
+                    .extracting(AlarmMember::getAlarm, AlarmMember::getMemberID)
+                    .containsExactly(tuple(AlarmType.CORRUPT, altered.identity.memberId()));
         }
     }
 

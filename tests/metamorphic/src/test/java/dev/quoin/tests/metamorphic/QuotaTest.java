@@ -31,7 +31,7 @@ class QuotaTest {
     private static final int QUOTA = 8 << 20;
     private static final int VALUE = 64 << 10;
     private static final Duration LOOK = Duration.ofMillis(300);
-    private static final Duration SYNC = Duration.ofSeconds(12);
+    private static final Duration SYNC = Duration.ofSeconds(62);
     private static final FeatureOptions OPTIONS = new FeatureOptions(
             FeatureOptions.DEFAULT.requests(),
             FeatureOptions.DEFAULT.leases(),

@@ -41,6 +41,7 @@ public final class Texts {
                 .clearStorageVersion()
                 .setDbSize(Math.min(1, status.getDbSize()))
                 .setDbSizeInUse(Math.min(1, status.getDbSizeInUse()))
+                .setDbSizeQuota(Math.min(1, status.getDbSizeQuota()))
                 .setRaftIndex(Math.min(1, status.getRaftIndex()))
                 .setRaftAppliedIndex(Math.min(1, status.getRaftAppliedIndex()))
                 .build();

@@ -24,7 +24,7 @@ final class HttpRecorder implements AutoCloseable {
 
     /** Matches IDs, terms, log indexes and sizes. */
     private static final Pattern DIFFERS = Pattern.compile(
-            "\"(cluster_id|member_id|raft_term|leader|raftIndex|raftTerm|raftAppliedIndex|dbSize|dbSizeInUse)\":\"[0-9]+\"");
+            "\"(cluster_id|member_id|raft_term|leader|raftIndex|raftTerm|raftAppliedIndex|dbSize[A-Za-z]*)\":\"[0-9]+\"");
 
     /**
      * Matches the hash of the whole store. This hash differs between the servers, because Quoin and etcd have different

@@ -23,7 +23,8 @@ class Members extends Part {
             <tr>
               <th scope="col">Name</th><th scope="col">State</th><th scope="col">Version</th>
               <th scope="col" class="number">Term</th><th scope="col" class="number">Lag</th>
-              <th scope="col" class="number">Size</th><th scope="col">Certificate expiry</th>
+              <th scope="col" class="number">Size</th><th scope="col" class="number">On disk</th>
+              <th scope="col">Certificate expiry</th>
               ${session.admin ? html`<th scope="col"><span class="unseen">Actions</span></th>` : nothing}
             </tr>
           </thead>
@@ -41,7 +42,7 @@ class Members extends Part {
     const name = html`<th scope="row">${member.name || hex(member.id)} ${member.here ? html`<small>this member</small>` : nothing}</th>`;
     const action = session.admin ? html`<td>${this.action(member)}</td>` : nothing;
     if (member.silent) {
-      return html`<tr class="silent">${name}<td><span class="state bad">${state}</span></td><td colspan="5">${member.silent}</td>${action}</tr>`;
+      return html`<tr class="silent">${name}<td><span class="state bad">${state}</span></td><td colspan="6">${member.silent}</td>${action}</tr>`;
     }
     const behind = newest - member.applied;
     return html`<tr>
@@ -50,7 +51,8 @@ class Members extends Part {
       <td>${member.version}</td>
       <td class="number">${member.term ?? "?"}</td>
       <td class="number">${behind ? `${number(behind)} entries` : "-"}</td>
-      <td class="number" title="${size(member.inUse)} in use">${size(member.size)} of ${size(member.quota)}</td>
+      <td class="number">${size(member.inUse)} of ${size(member.quota)}</td>
+      <td class="number">${size(member.size)}</td>
       <td>${this.certificates(member)}</td>
       ${action}
     </tr>`;

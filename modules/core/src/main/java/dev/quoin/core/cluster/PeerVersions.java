@@ -1,0 +1,65 @@
+package dev.quoin.core.cluster;
+
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * What the other members last reported about their programs. A member that is down keeps its last report. Updated by
+ * one agent; read by any thread.
+ */
+public final class PeerVersions {
+    private Map<Long, MemberVersion> reports = Map.of();
+    private volatile boolean hasEtcd;
+    private volatile boolean mayScan;
+    private int commonFormats;
+
+    /** Creates the state of a member that knows nothing about its peers yet. */
+    public PeerVersions() {}
+
+    /**
+     * Records a round of responses.
+     *
+     * @param others the IDs of all other members
+     */
+    public void update(Set<Long> others, Map<Long, MemberVersion> responses) {
+        Map<Long, MemberVersion> merged = new HashMap<>(reports);
+        merged.putAll(responses);
+        merged.keySet().retainAll(others);
+        reports = merged;
+        commonFormats = !covers(others)
+                ? 0
+                : merged.values().stream()
+                        .filter(version -> !version.etcd())
+                        .mapToInt(MemberVersion::formats)
+                        .reduce(MemberVersion.FORMATS, Math::min);
+        hasEtcd = merged.values().stream().anyMatch(MemberVersion::etcd);
+        mayScan = merged.values().stream().allMatch(version -> version.formats() >= 1);
+    }
+
+    /** Returns true if exactly these members have reported. Called by the updating agent. */
+    public boolean covers(Set<Long> others) {
+        return reports.keySet().equals(others);
+    }
+
+    /**
+     * Returns the format level that all Quoin members support, or 0 if some member has not reported. Called by the
+     * updating agent.
+     */
+    public int commonFormats() {
+        return commonFormats;
+    }
+
+    /** Returns true if some member is known to run etcd. */
+    public boolean hasEtcd() {
+        return hasEtcd;
+    }
+
+    /**
+     * Returns true if the members have been asked, and none has reported that it lacks the scan checksum. A member that
+     * never responded does not count, because it takes no part in comparisons either.
+     */
+    public boolean mayScan() {
+        return mayScan;
+    }
+}
