@@ -6,7 +6,7 @@ import dev.quoin.api.config.ConfigValues;
 /**
  * The extension point for authentication: supplies listener certificates and maps credentials to identities. A provider
  * does not authorize requests; the core does, using replicated rules. For the parts of this contract that span several
- * methods, see {@code docs/spi/transports.md}.
+ * methods, see {@code docs/spi/authentication.md}.
  */
 public interface AuthProvider extends Provider {
     /**

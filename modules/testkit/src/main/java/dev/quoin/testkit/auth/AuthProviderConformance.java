@@ -8,7 +8,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * The conformance kit for authentication providers. Extend it and supply the provider under test. The tests are in the
- * implemented interfaces, grouped by topic; {@code docs/spi/transports.md} specifies the rules.
+ * implemented interfaces, grouped by topic; {@code docs/spi/authentication.md} specifies the rules.
  */
 public abstract class AuthProviderConformance
         implements AuthSubject, OpeningCases, IdentityCases, MaterialCases, ReloadCases, LoginCases {

@@ -32,8 +32,8 @@ import org.junit.jupiter.api.Test;
 
 /**
  * The conformance kit for peer transports that support etcd's peer protocol. Extend it in addition to
- * {@link PeerTransportConformance}, and supply the provider under test. {@code docs/spi/transports.md} specifies the
- * rules.
+ * {@link PeerTransportConformance}, and supply the provider under test. {@code docs/spi/peer-transport.md} specifies
+ * the rules.
  */
 public abstract class EtcdLanguageConformance {
     private static final long CLUSTER = PeerHarness.CLUSTER;

@@ -6,7 +6,7 @@ import org.junit.jupiter.api.BeforeEach;
 
 /**
  * The conformance kit for peer transports. Extend it and supply the provider under test. The tests are in the
- * implemented interfaces, grouped by topic; {@code docs/spi/transports.md} specifies the rules.
+ * implemented interfaces, grouped by topic; {@code docs/spi/peer-transport.md} specifies the rules.
  */
 public abstract class PeerTransportConformance
         implements PeerMessageCases, PeerSnapshotCases, PeerQuestionCases, PeerAgentCases {

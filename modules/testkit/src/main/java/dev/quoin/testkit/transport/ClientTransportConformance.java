@@ -6,7 +6,7 @@ import org.junit.jupiter.api.BeforeEach;
 
 /**
  * The conformance kit for client transports. Extend it, and supply the provider and a client factory. The tests are in
- * the implemented interfaces, grouped by topic; {@code docs/spi/transports.md} specifies the rules.
+ * the implemented interfaces, grouped by topic; {@code docs/spi/client-transport.md} specifies the rules.
  */
 public abstract class ClientTransportConformance
         implements UnaryCases, StreamCases, FlowControlCases, EndingCases, LoadCases, LifecycleCases {

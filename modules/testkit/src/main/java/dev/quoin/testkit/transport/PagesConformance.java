@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 
 /**
  * The conformance kit for plugins that add HTTP pages. Extend it, and supply the provider and the path of one of its
- * pages. That page must not call any API method. {@code docs/spi/transports.md} states the rules.
+ * pages. That page must not call any API method. {@code docs/spi/http-endpoints.md} states the rules.
  */
 public abstract class PagesConformance {
     private static final long PATIENCE_SECONDS = 30;

@@ -1,5 +1,5 @@
 /**
- * The peer transport: gRPC streams over HTTP/2. docs/spi/transports.md specifies its contract.
+ * The peer transport: gRPC streams over HTTP/2. docs/spi/peer-transport.md specifies its contract.
  *
  * <p>Handshakes, peer RPCs and snapshots use Netty's HTTP/2 codec and its child channels. They do not use the leaner
  * {@code http2} package, which serves clients. These operations are infrequent, so the cost per stream does not matter.
