@@ -1,6 +1,10 @@
 package dev.quoin.api.internal;
 
+import java.io.ByteArrayInputStream;
 import java.nio.charset.StandardCharsets;
+import java.security.cert.CertificateException;
+import java.security.cert.CertificateFactory;
+import java.security.cert.X509Certificate;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
@@ -41,6 +45,17 @@ public record PemBlock(String label, boolean encrypted, byte[] bytes) {
             }
         }
         return blocks;
+    }
+
+    /** Returns true if the label marks the block as a certificate. */
+    public boolean isCertificate() {
+        return label.equals("CERTIFICATE");
+    }
+
+    /** Decodes the content as a certificate. */
+    public X509Certificate certificate() throws CertificateException {
+        CertificateFactory factory = CertificateFactory.getInstance("X.509");
+        return (X509Certificate) factory.generateCertificate(new ByteArrayInputStream(bytes));
     }
 
     /** Omits the bytes, which may be secret. */

@@ -2,7 +2,6 @@ package dev.quoin.ctl.client;
 
 import dev.quoin.api.internal.PemBlock;
 import dev.quoin.api.internal.Pkcs8;
-import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
@@ -11,7 +10,6 @@ import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyFactory;
 import java.security.PrivateKey;
-import java.security.cert.CertificateFactory;
 import java.security.cert.X509Certificate;
 import java.security.spec.PKCS8EncodedKeySpec;
 import java.util.ArrayList;
@@ -37,17 +35,16 @@ final class Pem {
     static List<X509Certificate> certificates(String file) throws TlsException {
         List<X509Certificate> certificates = new ArrayList<>();
         for (PemBlock block : blocks(file)) {
-            if (block.label().equals("CERTIFICATE")) {
-                certificates.add(certificate(file, block.bytes()));
+            if (block.isCertificate()) {
+                certificates.add(certificate(file, block));
             }
         }
         return certificates;
     }
 
-    private static X509Certificate certificate(String file, byte[] bytes) throws TlsException {
+    private static X509Certificate certificate(String file, PemBlock block) throws TlsException {
         try {
-            CertificateFactory factory = CertificateFactory.getInstance("X.509");
-            return (X509Certificate) factory.generateCertificate(new ByteArrayInputStream(bytes));
+            return block.certificate();
         } catch (GeneralSecurityException e) {
             throw new TlsException("x509: malformed certificate in " + file);
         }

@@ -2,17 +2,13 @@ package dev.quoin.auth.tls.pem;
 
 import dev.quoin.api.internal.PemBlock;
 import dev.quoin.auth.tls.config.Side.NamedFile;
-import java.io.ByteArrayInputStream;
 import java.security.cert.CertificateException;
-import java.security.cert.CertificateFactory;
 import java.security.cert.X509Certificate;
 import java.util.ArrayList;
 import java.util.List;
 
 /** Parses PEM certificates. */
 public final class Certificates {
-    private static final String LABEL = "CERTIFICATE";
-
     private Certificates() {}
 
     /**
@@ -24,8 +20,8 @@ public final class Certificates {
         List<X509Certificate> certificates = new ArrayList<>();
         List<String> others = new ArrayList<>();
         for (PemBlock block : PemBlock.parse(bytes)) {
-            if (block.label().equals(LABEL)) {
-                certificates.add(parse(file, block.bytes()));
+            if (block.isCertificate()) {
+                certificates.add(parse(file, block));
             } else {
                 others.add(block.label());
             }
@@ -41,10 +37,9 @@ public final class Certificates {
                                 + others);
     }
 
-    private static X509Certificate parse(NamedFile file, byte[] der) throws BadFileException {
+    private static X509Certificate parse(NamedFile file, PemBlock block) throws BadFileException {
         try {
-            CertificateFactory factory = CertificateFactory.getInstance("X.509");
-            return (X509Certificate) factory.generateCertificate(new ByteArrayInputStream(der));
+            return block.certificate();
         } catch (CertificateException e) {
             throw new BadFileException(file, "x509: malformed certificate: " + e.getMessage());
         }

@@ -13,6 +13,8 @@ import com.nimbusds.jose.crypto.RSASSASigner;
 import com.nimbusds.jose.crypto.RSASSAVerifier;
 import com.nimbusds.jose.crypto.opts.AllowWeakRSAKey;
 import com.nimbusds.jose.util.Base64URL;
+import dev.quoin.api.internal.PemBlock;
+import dev.quoin.api.internal.Pkcs8;
 import java.security.GeneralSecurityException;
 import java.security.KeyFactory;
 import java.security.PrivateKey;
@@ -20,6 +22,8 @@ import java.security.PublicKey;
 import java.security.interfaces.ECPrivateKey;
 import java.security.interfaces.ECPublicKey;
 import java.security.interfaces.RSAPublicKey;
+import java.security.spec.PKCS8EncodedKeySpec;
+import java.security.spec.X509EncodedKeySpec;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -70,11 +74,11 @@ record SigningKeys(@Nullable JWSSigner signer, List<JWSVerifier> verifiers) {
             }
             return new SigningKeys(null, open);
         }
-        Pem pem = Pem.parse(privateFile);
-        PrivateKey key = pem.privateKey(factory, kind.identifier());
+        PemBlock block = blocks(privateFile).getFirst();
+        PrivateKey key = factory.generatePrivate(new PKCS8EncodedKeySpec(pkcs8(block, kind)));
         JWSSigner signer = signer(key, method);
         if (open.isEmpty()) {
-            PublicKey derived = kind.derive(factory, key, pem.der());
+            PublicKey derived = kind.derive(factory, key, block.bytes());
             open = List.of(derived == null ? new Ed25519.Resigner(key) : verifier(derived));
         }
         return new SigningKeys(signer, open);
@@ -87,12 +91,43 @@ record SigningKeys(@Nullable JWSSigner signer, List<JWSVerifier> verifiers) {
     private static List<JWSVerifier> verifiers(byte[] file, KeyFactory factory)
             throws GeneralSecurityException, JOSEException {
         List<JWSVerifier> verifiers = new ArrayList<>();
-        for (Pem pem : Pem.parseAll(file)) {
-            if (verifiers.isEmpty() || !pem.isCertificate()) {
-                verifiers.add(verifier(pem.publicKey(factory)));
+        for (PemBlock block : blocks(file)) {
+            if (verifiers.isEmpty() || !block.isCertificate()) {
+                verifiers.add(verifier(publicKey(block, factory)));
             }
         }
         return verifiers;
+    }
+
+    /** Returns the keys and certificates in a PEM file, which must contain at least one. */
+    private static List<PemBlock> blocks(byte[] file) throws GeneralSecurityException {
+        List<PemBlock> blocks = PemBlock.parse(file).stream()
+                .filter(block -> !block.label().equals("EC PARAMETERS"))
+                .toList();
+        if (blocks.isEmpty()) {
+            throw new GeneralSecurityException("not a PEM file, or its base64 data is invalid");
+        }
+        return blocks;
+    }
+
+    private static PublicKey publicKey(PemBlock block, KeyFactory factory) throws GeneralSecurityException {
+        return switch (block.label()) {
+            case "PUBLIC KEY" -> factory.generatePublic(new X509EncodedKeySpec(block.bytes()));
+            case "CERTIFICATE" -> block.certificate().getPublicKey();
+            default -> throw unexpected(block, "PUBLIC KEY");
+        };
+    }
+
+    private static byte[] pkcs8(PemBlock block, KeyKind kind) throws GeneralSecurityException {
+        return switch (block.label()) {
+            case "PRIVATE KEY" -> block.bytes();
+            case "RSA PRIVATE KEY", "EC PRIVATE KEY" -> Pkcs8.of(kind.identifier(), block.bytes());
+            default -> throw unexpected(block, "PRIVATE KEY");
+        };
+    }
+
+    private static GeneralSecurityException unexpected(PemBlock block, String expected) {
+        return new GeneralSecurityException("the PEM file contains a " + block.label() + " instead of a " + expected);
     }
 
     private static JWSSigner signer(PrivateKey key, JWSAlgorithm method) throws JOSEException {
