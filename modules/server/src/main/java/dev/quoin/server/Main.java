@@ -10,7 +10,6 @@ import dev.quoin.server.config.HelpWanted;
 import dev.quoin.server.config.Settings;
 import dev.quoin.server.config.UsageException;
 import dev.quoin.server.node.ConfigCommand;
-import dev.quoin.server.node.LibraryPreload;
 import dev.quoin.server.node.NodeProcess;
 import dev.quoin.server.node.StartSettings;
 import dev.quoin.server.plugin.PluginCatalog;
@@ -45,9 +44,6 @@ public final class Main {
 
     private static void run(List<String> arguments) {
         Path home = Path.of(System.getProperty("quoin.home", "."));
-        if (arguments.isEmpty() || arguments.getFirst().startsWith("-")) {
-            LibraryPreload.begin();
-        }
         PluginCatalog plugins = PluginCatalog.open(home, PluginCatalog.names(System.getProperty("quoin.boot", "")));
         if (!arguments.isEmpty()
                 && command(arguments.getFirst(), arguments.subList(1, arguments.size()), plugins, home)) {

@@ -15,6 +15,10 @@ import org.jspecify.annotations.Nullable;
  */
 public final class KnobSettings implements Knobs {
     private static final String PROPERTY = "quoin.tuning";
+
+    /** The knobs of removed optimizations. A member that sets one must still start after an upgrade. */
+    private static final Set<String> REMOVED = Set.of("server.preload-libraries");
+
     private static @Nullable KnobSettings process;
 
     private final Map<String, Integer> values = new TreeMap<>();
@@ -74,7 +78,7 @@ public final class KnobSettings implements Knobs {
      */
     public synchronized void requireAllAsked() {
         for (String name : values.keySet()) {
-            if (!asked.contains(name)) {
+            if (!asked.contains(name) && !REMOVED.contains(name)) {
                 throw new ConfigException(
                         "unknown knob \"" + name + "\" for -D" + PROPERTY + ": found " + String.join(", ", asked));
             }

@@ -14,7 +14,6 @@ import dev.quoin.core.quota.QuotaMetric;
 import dev.quoin.core.rpc.ApiMeters;
 import dev.quoin.core.store.StoreView;
 import dev.quoin.core.store.Tables;
-import dev.quoin.protocol.rpc.Member;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -52,12 +51,6 @@ public final class Node implements AutoCloseable {
             parts.close();
             throw e;
         }
-    }
-
-    /** Preloads the protobuf runtime, which is slow to load, before a node is created. */
-    public static void prepare() {
-        // The call initializes the class; its result is not needed.
-        var _ = Member.getDefaultInstance();
     }
 
     /** Returns the tables that the backend must be opened with. */

@@ -76,11 +76,6 @@ public final class ThreadHost implements Host {
         this.halt = halt;
     }
 
-    /** Preloads the random number generator, which is slow to initialize. */
-    public static void prepare() {
-        Secrets.GENERATOR.nextLong();
-    }
-
     @Override
     public Clock clock() {
         return clock;

@@ -8,15 +8,10 @@ import dev.quoin.api.host.Knobs;
  *
  * @param yieldMicros the duration above which a yield counts as slow. As long as yields are not slow, threads yield
  *     before and after parking. Yielding enlarges batches under load, but adds system calls if there is only one client
- * @param preloadLibraries whether to load libraries on two extra threads while the configuration is read, to speed up
- *     startup
  * @param trimMemory whether an idle node returns memory to the system, at the cost of one full GC pause
  */
-public record Tuning(int yieldMicros, boolean preloadLibraries, boolean trimMemory) {
+public record Tuning(int yieldMicros, boolean trimMemory) {
     public static Tuning of(Knobs knobs) {
-        return new Tuning(
-                knobs.number("server.yield-micros", 1000),
-                knobs.isOn("server.preload-libraries"),
-                knobs.isOn("server.trim-memory"));
+        return new Tuning(knobs.number("server.yield-micros", 1000), knobs.isOn("server.trim-memory"));
     }
 }

@@ -16,7 +16,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
-import java.time.Instant;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
@@ -38,11 +37,6 @@ public final class Logging {
     private static final Set<String> STREAMS = Set.of("default", "stderr", "stdout");
 
     private Logging() {}
-
-    /** Loads the time zones, which every line needs. */
-    public static void prepare() {
-        Timestamp.append(new StringBuilder(), Instant.EPOCH);
-    }
 
     /**
      * Starts logging. Earlier messages are dropped.

@@ -132,7 +132,6 @@ final class NodeAssembly implements AutoCloseable {
             tracing = tracing();
             authenticator = opened.add(authenticator());
             requireTls(options.urls(), authenticator);
-            LibraryPreload.BASICS.await();
             importEtcdData();
             MemberHome home = opened.add(memberHome(repair));
             memberId = home.plan().identity().memberId();
@@ -347,7 +346,6 @@ final class NodeAssembly implements AutoCloseable {
     }
 
     private PeerTransport peers(MemberIdentity identity) {
-        LibraryPreload.NETWORK.await();
         PeerTransportProvider provider = providers.peers();
         PeerTransportContext context = new PeerTransportContext(
                 PluginCalls.host(provider, seen),

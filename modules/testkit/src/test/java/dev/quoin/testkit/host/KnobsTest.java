@@ -1,6 +1,7 @@
 package dev.quoin.testkit.host;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.quoin.api.config.ConfigException;
@@ -19,6 +20,12 @@ class KnobsTest {
                 .hasMessage("unknown knob \"a.size\" for -Dquoin.tuning: found a.other, a.trick");
         assertThat(knobs.number("a.size", 5)).isEqualTo(12);
         knobs.requireAllAsked();
+    }
+
+    @Test
+    void acceptsKnobOfRemovedOptimization() {
+        assertThatCode(KnobSettings.parse("server.preload-libraries=off")::requireAllAsked)
+                .doesNotThrowAnyException();
     }
 
     @Test
