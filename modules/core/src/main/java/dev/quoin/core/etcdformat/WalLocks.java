@@ -10,8 +10,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Shared locks on etcd's WAL files. A running etcd holds an exclusive {@code fcntl} lock on at least its newest file,
- * and does not start without that lock. Unlike {@link FileLocks}, this also detects an etcd in another container.
+ * Shared locks on etcd's WAL files. An etcd member holds an exclusive {@code fcntl} lock on at least its newest WAL
+ * file. These locks therefore cannot be acquired while etcd runs, and etcd cannot start while they are held. Unlike
+ * {@link FileLocks}, this class also works if etcd runs in another container.
  *
  * <p>The kernel releases a lock when this process closes any descriptor of the file. The holder must therefore not read
  * the files.

@@ -42,9 +42,9 @@ public final class HistoryGuard {
     private static final long RESTORED_TERM = 1;
 
     /**
-     * A member on one of its data directories.
+     * Identifies the sender of a message by its member ID and its data directory ID.
      *
-     * @param directoryId 0 for a member that sends none, such as an etcd member
+     * @param directoryId the data directory ID, or 0 if the message has none. Messages from etcd members have none
      */
     public record Sender(long memberId, long directoryId) {}
 

@@ -282,7 +282,8 @@ final class NodeAssembly implements AutoCloseable {
         BootstrapPlan plan = home.plan();
         PeerHub hub = new PeerHub(around.peers(peers), plan.joinsRestore());
         return new Node(
-                NodeConfigs.node(options, observing, plan.identity(), home.directoryId(), storeHeapBytes(), quota(home)),
+                NodeConfigs.node(
+                        options, observing, plan.identity(), home.directoryId(), storeHeapBytes(), quota(home)),
                 new NodeEnvironment(seen, store, hub, plan.known(), audit, tracing, backup()),
                 machine -> engine(home, hub, machine));
     }
@@ -290,7 +291,8 @@ final class NodeAssembly implements AutoCloseable {
     private long quota(MemberHome home) {
         long volumeBytes = home.directory().store().toFile().getTotalSpace();
         // Large stores have been tested only without encryption.
-        long testedBytes = host.disk().sealing().isOn() ? 0 : providers.backend().testedBytes();
+        long testedBytes =
+                host.disk().sealing().isOn() ? 0 : providers.backend().testedBytes();
         long quota = options.limits().quotaOn(volumeBytes, testedBytes);
         StartLog.quota(quota);
         return quota;

@@ -45,7 +45,7 @@ class HeapIT {
     @TempDir
     Path directory;
 
-    /** The member is told a larger heap than it has, so its limit for watches is wrong. */
+    /** {@code quoin.memory} overstates the heap size, so the member computes a watch limit that is too high. */
     @Test
     void accountingMistakeCostsOnlyMemory() throws IOException {
         long machine =
