@@ -19,6 +19,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -207,13 +208,17 @@ final class Cluster implements Callable<Integer> {
                 previous = run.nodes();
             }
         }
+        Map<String, Long> unfinished = new TreeMap<>();
         int largest = CapacitySearch.largest(previous > 0 ? previous : nodes, previous > 0, size -> {
             Run run = trial(settings, server, round, size);
             report.probes().add(run);
+            run.errors().keySet().stream()
+                    .filter(error -> error.startsWith(Trial.ENDED_EARLY))
+                    .forEach(error -> unfinished.put(size + " nodes: " + error, 1L));
             OutputOptions.write(json, JsonReport.of(report));
             return CapacitySearch.held(run);
         });
-        return new Run(round, server.label(), largest, Map.of("capacity, nodes", (double) largest), Map.of(), Map.of());
+        return new Run(round, server.label(), largest, Map.of("capacity, nodes", (double) largest), Map.of(), unfinished);
     }
 
     private Run trial(Settings settings, ServerSpec server, int round, int size)

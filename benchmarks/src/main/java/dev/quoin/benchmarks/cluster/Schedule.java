@@ -17,8 +17,9 @@ final class Schedule {
     private final PriorityQueue<Task> tasks = new PriorityQueue<>(Comparator.comparingLong(Task::due));
     private long origin;
 
-    void start() {
-        origin = System.nanoTime();
+    /** Sets time 0 to the first tick, which is due after a delay. */
+    void start(long delayNanos) {
+        origin = System.nanoTime() + delayNanos;
     }
 
     long now() {
@@ -40,10 +41,12 @@ final class Schedule {
         });
     }
 
-    void runDue() {
+    /** Runs the actions that are due, and reports for each how late it is. */
+    void runDue(LongConsumer lateNanos) {
         long now = now();
         while (!tasks.isEmpty() && tasks.element().due() <= now) {
             Task task = tasks.remove();
+            lateNanos.accept(now - task.due());
             task.action().accept(task.due());
         }
     }

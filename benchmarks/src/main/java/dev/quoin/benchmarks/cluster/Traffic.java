@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.concurrent.Future;
+import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
@@ -33,7 +34,9 @@ final class Traffic {
 
     private static final int MAX_OUTSTANDING = 10_000;
     private static final int MAX_ERROR_KINDS = 16;
+    private static final long START_NANOS = Duration.ofMillis(50).toNanos();
     private static final long MINUTE_NANOS = Duration.ofMinutes(1).toNanos();
+    private static final long COMPACTION_LIMIT_NANOS = 5 * MINUTE_NANOS;
     private static final long MEAN_POD_STEP_NANOS = Duration.ofMillis(500).toNanos();
 
     // The API server attaches up to 1,000 events to one lease, for up to a minute.
@@ -55,6 +58,7 @@ final class Traffic {
     private final long measuredFrom;
     private final WatchDelays watchDelays;
     private final List<Histogram> leaseNanosByMinute;
+    private final Histogram lateNanos = new Histogram(2);
     private final Map<String, Long> errors = new TreeMap<>();
 
     private int outstanding;
@@ -110,12 +114,14 @@ final class Traffic {
         }
         duringMeasurement(settings.compactEvery(), 0.2, this::compact);
         duringMeasurement(settings.listEvery(), 0.6, planned -> list(planned, PODS, 0, 0));
-        schedule.start();
-        return maintenance.executor().scheduleAtFixedRate(this::tick, 0, Schedule.TICK_NANOS, TimeUnit.NANOSECONDS);
+        ScheduledFuture<?> ticks =
+                maintenance.executor().scheduleAtFixedRate(this::tick, START_NANOS, Schedule.TICK_NANOS, TimeUnit.NANOSECONDS);
+        schedule.start(ticks.getDelay(TimeUnit.NANOSECONDS));
+        return ticks;
     }
 
     private void tick() {
-        schedule.runDue();
+        schedule.runDue(schedule.now() < measuredFrom ? _ -> {} : lateNanos::recordValue);
         apiServers.forEach(GrpcConnection::flush);
         maintenance.flush();
     }
@@ -210,6 +216,9 @@ final class Traffic {
                     .build();
             send(maintenance, EtcdMethods.KV_COMPACT, compaction, _ -> {
                 longestCompactionNanos = Math.max(longestCompactionNanos, schedule.now() - planned);
+                if (schedule.now() - planned > COMPACTION_LIMIT_NANOS) {
+                    fail("a compaction took longer than Kubernetes' interval of 5 minutes", 1);
+                }
             });
         }
     }
@@ -321,6 +330,7 @@ final class Traffic {
         putTime(figures, "Lease update p99 of the worst minute, ms", worstMinute, 1e6);
         putTime(figures, "watch delay p50, ms", watchDelays.nanos.getValueAtPercentile(50), 1e6);
         putTime(figures, "watch delay p99, ms", watchDelays.nanos.getValueAtPercentile(99), 1e6);
+        putTime(figures, "delay in the load generator p99, ms", lateNanos.getValueAtPercentile(99), 1e6);
         putTime(figures, "longest full list, s", longestListNanos, 1e9);
         putTime(figures, "longest compaction, s", longestCompactionNanos, 1e9);
         return figures;

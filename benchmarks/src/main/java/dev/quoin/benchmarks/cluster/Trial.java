@@ -27,6 +27,9 @@ import java.util.function.Consumer;
 
 /** Measures one server at one cluster size, starting with an empty store. Not thread-safe. */
 public final class Trial {
+    /** The beginning of the error of a trial that could not be finished. */
+    public static final String ENDED_EARLY = "the trial ended early: ";
+
     private static final Duration POLL = Duration.ofMillis(500);
     private static final int POLLS_PER_PEER_SAMPLE = 10;
     private static final Duration DRAIN_LIMIT = Duration.ofSeconds(30);
@@ -36,6 +39,9 @@ public final class Trial {
 
     /** A member counts as idle if it uses less than this fraction of a core. */
     private static final double IDLE_CORES = 0.1;
+
+    /** A member that waits for its disk can look idle in a single poll. */
+    private static final int IDLE_POLLS = 4;
 
     private static final double KIB = 1024;
     private static final double MIB = 1024 * KIB;
@@ -91,9 +97,8 @@ public final class Trial {
                     trial.connect(connector, process.addresses());
                     trial.measure(trial.load(state));
                 } catch (IOException e) {
-                    trial.errors.put("the trial ended early: " + e, 1L);
-                }
-                if (!settings.keepData()) {
+                    trial.errors.put(ENDED_EARLY + e, 1L);
+                } finally {
                     // An overloaded member can take minutes to shut down.
                     process.kill();
                 }
@@ -138,12 +143,15 @@ public final class Trial {
 
     private void awaitIdle() throws IOException, InterruptedException {
         long begun = System.nanoTime();
-        double cores;
-        do {
+        for (int idlePolls = 0; idlePolls < IDLE_POLLS; ) {
+            if (!isWithin(BACKGROUND_LIMIT, begun)) {
+                throw new IOException("the members are still busy " + BACKGROUND_LIMIT.toMinutes() + " minutes after loading");
+            }
             long before = servers.cpuNanos();
             Thread.sleep(POLL);
-            cores = (double) (servers.cpuNanos() - before) / (double) POLL.toNanos();
-        } while (cores > IDLE_CORES * settings.members() && isWithin(BACKGROUND_LIMIT, begun));
+            double cores = (double) (servers.cpuNanos() - before) / (double) POLL.toNanos();
+            idlePolls = cores > IDLE_CORES * settings.members() ? 0 : idlePolls + 1;
+        }
     }
 
     private void measure(Traffic traffic) throws IOException, InterruptedException {
@@ -163,6 +171,10 @@ public final class Trial {
             if (ticks.isDone()) {
                 throw new IllegalStateException("the load generator failed: " + ticks.exceptionNow());
             }
+        } catch (IOException e) {
+            // A member has exited. Without its failures, it would look better than an overloaded one.
+            errors.putAll(onLoop(traffic::finish));
+            throw e;
         } finally {
             ticks.cancel(false);
         }
