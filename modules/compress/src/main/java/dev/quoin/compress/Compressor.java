@@ -27,10 +27,10 @@ public final class Compressor implements AutoCloseable {
     /** After a sample with a lower ratio, this amount of input is skipped. */
     private static final int PAUSE_BYTES = 32 << 20;
 
-    private static final int LEVEL = Integer.getInteger("zl", 1);
+    private static final int LEVEL = 1;
 
     /** The default table of this level is too small to find matches across the whole window. */
-    private static final int HASH_LOG = Integer.getInteger("zh", 17);
+    private static final int HASH_LOG = 17;
 
     private @Nullable Stream stream;
     private boolean starts = true;

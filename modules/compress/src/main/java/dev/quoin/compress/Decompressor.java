@@ -9,7 +9,9 @@ import java.nio.ByteOrder;
 import java.util.zip.CRC32C;
 import java.util.zip.DataFormatException;
 
-/** Turns the chunks of a {@link Compressor} back into messages. It uses about 2.5 MiB of native memory. Not thread-safe. */
+/**
+ * Turns the chunks of a {@link Compressor} back into messages. It uses about 2.5 MiB of native memory. Not thread-safe.
+ */
 public final class Decompressor implements AutoCloseable {
     private static final int ZSTD_MAGIC = 0xFD2FB528;
 
@@ -86,7 +88,9 @@ public final class Decompressor implements AutoCloseable {
     private void expand(byte[] chunk, byte[] message) throws DataFormatException {
         int filled = 0;
         for (int at = Chunks.HEADER_BYTES; at < chunk.length; at += input.limit()) {
-            input.clear().put(chunk, at, Math.min(chunk.length - at, input.capacity())).flip();
+            input.clear()
+                    .put(chunk, at, Math.min(chunk.length - at, input.capacity()))
+                    .flip();
             do {
                 // A writer never ends a frame. The next frame could have any window size.
                 require(!context.decompressDirectByteBufferStream(output.clear(), input), "ends its zstd frame");

@@ -104,7 +104,7 @@ class CompressorTest {
     void refusesChunkThatNeedsTooMuchMemory() {
         byte[] chunk = chunk(new byte[1000]);
         assertThatThrownBy(() -> decompressor.decompress(chunk, 999)).hasMessageContaining("invalid size");
-        chunk[Chunks.HEADER_BYTES + 5] += 8;
+        chunk[Chunks.HEADER_BYTES + 5] = (byte) (chunk[Chunks.HEADER_BYTES + 5] + 8);
         assertThatThrownBy(() -> decompressor.decompress(chunk, 1000)).hasMessageContaining("supported zstd frame");
     }
 

@@ -9,8 +9,8 @@ import java.util.Map;
 import org.rocksdb.RocksDBException;
 
 /**
- * Chooses the compression from the values that are written, for {@code --rocksdb-compression=auto}. Used only by
- * the writer thread.
+ * Chooses the compression from the values that are written, for {@code --rocksdb-compression=auto}. Used only by the
+ * writer thread.
  *
  * <p>Large values such as Kubernetes objects differ little from their neighbors, which are other versions of the key or
  * objects of the same owner. If they make up most of the writes, the store is dense: it keeps them together in blocks
@@ -105,25 +105,23 @@ final class DenseMode {
     }
 
     private Map<String, String> options(Table table, boolean dense) {
-        String tuned = System.getProperty(table.seldomRead() ? "dense.rare" : "dense.head");
-        if (dense && tuned != null) {
-            Map<String, String> map = new java.util.HashMap<>();
-            for (String pair : tuned.split(",")) {
-                map.put(pair.substring(0, pair.indexOf('=')), pair.substring(pair.indexOf('=') + 1));
-            }
-            return map;
-        }
         String first = dense ? "kZSTD" : "kNoCompression";
         String others = dense ? ":kZSTD" : ":kLZ4Compression";
         // Compression shrinks the files tenfold, but not the work of merging them. Smaller levels limit that work.
         long baseBytes = dense ? config.fileSize() / 2 : config.fileSize() * NativeOptions.FILES_IN_BASE_LEVEL;
         long blockBytes = dense && table.seldomRead() ? 4 * config.blockSize() : config.blockSize();
         return Map.of(
-                "compression_per_level", first + others.repeat(NativeOptions.LEVELS - 1),
-                "compression_opts", dense ? "{level=1}" : "{level=32767}",
-                "enable_blob_files", Boolean.toString(!dense && table.seldomRead()),
-                "max_bytes_for_level_base", Long.toString(baseBytes),
-                "target_file_size_base", Long.toString(dense ? config.fileSize() / 4 : config.fileSize()),
-                "block_based_table_factory", "{block_size=" + blockBytes + "}");
+                "compression_per_level",
+                first + others.repeat(NativeOptions.LEVELS - 1),
+                "compression_opts",
+                dense ? "{level=1}" : "{level=32767}",
+                "enable_blob_files",
+                Boolean.toString(!dense && table.seldomRead()),
+                "max_bytes_for_level_base",
+                Long.toString(baseBytes),
+                "target_file_size_base",
+                Long.toString(dense ? config.fileSize() / 4 : config.fileSize()),
+                "block_based_table_factory",
+                "{block_size=" + blockBytes + "}");
     }
 }

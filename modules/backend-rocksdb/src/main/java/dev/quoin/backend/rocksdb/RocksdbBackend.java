@@ -23,7 +23,13 @@ final class RocksdbBackend implements StorageBackend {
     private final FlushOptions flushOptions;
     private final Object syncing = new Object();
 
-    RocksdbBackend(RocksdbStore store, NativeOptions options, DenseMode dense, DurableMark mark, long index, NativeObjects natives) {
+    RocksdbBackend(
+            RocksdbStore store,
+            NativeOptions options,
+            DenseMode dense,
+            DurableMark mark,
+            long index,
+            NativeObjects natives) {
         this.store = store;
         this.dense = dense;
         this.mark = mark;

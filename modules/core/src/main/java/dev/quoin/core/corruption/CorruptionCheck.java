@@ -241,7 +241,9 @@ public final class CorruptionCheck {
         boolean late = now() - current.begunNanos() > Math.max(TIMEOUT_NANOS, SCAN_PAUSE_FACTOR * scanNanos);
         if (own.state() == State.GONE || late && own.state() != State.KNOWN) {
             end();
-        } else if (own.state() == State.KNOWN && (current.isOver() || late) && current.point().isScan()) {
+        } else if (own.state() == State.KNOWN
+                && (current.isOver() || late)
+                && current.point().isScan()) {
             endScan(current, own.hash());
         } else if (own.state() == State.KNOWN && (current.isOver() || late)) {
             end();
@@ -263,7 +265,8 @@ public final class CorruptionCheck {
         end();
         scanNanos = hashes.lastNanos();
         scansPausedUntil = now() + SCAN_PAUSE_FACTOR * scanNanos;
-        HashVerdict verdict = over.verdict(ownId, ownChecksum, consensus.status().membership().voters());
+        HashVerdict verdict =
+                over.verdict(ownId, ownChecksum, consensus.status().membership().voters());
         if (verdict.corrupt().isEmpty()) {
             judge(over, verdict);
         } else if (consensus.status().leader()) {

@@ -15,7 +15,12 @@ import java.time.Duration;
  *     every few thousand entries costs more than the entries themselves
  */
 public record StoreOptions(
-        long quotaBytes, long quotaWithEtcdBytes, long syncEntries, long syncBytes, Duration syncInterval, Duration syncPause) {
+        long quotaBytes,
+        long quotaWithEtcdBytes,
+        long syncEntries,
+        long syncBytes,
+        Duration syncInterval,
+        Duration syncPause) {
     /** The defaults, with etcd's quota and snapshot count. */
     public static final StoreOptions DEFAULT =
             new StoreOptions(2L << 30, 10_000, 16L << 20, Duration.ofSeconds(10), Duration.ofSeconds(1));

@@ -173,11 +173,19 @@ final class ConsensusParts {
                 options.cluster().electionTimeout().toNanos());
         VersionGauge gauge =
                 new VersionGauge(host.meters(), storage.store, config.member().apiVersion());
-        versions = new VersionMonitor(context, peers, proposer, storage.rules, config.member(), gauge, storage.peerVersions);
+        versions = new VersionMonitor(
+                context, peers, proposer, storage.rules, config.member(), gauge, storage.peerVersions);
         ClusterOptions cluster = options.cluster();
         divergent = new DivergentMembers(peers, ownId, cluster.repairs(), host.meters());
         corruption = new CorruptionCheck(
-                context, peers, alarms, divergent, storage.hashes, options.corruption(), storage.hashPolicy, storage.rules);
+                context,
+                peers,
+                alarms,
+                divergent,
+                storage.hashes,
+                options.corruption(),
+                storage.hashPolicy,
+                storage.rules);
         RepairSteps steps = new RepairSteps(context, peers, changes, alarms, storage.rules, cluster, host.meters());
         repairs = new RepairCoordinator(context, peers, reads, steps, corruption, cluster, host.meters());
         priority = new LeaderPriority(context, peers, moves, cluster, host.meters());

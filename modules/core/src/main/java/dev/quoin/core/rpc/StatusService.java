@@ -40,7 +40,8 @@ public final class StatusService {
     private final MemberInfo info;
     private final LongSupplier quotaBytes;
 
-    public StatusService(LocalState state, ConsensusNode consensus, MemberRole role, MemberInfo info, LongSupplier quotaBytes) {
+    public StatusService(
+            LocalState state, ConsensusNode consensus, MemberRole role, MemberInfo info, LongSupplier quotaBytes) {
         this.store = state.store();
         this.views = state.views();
         this.headers = state.headers();

@@ -8,9 +8,11 @@ import java.util.zip.CRC32C;
 
 /**
  * Computes a checksum of all versions up to a revision, with one sequential scan of each table. The checksum is a sum,
- * so unlike {@link KeyHash} it needs no lookups to bring the versions into revision order. Only Quoin members can compare it.
+ * so unlike {@link KeyHash} it needs no lookups to bring the versions into revision order. Only Quoin members can
+ * compare it.
  *
- * <p>The result is the same on every backend, however far the store has advanced beyond the revision. Used by one thread.
+ * <p>The result is the same on every backend, however far the store has advanced beyond the revision. Used by one
+ * thread.
  */
 public final class ScanChecksum {
     private static final int ROWS_PER_STOP_CHECK = 256;
@@ -29,8 +31,8 @@ public final class ScanChecksum {
     }
 
     /**
-     * Computes the checksum at a revision that is neither compacted nor in the future. The last compaction must have removed
-     * all of its versions.
+     * Computes the checksum at a revision that is neither compacted nor in the future. The last compaction must have
+     * removed all of its versions.
      *
      * @param stop polled periodically
      * @throws KeyHash.Interrupted if {@code stop} returns true

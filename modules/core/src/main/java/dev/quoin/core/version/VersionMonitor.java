@@ -29,8 +29,8 @@ import org.slf4j.LoggerFactory;
 /**
  * Maintains the cluster version. As in etcd, the leader sets it to the version that all members serve. The leader also
  * switches the state machine to the newest rules after all members support them. An etcd leader does not know these
- * rules, so under an etcd leader the Quoin member with the lowest ID proposes the switch. Every member also keeps
- * its {@link PeerVersions} current. Confined to one agent.
+ * rules, so under an etcd leader the Quoin member with the lowest ID proposes the switch. Every member also keeps its
+ * {@link PeerVersions} current. Confined to one agent.
  */
 public final class VersionMonitor {
     private static final Logger LOG = LoggerFactory.getLogger(VersionMonitor.class);

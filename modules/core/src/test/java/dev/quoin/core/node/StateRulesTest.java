@@ -90,7 +90,9 @@ class StateRulesTest {
 
     @Test
     void peerVersionEndpointIdentifiesQuoin() {
-        assertThat(page("/version")).contains("\"etcdserver\":\"3.7.1\"").contains("\"quoin\":{\"rules\":1,\"formats\":1}");
+        assertThat(page("/version"))
+                .contains("\"etcdserver\":\"3.7.1\"")
+                .contains("\"quoin\":{\"rules\":1,\"formats\":1}");
     }
 
     private StatusResponse status() throws Exception {

@@ -52,7 +52,9 @@ class ScanChecksumTest {
             assertThat(rows(table)).isNotEmpty();
             for (byte[][] row : rows(table)) {
                 boolean isRecord = table != Tables.LOG && row[1].length > 0;
-                if (isRecord || table == Tables.LOG && java.nio.ByteBuffer.wrap(row[0]).getLong() != store.compacted()) {
+                if (isRecord
+                        || table == Tables.LOG
+                                && java.nio.ByteBuffer.wrap(row[0]).getLong() != store.compacted()) {
                     set(table, row[0], null);
                     assertThat(checksum(store.revision())).as(table.name()).isNotEqualTo(intact);
                 }

@@ -43,7 +43,8 @@ class VersionRoundTest {
         Map<Long, MemberVersion> versions = query();
         assertThat(versions).containsOnlyKeys(2L, 3L);
         assertThat(versions.get(2L))
-                .isEqualTo(new MemberVersion(VERSION, MemberVersion.NOT_DECIDED, StateRules.NEWEST, MemberVersion.FORMATS, false));
+                .isEqualTo(new MemberVersion(
+                        VERSION, MemberVersion.NOT_DECIDED, StateRules.NEWEST, MemberVersion.FORMATS, false));
         assertThat(versions.get(3L).server()).isEqualTo(VERSION);
         assertThat(versions.get(3L).understandsNewestRules()).isFalse();
         present.close();

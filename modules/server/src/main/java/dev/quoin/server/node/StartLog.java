@@ -36,7 +36,9 @@ final class StartLog {
     }
 
     static void quota(long bytes) {
-        LOG.atInfo().addKeyValue("quota-size-bytes", bytes).log(bytes > 0 ? "enabled backend quota" : "disabled backend quota");
+        LOG.atInfo()
+                .addKeyValue("quota-size-bytes", bytes)
+                .log(bytes > 0 ? "enabled backend quota" : "disabled backend quota");
     }
 
     /** Warns about each given setting that has no effect. */

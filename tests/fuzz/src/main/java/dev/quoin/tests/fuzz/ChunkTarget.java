@@ -40,7 +40,8 @@ final class ChunkTarget implements Target {
             }
             byte[] chunk = compressor.compress(List.of(input), input.length);
             if (chunk != null) {
-                requireEqual(Inputs.hex(input), Inputs.hex(decompressor.decompress(chunk, input.length)), "the message");
+                requireEqual(
+                        Inputs.hex(input), Inputs.hex(decompressor.decompress(chunk, input.length)), "the message");
             }
         }
     }

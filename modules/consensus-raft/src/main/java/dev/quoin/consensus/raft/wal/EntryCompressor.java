@@ -14,7 +14,7 @@ final class EntryCompressor implements AutoCloseable {
     static final int REFERENCE_BYTES = 12;
 
     /** A new stream starts after this many bytes of entries or of the file. This bounds the work of one read. */
-    private static final int STREAM_BYTES = Integer.getInteger("zs", 8 << 20);
+    private static final int STREAM_BYTES = 8 << 20;
 
     private final Compressor compressor = new Compressor();
     private volatile boolean isOn;

@@ -47,7 +47,9 @@ final class SegmentFiles {
         return compressor;
     }
 
-    /** Returns the format of new segments. Encrypted entries are not compressed, because their sizes would leak data. */
+    /**
+     * Returns the format of new segments. Encrypted entries are not compressed, because their sizes would leak data.
+     */
     int newVersion() {
         if (disk.sealing().isOn()) {
             return SegmentHeader.SEALED_VERSION;

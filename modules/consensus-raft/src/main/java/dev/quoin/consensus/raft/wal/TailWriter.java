@@ -20,7 +20,14 @@ final class TailWriter {
     private boolean unsynced;
 
     /** Creates a writer that continues after the segment's last valid record. */
-    TailWriter(OpenSegment segment, DiskFile file, LogVolume volume, int growthBytes, RecordBuffer records, EntryCompressor compressor, long end) {
+    TailWriter(
+            OpenSegment segment,
+            DiskFile file,
+            LogVolume volume,
+            int growthBytes,
+            RecordBuffer records,
+            EntryCompressor compressor,
+            long end) {
         this.segment = segment;
         this.file = file;
         this.volume = volume;

@@ -18,7 +18,13 @@ final class FramingProvider extends GrpcPeerTransportProvider {
     @Override
     public PeerTransport open(ConfigValues defaults, PeerTransportContext context) {
         boolean stays = http2.test(context.identity().memberId());
-        return super.open(configSpec().read(Map.of(
-                "peer-framing", stays ? "http2" : "plain", "peer-compression", stays && !http2.test(1) ? "none" : "zstd")), context);
+        return super.open(
+                configSpec()
+                        .read(Map.of(
+                                "peer-framing",
+                                stays ? "http2" : "plain",
+                                "peer-compression",
+                                stays && !http2.test(1) ? "none" : "zstd")),
+                context);
     }
 }

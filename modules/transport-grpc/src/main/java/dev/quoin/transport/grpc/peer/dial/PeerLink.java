@@ -55,7 +55,9 @@ final class PeerLink {
         this.urls = urls;
         this.plain = shared.settings().plain();
         this.queue = new OutboundQueue(
-                shared.settings().queueMessages(), shared.settings().queueBytes(), peer.metrics().bytes());
+                shared.settings().queueMessages(),
+                shared.settings().queueBytes(),
+                peer.metrics().bytes());
     }
 
     void start() {
