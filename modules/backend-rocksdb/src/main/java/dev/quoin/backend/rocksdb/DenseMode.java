@@ -110,7 +110,12 @@ final class DenseMode {
         // Compression shrinks the files tenfold, but not the work of merging them. Smaller levels limit that work.
         long baseBytes = dense ? config.fileSize() / 2 : config.fileSize() * NativeOptions.FILES_IN_BASE_LEVEL;
         long blockBytes = dense && table.seldomRead() ? 4 * config.blockSize() : config.blockSize();
+        // A flush of a dense store is small, but merging it rewrites the whole next level.
+        boolean waits = dense || table.seldomRead();
         return Map.of(
+                "level0_file_num_compaction_trigger", Integer.toString(waits ? NativeOptions.MANY_FILES : 4),
+                "level0_slowdown_writes_trigger", Integer.toString(waits ? 3 * NativeOptions.MANY_FILES : 20),
+                "level0_stop_writes_trigger", Integer.toString(waits ? 4 * NativeOptions.MANY_FILES : 36),
                 "compression_per_level",
                 first + others.repeat(NativeOptions.LEVELS - 1),
                 "compression_opts",

@@ -34,7 +34,7 @@ final class NativeOptions {
     private static final long ARENA_BLOCK = 16 << 10;
     static final int LEVELS = 7;
     static final int FILES_IN_BASE_LEVEL = 4;
-    private static final int MANY_FILES = 16;
+    static final int MANY_FILES = 16;
 
     /** Database and table options that have no working setter in the Java library. */
     private static final Properties DATABASE_BY_NAME = new Properties();
