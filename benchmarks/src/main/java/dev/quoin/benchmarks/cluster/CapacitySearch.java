@@ -11,7 +11,9 @@ public final class CapacitySearch {
     /** The largest cluster that the benchmark simulates. */
     public static final int MAX_NODES = 200_000;
 
-    private static final double MAX_LEASE_P99_MILLIS = 100;
+    /** The limit on the p99 of Lease updates. */
+    static final int MAX_LEASE_P99_MILLIS = 100;
+
     private static final double PRECISION = 1.1;
 
     /** Two bisections reduce this factor to less than {@link #PRECISION}. */

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * @param listEvery the interval between full lists, or zero for no lists
  * @param prefix the command that runs each member, or an empty list
  * @param folder the parent of the data directories
- * @param stopAtFailure whether a trial ends at the first failed request after the warm-up
+ * @param stopAtFailure whether a trial ends as soon as it is clear that the server does not hold the cluster
  */
 public record Settings(
         int members,

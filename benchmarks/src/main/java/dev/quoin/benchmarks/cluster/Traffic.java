@@ -37,6 +37,7 @@ final class Traffic {
     private static final long START_NANOS = Duration.ofMillis(50).toNanos();
     private static final long MINUTE_NANOS = Duration.ofMinutes(1).toNanos();
     private static final long COMPACTION_LIMIT_NANOS = 5 * MINUTE_NANOS;
+    private static final long SLOW_NANOS = CapacitySearch.MAX_LEASE_P99_MILLIS * 1_000_000L;
     private static final long MEAN_POD_STEP_NANOS = Duration.ofMillis(500).toNanos();
 
     // The API server attaches up to 1,000 events to one lease, for up to a minute.
@@ -71,6 +72,7 @@ final class Traffic {
     private long term;
 
     private long writes;
+    private long slowLeases;
     private long warmUpFailures;
     private long newTerms;
     private long longestListNanos;
@@ -151,7 +153,9 @@ final class Traffic {
             if (planned >= measuredFrom) {
                 // The last full minute includes any remainder.
                 int minute = Math.clamp((planned - measuredFrom) / MINUTE_NANOS, 0, leaseNanosByMinute.size() - 1);
-                leaseNanosByMinute.get(minute).recordValue(schedule.now() - planned);
+                long nanos = schedule.now() - planned;
+                leaseNanosByMinute.get(minute).recordValue(nanos);
+                slowLeases += nanos >= SLOW_NANOS ? 1 : 0;
             }
         });
     }
@@ -216,7 +220,7 @@ final class Traffic {
                     .build();
             send(maintenance, EtcdMethods.KV_COMPACT, compaction, _ -> {
                 longestCompactionNanos = Math.max(longestCompactionNanos, schedule.now() - planned);
-                if (schedule.now() - planned > COMPACTION_LIMIT_NANOS) {
+                if (settings.historyGigabytes() == null && schedule.now() - planned > COMPACTION_LIMIT_NANOS) {
                     fail("a compaction took longer than Kubernetes' interval of 5 minutes", 1);
                 }
             });
@@ -293,8 +297,10 @@ final class Traffic {
         return writes;
     }
 
-    boolean hasFailures() {
-        return !errors.isEmpty();
+    /** Returns true if a request has failed, or if over 2% of all planned Lease updates were too slow. */
+    boolean isOverloaded() {
+        return !errors.isEmpty()
+                || (double) slowLeases > 0.02 * rates.leaseUpdates() * (double) settings.duration().toSeconds();
     }
 
     /** Returns true while a compaction or a list is running. */

@@ -35,7 +35,7 @@ public final class Trial {
     private static final Duration DRAIN_LIMIT = Duration.ofSeconds(30);
 
     /** How long to wait for background work after loading, and for a compaction or list after the duration. */
-    private static final Duration BACKGROUND_LIMIT = Duration.ofMinutes(5);
+    private static final Duration BACKGROUND_LIMIT = Duration.ofMinutes(15);
 
     /** A member counts as idle if it uses less than this fraction of a core. */
     private static final double IDLE_CORES = 0.1;
@@ -196,7 +196,7 @@ public final class Trial {
         Duration limit = settings.duration().plus(BACKGROUND_LIMIT);
         int polls = 0;
         while (isWithin(settings.duration(), begun) || (isWithin(limit, begun) && onLoop(traffic::isMaintaining))) {
-            if (settings.stopAtFailure() && onLoop(traffic::hasFailures)) {
+            if (settings.stopAtFailure() && onLoop(traffic::isOverloaded)) {
                 return;
             }
             Thread.sleep(POLL);
