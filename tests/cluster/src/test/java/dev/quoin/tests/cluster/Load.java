@@ -22,6 +22,11 @@ final class Load implements AutoCloseable {
     private static final int KEYS = 500;
     private static final String COUNTER = "counter";
 
+    /** Makes a value large enough for the log and the peer connections to compress it. */
+    private static final String PADDING = " padding".repeat(70);
+
+    private static final int PADDED_EVERY = 8;
+
     private final Members members;
     private final History history;
     private final ElectionGaps puts = new ElectionGaps("puts");
@@ -79,7 +84,8 @@ final class Load implements AutoCloseable {
 
     private void put(Client client, String name, long number) {
         String key = "key/" + name + "/" + number % KEYS;
-        put(client, ByteString.copyFromUtf8(key), ByteString.copyFromUtf8(name + "/" + number), MemberClient::put);
+        String value = name + "/" + number + (number % PADDED_EVERY == 0 ? PADDING : "");
+        put(client, ByteString.copyFromUtf8(key), ByteString.copyFromUtf8(value), MemberClient::put);
     }
 
     /**

@@ -2,13 +2,19 @@ package dev.quoin.tests.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.protobuf.ByteString;
 import dev.quoin.tests.harness.Command;
 import dev.quoin.tests.harness.CommandResult;
 import dev.quoin.tests.harness.ServerProgram;
 import java.io.File;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Assumptions;
@@ -34,6 +40,8 @@ class UpgradeIT {
             List.of(System.getProperty("quoin.former.backends", "rocksdb").split(","));
     private static final int SIZE = 3;
     private static final int PUTS = 200;
+    private static final int LOG_FORMAT_AT = 8;
+    private static final int COMPRESSED_LOG = 3;
     private static final Duration TIMEOUT = Duration.ofMinutes(1);
 
     @TempDir
@@ -82,6 +90,67 @@ class UpgradeIT {
                 isRefusedBy(previous, members.get(0));
             }
         }
+    }
+
+    /** Log format 3 closes the way back, so it must wait for the last member, even while that member is down. */
+    @ParameterizedTest(allowZeroInvocations = true)
+    @MethodSource("lastWithoutCompressedLog")
+    void logIsCompressedOnlyAfterAllMembersAreUpgraded(Path previous) {
+        ServerProgram old = ServerProgram.quoin(previous);
+        try (Members members = Members.initialMembers(directory, List.of(ServerProgram.underTest(), ServerProgram.underTest(), old)).start()) {
+            Member first = members.get(0);
+            Member last = members.get(2);
+            putText(first);
+            last.stop();
+            restart(first, ServerProgram.underTest());
+            putText(first);
+            restart(first, old);
+            restart(first, ServerProgram.underTest());
+            last.spec().program(ServerProgram.underTest());
+            last.start();
+            Eventually.until("the log is compressed", () -> {
+                putText(first);
+                return newestLogFormat(first) == COMPRESSED_LOG;
+            });
+            members.requireEqualHashes(first.revision());
+            first.stop();
+            CommandResult refused = first.spec().program(old).command().run("", TIMEOUT);
+            assertThat(refused.exitCode()).isEqualTo(1);
+            assertThat(refused.errors()).contains("format version 3");
+        }
+    }
+
+    private static void restart(Member member, ServerProgram as) {
+        member.stop();
+        member.spec().program(as);
+        member.start();
+    }
+
+    /** Writes more than the size at which a member closes an uncompressed segment. */
+    private static void putText(Member member) {
+        try (MemberClient client = member.client(TIMEOUT)) {
+            Eventually.until("the cluster has a leader", member::readsLinearizably);
+            for (int i = 0; i < 6; i++) {
+                client.put(ByteString.copyFromUtf8("text"), ByteString.copyFromUtf8("text".repeat(250_000)));
+            }
+        }
+    }
+
+    private static int newestLogFormat(Member member) {
+        try (Stream<Path> files = Files.list(member.spec().dataDir().resolve("member/wal"))) {
+            Path newest = files.filter(file -> file.toString().endsWith(".log"))
+                    .max(Comparator.naturalOrder())
+                    .orElseThrow();
+            try (InputStream header = Files.newInputStream(newest)) {
+                return header.readNBytes(LOG_FORMAT_AT + 1)[LOG_FORMAT_AT];
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    static Stream<Path> lastWithoutCompressedLog() {
+        return PREVIOUS.stream().filter(previous -> previous.toString().contains("f7727043"));
     }
 
     private static boolean hasBackup(Path distribution) {

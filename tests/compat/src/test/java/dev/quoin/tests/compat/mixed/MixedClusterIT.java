@@ -26,6 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Checks that etcd and Quoin members work together in one cluster, with either as the leader. */
 class MixedClusterIT {
     private static final int MORE_THAN_LOGS_KEEP = 7000;
+    private static final long ETCD_QUOTA = 2L << 30;
 
     @TempDir
     Path folder;
@@ -84,6 +85,9 @@ class MixedClusterIT {
         cluster.join("q1");
         serveEverything("q1");
         serveEverything("e1");
+        Members.until(
+                "the default quota is etcd's",
+                () -> cluster.members().status("q1").getDbSizeQuota() == ETCD_QUOTA);
         cluster.members().lead("q1");
         cluster.remove("e2");
         cluster.members().putThroughAll("without an etcd");

@@ -76,6 +76,6 @@ final class Keys {
     }
 
     private static int valueSize(RandomGenerator random) {
-        return random.nextInt(random.nextInt(20) == 0 ? 16 << 10 : 200);
+        return random.nextInt(random.nextInt(20) == 0 ? 16 << 10 : 1000);
     }
 }

@@ -15,6 +15,9 @@ import java.util.concurrent.atomic.AtomicLong;
 final class Requests {
     static final int MAX_VALUE_BYTES = 1 << 20;
 
+    private static final int WORDS = 256;
+    private static final int WORD_BYTES = 48;
+
     /** Values share this text, so the reference store needs little memory for large ones. */
     private static final ByteString PADDING = padding();
 
@@ -61,7 +64,12 @@ final class Requests {
 
     private static ByteString padding() {
         byte[] random = new byte[2 * MAX_VALUE_BYTES];
-        new Random(0).nextBytes(random);
+        Random generator = new Random(0);
+        generator.nextBytes(random);
+        // Repetitions make the values compress, so that the compressed formats stay in use.
+        for (int at = WORDS * WORD_BYTES; at + WORD_BYTES <= random.length; at += WORD_BYTES) {
+            System.arraycopy(random, generator.nextInt(WORDS) * WORD_BYTES, random, at, WORD_BYTES);
+        }
         return ByteString.copyFrom(Base64.getEncoder().encode(random));
     }
 }
