@@ -49,7 +49,7 @@ public final class RocksdbBackendProvider implements StorageBackendProvider {
 
     @Override
     public long testedBytes() {
-        return 20_000_000_000L;
+        return 30_000_000_000L;
     }
 
     @Override
