@@ -16,6 +16,8 @@ import org.rocksdb.RocksDBException;
  * objects of the same owner. If they make up most of the writes, the store is dense: it keeps them together in blocks
  * that zstd compresses, and not in blob files. With small or encrypted values, that would only cost CPU time. The mode
  * affects only new files, and every release reads both kinds. Its marker file is therefore not synced.
+ *
+ * <p>A store stays dense. Otherwise a compaction could multiply the size of its input, and fill the disk.
  */
 final class DenseMode {
     private static final System.Logger LOG = System.getLogger(DenseMode.class.getName());
@@ -23,10 +25,10 @@ final class DenseMode {
 
     private static final int LARGE_BYTES = 2 << 10;
 
-    /** The amount of writes after which the mode is reconsidered. */
+    /** The amount of writes after which the mode is decided. */
     private static final long PERIOD_BYTES = 8 << 20;
 
-    /** The share of large values, compressible or not, that changes the mode. Small values change nothing. */
+    /** The share of large, compressible values that makes the store dense. */
     private static final double DECIDING_SHARE = 0.6;
 
     /** The number of bytes that are sampled from a large value. */
@@ -41,37 +43,35 @@ final class DenseMode {
 
     private long writtenBytes;
     private long compressibleBytes;
-    private long incompressibleBytes;
-    private boolean isOn;
+    private boolean observes;
 
     DenseMode(RocksdbStore store, RocksdbConfig config, List<Table> tables) {
         this.store = store;
         this.config = config;
         this.tables = tables;
-        update(Files.exists(marker()));
+        observes = config.adaptsCompression() && !isOn(config, store.directory());
     }
 
-    private Path marker() {
-        return store.directory().resolve(MARKER);
+    /** Returns true if the store in a directory must be opened as a dense store. */
+    static boolean isOn(RocksdbConfig config, Path directory) {
+        return config.adaptsCompression() && Files.exists(directory.resolve(MARKER));
     }
 
     /** Observes a value that is written. */
     void observe(byte[] key, byte[] value) {
+        if (!observes) {
+            return;
+        }
         writtenBytes += key.length + value.length;
-        if (value.length >= LARGE_BYTES) {
-            if (looksCompressible(value)) {
-                compressibleBytes += value.length;
-            } else {
-                incompressibleBytes += value.length;
-            }
+        if (value.length >= LARGE_BYTES && looksCompressible(value)) {
+            compressibleBytes += value.length;
         }
         if (writtenBytes >= PERIOD_BYTES) {
-            if ((isOn ? incompressibleBytes : compressibleBytes) > DECIDING_SHARE * writtenBytes) {
-                update(!isOn);
+            if (compressibleBytes > DECIDING_SHARE * writtenBytes) {
+                turnOn();
             }
             writtenBytes = 0;
             compressibleBytes = 0;
-            incompressibleBytes = 0;
         }
     }
 
@@ -85,48 +85,36 @@ final class DenseMode {
     }
 
     /** Ignores failures, which a full disk causes: a committed entry must be applied in any case. */
-    private void update(boolean wanted) {
-        if (wanted == isOn || !config.adaptsCompression()) {
-            return;
-        }
+    private void turnOn() {
         try {
             for (Table table : tables) {
-                store.db().setOptions(store.families().of(table), NativeOptions.byName(options(table, wanted)));
+                store.db().setOptions(store.families().of(table), NativeOptions.byName(options(config, table.seldomRead())));
             }
-            if (wanted) {
-                Files.write(marker(), new byte[0]);
-            } else {
-                Files.deleteIfExists(marker());
-            }
-            isOn = wanted;
+            Files.write(store.directory().resolve(MARKER), new byte[0]);
+            observes = false;
         } catch (RocksDBException | IOException e) {
             LOG.log(System.Logger.Level.WARNING, "cannot change the compression of the store: " + e);
         }
     }
 
-    private Map<String, String> options(Table table, boolean dense) {
-        String first = dense ? "kZSTD" : "kNoCompression";
-        String others = dense ? ":kZSTD" : ":kLZ4Compression";
-        // Compression shrinks the files tenfold, but not the work of merging them. Smaller levels limit that work.
-        long baseBytes = dense ? config.fileSize() / 2 : config.fileSize() * NativeOptions.FILES_IN_BASE_LEVEL;
-        long blockBytes = dense && table.seldomRead() ? 4 * config.blockSize() : config.blockSize();
-        // A flush of a dense store is small, but merging it rewrites the whole next level.
-        boolean waits = dense || table.seldomRead();
+    /** Returns the options of a dense table. */
+    static Map<String, String> options(RocksdbConfig config, boolean seldomRead) {
+        // Compression shrinks the files tenfold, but not the work of merging them. Smaller levels limit that work, and
+        // so does waiting for more flushes, because merging them rewrites the whole next level.
         return Map.of(
-                "level0_file_num_compaction_trigger", Integer.toString(waits ? NativeOptions.MANY_FILES : 4),
-                "level0_slowdown_writes_trigger", Integer.toString(waits ? 3 * NativeOptions.MANY_FILES : 20),
-                "level0_stop_writes_trigger", Integer.toString(waits ? 4 * NativeOptions.MANY_FILES : 36),
-                "compression_per_level",
-                first + others.repeat(NativeOptions.LEVELS - 1),
-                "compression_opts",
-                dense ? "{level=1}" : "{level=32767}",
-                "enable_blob_files",
-                Boolean.toString(!dense && table.seldomRead()),
-                "max_bytes_for_level_base",
-                Long.toString(baseBytes),
-                "target_file_size_base",
-                Long.toString(dense ? config.fileSize() / 4 : config.fileSize()),
-                "block_based_table_factory",
-                "{block_size=" + blockBytes + "}");
+                "compression_per_level", "kZSTD" + ":kZSTD".repeat(NativeOptions.LEVELS - 1),
+                "compression_opts", "{level=1}",
+                "enable_blob_files", "false",
+                "level0_file_num_compaction_trigger", Integer.toString(NativeOptions.MANY_FILES),
+                "level0_slowdown_writes_trigger", Integer.toString(3 * NativeOptions.MANY_FILES),
+                "level0_stop_writes_trigger", Integer.toString(4 * NativeOptions.MANY_FILES),
+                "max_bytes_for_level_base", Long.toString(config.fileSize() / 2),
+                "target_file_size_base", Long.toString(config.fileSize() / 4),
+                "block_based_table_factory", "{block_size=" + blockBytes(config, seldomRead) + "}");
+    }
+
+    /** Returns the block size of a dense table. Larger blocks compress better, but each lookup decodes a whole one. */
+    static long blockBytes(RocksdbConfig config, boolean seldomRead) {
+        return seldomRead ? 4 * config.blockSize() : config.blockSize();
     }
 }

@@ -33,7 +33,7 @@ final class NativeOptions {
     private static final double BLOOM_SHARE = 0.02;
     private static final long ARENA_BLOCK = 16 << 10;
     static final int LEVELS = 7;
-    static final int FILES_IN_BASE_LEVEL = 4;
+    private static final int FILES_IN_BASE_LEVEL = 4;
     static final int MANY_FILES = 16;
 
     /** Database and table options that have no working setter in the Java library. */
@@ -79,8 +79,14 @@ final class NativeOptions {
         opening(config);
         BlockBasedTableConfig format = format(config, natives);
         LongKeyMode.configure(format, directory);
-        tables = family(config, format, natives);
-        rarelyRead = family(config, format, natives)
+        if (DenseMode.isOn(config, directory)) {
+            tables = family(config, format, DenseMode.options(config, false), natives);
+            format.setBlockSize(DenseMode.blockBytes(config, true));
+            rarelyRead = family(config, format, DenseMode.options(config, true), natives);
+            return;
+        }
+        tables = sparseFamily(config, format, natives);
+        rarelyRead = sparseFamily(config, format, natives)
                 .setLevel0FileNumCompactionTrigger(MANY_FILES)
                 .setLevel0SlowdownWritesTrigger(3 * MANY_FILES)
                 .setLevel0StopWritesTrigger(4 * MANY_FILES)
@@ -131,8 +137,18 @@ final class NativeOptions {
                 .setManifestPreallocationSize(MANIFEST_STEP); // must fit when starting on a full disk
     }
 
-    private ColumnFamilyOptions family(RocksdbConfig config, BlockBasedTableConfig format, NativeObjects natives) {
-        return natives.add(Objects.requireNonNull(ColumnFamilyOptions.getColumnFamilyOptionsFromProps(TABLES_BY_NAME)))
+    private ColumnFamilyOptions sparseFamily(RocksdbConfig config, BlockBasedTableConfig format, NativeObjects natives) {
+        return family(config, format, Map.of(), natives)
+                .setCompressionPerLevel(compression(config.compression()))
+                .setTargetFileSizeBase(config.fileSize())
+                .setMaxBytesForLevelBase(config.fileSize() * FILES_IN_BASE_LEVEL);
+    }
+
+    private ColumnFamilyOptions family(RocksdbConfig config, BlockBasedTableConfig format, Map<String, String> byName, NativeObjects natives) {
+        Properties properties = new Properties();
+        properties.putAll(TABLES_BY_NAME);
+        properties.putAll(byName);
+        return natives.add(Objects.requireNonNull(ColumnFamilyOptions.getColumnFamilyOptionsFromProps(properties)))
                 .setWriteBufferSize(config.memtableSize())
                 .setArenaBlockSize(ARENA_BLOCK) // whole blocks count toward the store's size
                 .setMaxWriteBufferNumber(4)
@@ -140,10 +156,7 @@ final class NativeOptions {
                 .setMemtableWholeKeyFiltering(true)
                 .setForceConsistencyChecks(true)
                 .setTableFormatConfig(format)
-                .setCompressionPerLevel(compression(config.compression()))
-                .setTargetFileSizeBase(config.fileSize())
-                .setMaxCompactionBytes(diskSpace.maxCompactionStep())
-                .setMaxBytesForLevelBase(config.fileSize() * FILES_IN_BASE_LEVEL);
+                .setMaxCompactionBytes(diskSpace.maxCompactionStep());
     }
 
     /** Returns the compression per level. Level 0 is uncompressed, because compaction soon rewrites its files. */

@@ -50,12 +50,20 @@ class RocksdbDenseModeTest {
     }
 
     @Test
-    void returnsToBlobFilesForEncryptedValues() throws IOException {
+    void keepsEncryptedValuesInBlobFiles() throws IOException {
         try (StorageBackend backend = open("auto")) {
-            write(backend, 26, VERSIONS);
-            assertThat(hasBlobFiles()).isFalse();
             write(backend, 256, 2 * VERSIONS);
             assertThat(hasBlobFiles()).isTrue();
+        }
+    }
+
+    @Test
+    void burstOfEncryptedValuesDoesNotExpandTheText() {
+        try (StorageBackend backend = open("auto")) {
+            write(backend, 26, 2 * VERSIONS);
+            write(backend, 256, 2 * VERSIONS);
+            backend.reclaim();
+            assertThat(backend.stats().diskBytes()).isLessThan(WRITTEN_BYTES);
         }
     }
 
