@@ -11,7 +11,7 @@ import java.util.Set;
 public final class PeerVersions {
     private Map<Long, MemberVersion> reports = Map.of();
     private volatile boolean hasEtcd;
-    private volatile boolean mayScan;
+    private volatile boolean mayScan = true;
     private int commonFormats;
 
     /** Creates the state of a member that knows nothing about its peers yet. */
@@ -56,7 +56,7 @@ public final class PeerVersions {
     }
 
     /**
-     * Returns true if the members have been asked, and none has reported that it lacks the scan checksum. A member that
+     * Returns true if no member has reported that it lacks the scan checksum. A member that
      * never responded does not count, because it takes no part in comparisons either.
      */
     public boolean mayScan() {

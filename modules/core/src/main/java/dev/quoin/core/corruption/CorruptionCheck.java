@@ -39,9 +39,7 @@ public final class CorruptionCheck {
     private static final long TICKS_PER_PERIOD = 10;
 
     private static final long PAUSE_FACTOR = 20;
-    /** Keeps the scans below 1% of a core. */
-    private static final long SCAN_PAUSE_FACTOR = 100;
-    /** The timeout of a comparison, unless the scans are slow. Members that have no hash by then are skipped. */
+    /** The timeout of a comparison, in addition to twice this member's hashing time. Slower members are skipped. */
     private static final long TIMEOUT_NANOS = 600 * SECOND;
 
     /** How long a comparison confirms this member's hash for a repair. */
@@ -65,13 +63,12 @@ public final class CorruptionCheck {
     private long lastAtCompaction;
     private long lastAtPresent;
     private long pausedUntil;
-    private long scansPausedUntil;
     private boolean roundIsAtPresent;
     private boolean confirmationWanted;
-    /** True from a difference in the checksums until the hashes have been compared. */
-    private boolean isSuspected;
-    /** The duration of the last scan. */
-    private long scanNanos;
+    /** True if the last scan found a difference or missed a member, so that the next comparison needs hashes. */
+    private boolean isHashDue;
+    /** The members whose checksum differed, until their hashes have been compared. ID 0 stands for all members. */
+    private List<Long> suspects = List.of();
     /** The time at which a majority of the voters last had this leader's current hash, or null. */
     private @Nullable Long confirmedAt;
 
@@ -119,7 +116,6 @@ public final class CorruptionCheck {
             lastAtCompaction = now();
             lastAtPresent = now();
             pausedUntil = now();
-            scansPausedUntil = now();
             tick();
         });
     }
@@ -138,7 +134,7 @@ public final class CorruptionCheck {
         boolean leader = consensus.status().leader();
         if (!leader) {
             confirmedAt = null;
-            isSuspected = false;
+            forgetScan();
         }
         if (round != null) {
             proceed(round);
@@ -161,7 +157,7 @@ public final class CorruptionCheck {
     }
 
     private void beginIfDue() {
-        if (isSuspected) {
+        if (isHashDue) {
             roundIsAtPresent = true;
             begin(present());
             return;
@@ -188,8 +184,7 @@ public final class CorruptionCheck {
     }
 
     private void beginScanIfDue() {
-        boolean isCompacted = now() - scansPausedUntil >= 0
-                && isDue(options.atCompactions().toNanos(), lastAtCompaction)
+        boolean isCompacted = isDue(options.atCompactions().toNanos(), lastAtCompaction)
                 && store.compacted() > complete.compacted();
         if (isCompacted || isDue(options.atPresent().toNanos(), lastAtPresent)) {
             lastAtCompaction = now();
@@ -231,23 +226,24 @@ public final class CorruptionCheck {
             round = begun;
             proceed(begun);
         } else {
-            isSuspected = false;
+            forgetScan();
         }
     }
 
     private void proceed(HashRound current) {
         HashReply own = hashes.query(current.point());
         current.query(peers);
-        boolean late = now() - current.begunNanos() > Math.max(TIMEOUT_NANOS, SCAN_PAUSE_FACTOR * scanNanos);
+        boolean late = !hashes.isComputing() && now() - current.begunNanos() > TIMEOUT_NANOS + 2 * hashes.lastNanos();
         if (own.state() == State.GONE || late && own.state() != State.KNOWN) {
             end();
+            // A scan waits for the end of a compaction, which never comes if compactions overlap. A hash does not.
+            isHashDue |= current.point().isScan();
         } else if (own.state() == State.KNOWN
                 && (current.isOver() || late)
                 && current.point().isScan()) {
             endScan(current, own.hash());
         } else if (own.state() == State.KNOWN && (current.isOver() || late)) {
             end();
-            isSuspected = false;
             Set<Long> voters = consensus.status().membership().voters();
             List<Long> outvoted = HashVerdict.outvoted(current.hashes(ownId, own.hash()), voters);
             if (!consensus.status().leader()) {
@@ -257,25 +253,34 @@ public final class CorruptionCheck {
             } else if (!divergent.isEnabled() || !stopOutvoted(current, outvoted)) {
                 judge(current, current.verdict(ownId, own.hash(), voters));
             }
+            // A suspect that did not respond is compared again.
+            if (current.hashes(ownId, own.hash()).keySet().containsAll(suspects) || suspects.contains(0L)) {
+                forgetScan();
+            }
         }
     }
 
     /** Ends a comparison of checksums. Only etcd's hash decides which member is corrupt. */
     private void endScan(HashRound over, int ownChecksum) {
         end();
-        scanNanos = hashes.lastNanos();
-        scansPausedUntil = now() + SCAN_PAUSE_FACTOR * scanNanos;
         HashVerdict verdict =
                 over.verdict(ownId, ownChecksum, consensus.status().membership().voters());
         if (verdict.corrupt().isEmpty()) {
             judge(over, verdict);
+            isHashDue = over.missedRunningMember();
         } else if (consensus.status().leader()) {
             LOG.atWarn()
                     .addKeyValue("revision", over.point().revision())
                     .log("members have different checksums; comparing their hashes");
-            isSuspected = true;
+            suspects = verdict.corrupt();
+            isHashDue = true;
             pausedUntil = now();
         }
+    }
+
+    private void forgetScan() {
+        isHashDue = false;
+        suspects = List.of();
     }
 
     private void end() {
@@ -304,6 +309,11 @@ public final class CorruptionCheck {
         HashPoint point = over.point();
         if (!verdict.corrupt().isEmpty()) {
             verdict.corrupt().forEach(member -> raise(member, point));
+        } else if (verdict.complete() && !suspects.isEmpty()) {
+            complete = point;
+            LOG.atError()
+                    .addKeyValue("member-ids", suspects.stream().map(Long::toHexString).toList())
+                    .log("members have rows that etcd's hash does not cover, and differ in them; replace these members");
         } else if (verdict.complete()) {
             complete = point;
             LOG.atInfo()

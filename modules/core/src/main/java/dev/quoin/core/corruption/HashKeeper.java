@@ -129,6 +129,10 @@ public final class HashKeeper implements AutoCloseable {
         return HashReply.PENDING;
     }
 
+    synchronized boolean isComputing() {
+        return computing != null;
+    }
+
     /** Returns the duration of the last computation. */
     synchronized long lastNanos() {
         return lastNanos;

@@ -90,6 +90,11 @@ final class HashRound {
         return replies.size() == others.size();
     }
 
+    /** Returns true if a peer has no hash, although it responds. */
+    synchronized boolean missedRunningMember() {
+        return !isOver() || replies.values().stream().anyMatch(reply -> reply.state() == State.GONE);
+    }
+
     /** Returns the IDs of the peers. */
     Set<Long> members() {
         return others.keySet();
