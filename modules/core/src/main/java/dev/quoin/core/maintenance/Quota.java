@@ -6,7 +6,7 @@ import dev.quoin.core.response.RequestException;
 import dev.quoin.core.store.Store;
 import dev.quoin.protocol.error.EtcdError;
 import dev.quoin.protocol.rpc.AlarmType;
-import java.util.function.LongSupplier;
+import java.util.function.BooleanSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -27,10 +27,13 @@ public final class Quota {
     private final ConsensusNode consensus;
     private final AlarmRaiser alarms;
     private final long memberId;
-    private final LongSupplier limit;
+    private final StoreOptions options;
+    private final BooleanSupplier hasEtcd;
     private final Volumes volumes;
     private final DeletionSpace deletions;
     private volatile boolean exceeded;
+    private volatile boolean isLimitedByEtcd;
+    private boolean hadEtcd;
     private volatile boolean proposed;
 
     /** Creates the quota. {@code syncs} reports whether the last sync ran out of disk space. */
@@ -40,14 +43,16 @@ public final class Quota {
             LogTrimmer syncs,
             AlarmRaiser alarms,
             long memberId,
-            LongSupplier limit) {
+            StoreOptions options,
+            BooleanSupplier hasEtcd) {
         this.volumes = new Volumes(store, consensus, syncs);
         this.deletions = new DeletionSpace(store);
         this.store = store;
         this.consensus = consensus;
         this.alarms = alarms;
         this.memberId = memberId;
-        this.limit = limit;
+        this.options = options;
+        this.hasEtcd = hasEtcd;
     }
 
     /** Refuses a request that adds data while this member is out of space. Thread-safe. */
@@ -59,7 +64,7 @@ public final class Quota {
 
     /** Returns the size above which writes are refused; 0 or less for no limit. Thread-safe. */
     public long bytes() {
-        return limit.getAsLong();
+        return options.quotaBytes(isLimitedByEtcd);
     }
 
     /** Returns the check for requests that delete data. */
@@ -101,6 +106,11 @@ public final class Quota {
         deletions.poll();
         boolean full = volumes.areFull();
         long used = store.inUseBytes();
+        if (hasEtcd.getAsBoolean() != hadEtcd) {
+            hadEtcd = !hadEtcd;
+            // If the store is already larger, the etcd member must have a larger quota, which it enforces itself.
+            isLimitedByEtcd = hadEtcd && used <= options.quotaWithEtcdBytes();
+        }
         long quotaBytes = bytes();
         boolean large = quotaBytes > 0 && used > quotaBytes;
         boolean over = large || full;

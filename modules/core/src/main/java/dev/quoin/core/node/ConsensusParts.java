@@ -162,7 +162,8 @@ final class ConsensusParts {
                 trimmer,
                 alarms,
                 ownId,
-                () -> options.store().quotaBytes(storage.peerVersions.hasEtcd()));
+                options.store(),
+                storage.peerVersions::hasEtcd);
         maintenance = new PeriodicMaintenance(
                 context,
                 proposer,
