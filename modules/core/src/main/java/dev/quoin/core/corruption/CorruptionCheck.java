@@ -244,6 +244,7 @@ public final class CorruptionCheck {
             endScan(current, own.hash());
         } else if (own.state() == State.KNOWN && (current.isOver() || late)) {
             end();
+            suspects = suspects.stream().filter(id -> id == 0 || id == ownId || current.members().contains(id)).toList();
             Set<Long> voters = consensus.status().membership().voters();
             List<Long> outvoted = HashVerdict.outvoted(current.hashes(ownId, own.hash()), voters);
             if (!consensus.status().leader()) {
@@ -313,13 +314,13 @@ public final class CorruptionCheck {
             complete = point;
             LOG.atError()
                     .addKeyValue("member-ids", suspects.stream().map(Long::toHexString).toList())
-                    .log("members have rows that etcd's hash does not cover, and differ in them; replace these members");
+                    .log("members have different checksums but the same hash; if this repeats, replace them");
         } else if (verdict.complete()) {
             complete = point;
             LOG.atInfo()
                     .addKeyValue("revision", point.revision())
                     .addKeyValue("compact-revision", point.compacted())
-                    .log("all members have the same hash");
+                    .log(over.members().isEmpty() ? "scanned the store without an error" : "all members have the same hash");
         }
     }
 

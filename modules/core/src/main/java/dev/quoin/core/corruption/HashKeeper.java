@@ -173,6 +173,10 @@ public final class HashKeeper implements AutoCloseable {
         lastEndedAt = host.clock().nanoTime();
         if (hash != null && generation == state) {
             known.put(point, new HashReply(HashReply.State.KNOWN, hash.hash()));
+            if (point.isScan()) {
+                // If this scan has found damage, a hash from before it would not show that damage.
+                known.remove(new HashPoint(point.revision(), point.compacted()));
+            }
             if (compaction) {
                 lastCompaction = point;
                 compactions.accept(hash);
