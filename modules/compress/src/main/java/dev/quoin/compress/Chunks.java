@@ -49,7 +49,7 @@ public final class Chunks {
                 preferInstalledCopy();
                 Native.load();
                 return true;
-            } catch (LinkageError e) {
+            } catch (LinkageError | IllegalCallerException e) {
                 System.getLogger(Chunks.class.getName())
                         .log(System.Logger.Level.WARNING, "compression is off, because zstd cannot be loaded: " + e);
                 return false;
