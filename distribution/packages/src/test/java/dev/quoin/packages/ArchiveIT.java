@@ -95,6 +95,7 @@ class ArchiveIT {
                     .anyMatch(name -> name.startsWith("libnetty_transport_native_epoll"))
                     .anyMatch(name -> name.startsWith("libnetty_tcnative"))
                     .anyMatch(name -> name.startsWith("librocksdbjni"))
+                    .anyMatch(name -> name.startsWith("libzstd-jni"))
                     .anyMatch(name -> name.endsWith("-linux-gnu.so"));
             byte[] processor = processor(home.resolve("runtime/lib/server/libjvm.so"));
             for (Path library : libraries) {
