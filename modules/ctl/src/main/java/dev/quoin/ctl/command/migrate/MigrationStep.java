@@ -29,6 +29,11 @@ final class MigrationStep {
         out.println("On the machine of " + member.name() + ", "
                 + Raw.ofText(String.join(",", member.member().getPeerURLsList())) + ", with "
                 + HumanBytes.format(member.status().getDbSize()) + " free in /var/lib:");
+        if (member.runs(Program.QUOIN)) {
+            // The status has only the size on disk.
+            out.println("  # That size is compressed. etcd's files and its --quota-backend-bytes need more than this");
+            out.println("  # member's metric etcd_mvcc_db_total_size_in_use_in_bytes, which can be 10 times as large.");
+        }
         out.println("  # " + commands.preparation());
         out.println("  " + String.join(" &&\n  ", lines));
         if (survey.members().size() == 1) {
