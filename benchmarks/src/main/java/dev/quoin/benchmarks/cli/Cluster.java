@@ -218,7 +218,8 @@ final class Cluster implements Callable<Integer> {
             OutputOptions.write(json, JsonReport.of(report));
             return CapacitySearch.held(run);
         });
-        return new Run(round, server.label(), largest, Map.of("capacity, nodes", (double) largest), Map.of(), unfinished);
+        return new Run(
+                round, server.label(), largest, Map.of("capacity, nodes", (double) largest), Map.of(), unfinished);
     }
 
     private Run trial(Settings settings, ServerSpec server, int round, int size)

@@ -116,8 +116,9 @@ final class Traffic {
         }
         duringMeasurement(settings.compactEvery(), 0.2, this::compact);
         duringMeasurement(settings.listEvery(), 0.6, planned -> list(planned, PODS, 0, 0));
-        ScheduledFuture<?> ticks =
-                maintenance.executor().scheduleAtFixedRate(this::tick, START_NANOS, Schedule.TICK_NANOS, TimeUnit.NANOSECONDS);
+        ScheduledFuture<?> ticks = maintenance
+                .executor()
+                .scheduleAtFixedRate(this::tick, START_NANOS, Schedule.TICK_NANOS, TimeUnit.NANOSECONDS);
         schedule.start(ticks.getDelay(TimeUnit.NANOSECONDS));
         return ticks;
     }
@@ -300,7 +301,10 @@ final class Traffic {
     /** Returns true if a request has failed, or if over 2% of all planned Lease updates were too slow. */
     boolean isOverloaded() {
         return !errors.isEmpty()
-                || (double) slowLeases > 0.02 * rates.leaseUpdates() * (double) settings.duration().toSeconds();
+                || (double) slowLeases
+                        > 0.02
+                                * rates.leaseUpdates()
+                                * (double) settings.duration().toSeconds();
     }
 
     /** Returns true while a compaction or a list is running. */

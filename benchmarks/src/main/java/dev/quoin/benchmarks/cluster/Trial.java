@@ -145,7 +145,8 @@ public final class Trial {
         long begun = System.nanoTime();
         for (int idlePolls = 0; idlePolls < IDLE_POLLS; ) {
             if (!isWithin(BACKGROUND_LIMIT, begun)) {
-                throw new IOException("the members are still busy " + BACKGROUND_LIMIT.toMinutes() + " minutes after loading");
+                throw new IOException(
+                        "the members are still busy " + BACKGROUND_LIMIT.toMinutes() + " minutes after loading");
             }
             long before = servers.cpuNanos();
             Thread.sleep(POLL);

@@ -88,7 +88,9 @@ final class DenseMode {
     private void turnOn() {
         try {
             for (Table table : tables) {
-                store.db().setOptions(store.families().of(table), NativeOptions.byName(options(config, table.seldomRead())));
+                store.db()
+                        .setOptions(
+                                store.families().of(table), NativeOptions.byName(options(config, table.seldomRead())));
             }
             Files.write(store.directory().resolve(MARKER), new byte[0]);
             observes = false;

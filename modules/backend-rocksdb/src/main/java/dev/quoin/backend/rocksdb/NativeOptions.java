@@ -137,14 +137,16 @@ final class NativeOptions {
                 .setManifestPreallocationSize(MANIFEST_STEP); // must fit when starting on a full disk
     }
 
-    private ColumnFamilyOptions sparseFamily(RocksdbConfig config, BlockBasedTableConfig format, NativeObjects natives) {
+    private ColumnFamilyOptions sparseFamily(
+            RocksdbConfig config, BlockBasedTableConfig format, NativeObjects natives) {
         return family(config, format, Map.of(), natives)
                 .setCompressionPerLevel(compression(config.compression()))
                 .setTargetFileSizeBase(config.fileSize())
                 .setMaxBytesForLevelBase(config.fileSize() * FILES_IN_BASE_LEVEL);
     }
 
-    private ColumnFamilyOptions family(RocksdbConfig config, BlockBasedTableConfig format, Map<String, String> byName, NativeObjects natives) {
+    private ColumnFamilyOptions family(
+            RocksdbConfig config, BlockBasedTableConfig format, Map<String, String> byName, NativeObjects natives) {
         Properties properties = new Properties();
         properties.putAll(TABLES_BY_NAME);
         properties.putAll(byName);

@@ -56,8 +56,8 @@ public final class PeerVersions {
     }
 
     /**
-     * Returns true if no member has reported that it lacks the scan checksum. A member that
-     * never responded does not count, because it takes no part in comparisons either.
+     * Returns true if no member has reported that it lacks the scan checksum. A member that never responded does not
+     * count, because it takes no part in comparisons either.
      */
     public boolean mayScan() {
         return mayScan;

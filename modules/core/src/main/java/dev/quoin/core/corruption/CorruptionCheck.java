@@ -184,8 +184,8 @@ public final class CorruptionCheck {
     }
 
     private void beginScanIfDue() {
-        boolean isCompacted = isDue(options.atCompactions().toNanos(), lastAtCompaction)
-                && store.compacted() > complete.compacted();
+        boolean isCompacted =
+                isDue(options.atCompactions().toNanos(), lastAtCompaction) && store.compacted() > complete.compacted();
         if (isCompacted || isDue(options.atPresent().toNanos(), lastAtPresent)) {
             lastAtCompaction = now();
             lastAtPresent = now();
@@ -244,7 +244,9 @@ public final class CorruptionCheck {
             endScan(current, own.hash());
         } else if (own.state() == State.KNOWN && (current.isOver() || late)) {
             end();
-            suspects = suspects.stream().filter(id -> id == 0 || id == ownId || current.members().contains(id)).toList();
+            suspects = suspects.stream()
+                    .filter(id -> id == 0 || id == ownId || current.members().contains(id))
+                    .toList();
             Set<Long> voters = consensus.status().membership().voters();
             List<Long> outvoted = HashVerdict.outvoted(current.hashes(ownId, own.hash()), voters);
             if (!consensus.status().leader()) {
@@ -313,14 +315,19 @@ public final class CorruptionCheck {
         } else if (verdict.complete() && !suspects.isEmpty()) {
             complete = point;
             LOG.atError()
-                    .addKeyValue("member-ids", suspects.stream().map(Long::toHexString).toList())
+                    .addKeyValue(
+                            "member-ids",
+                            suspects.stream().map(Long::toHexString).toList())
                     .log("members have different checksums but the same hash; if this repeats, replace them");
         } else if (verdict.complete()) {
             complete = point;
             LOG.atInfo()
                     .addKeyValue("revision", point.revision())
                     .addKeyValue("compact-revision", point.compacted())
-                    .log(over.members().isEmpty() ? "scanned the store without an error" : "all members have the same hash");
+                    .log(
+                            over.members().isEmpty()
+                                    ? "scanned the store without an error"
+                                    : "all members have the same hash");
         }
     }
 

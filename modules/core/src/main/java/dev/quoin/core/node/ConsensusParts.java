@@ -157,13 +157,7 @@ final class ConsensusParts {
         moves = new LeadershipTransfers(consensus, peers, ownId);
         AlarmRaiser alarms = new AlarmRaiser(storage.store, proposer);
         quota = new Quota(
-                storage.store,
-                consensus,
-                trimmer,
-                alarms,
-                ownId,
-                options.store(),
-                storage.peerVersions::hasEtcd);
+                storage.store, consensus, trimmer, alarms, ownId, options.store(), storage.peerVersions::hasEtcd);
         maintenance = new PeriodicMaintenance(
                 context,
                 proposer,

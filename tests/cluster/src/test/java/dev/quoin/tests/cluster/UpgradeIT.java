@@ -97,7 +97,9 @@ class UpgradeIT {
     @MethodSource("lastWithoutCompressedLog")
     void logIsCompressedOnlyAfterAllMembersAreUpgraded(Path previous) {
         ServerProgram old = ServerProgram.quoin(previous);
-        try (Members members = Members.initialMembers(directory, List.of(ServerProgram.underTest(), ServerProgram.underTest(), old)).start()) {
+        try (Members members = Members.initialMembers(
+                        directory, List.of(ServerProgram.underTest(), ServerProgram.underTest(), old))
+                .start()) {
             Member first = members.get(0);
             Member last = members.get(2);
             putText(first);
