@@ -59,6 +59,13 @@ final class Cluster implements Callable<Integer> {
                     + "below 100 ms")
     boolean capacity;
 
+    @Option(
+            names = "--start",
+            split = ",",
+            paramLabel = "LABEL=NODES",
+            description = "the size at which one server's capacity search starts (default: --nodes)")
+    Map<String, Integer> starts = new TreeMap<>();
+
     @Option(names = "--members", description = "1 or 3 (default: 1)")
     int members = 1;
 
@@ -137,6 +144,9 @@ final class Cluster implements Callable<Integer> {
         CommandLine command = Objects.requireNonNull(spec).commandLine();
         Settings settings = settings();
         List<ServerSpec> specs = new ServerSpecs(ServerOptions.launcher(quoin), serverFlags, List.of()).read(compare);
+        for (String label : starts.keySet()) {
+            require(specs.stream().anyMatch(server -> server.label().equals(label)), "--start names no server: " + label);
+        }
         List<ServerInfo> servers = new ArrayList<>();
         for (ServerSpec server : specs) {
             servers.add(new ServerInfo(server.label(), ServerVersion.of(server), server.flags()));
@@ -160,6 +170,8 @@ final class Cluster implements Callable<Integer> {
 
     private Settings settings() {
         requireRange("--nodes", nodes, capacity ? CapacitySearch.MIN_NODES : 0, CapacitySearch.MAX_NODES);
+        require(capacity || starts.isEmpty(), "--start needs --capacity");
+        starts.values().forEach(size -> requireRange("--start", size, CapacitySearch.MIN_NODES, CapacitySearch.MAX_NODES));
         requireRange("--pods", pods == null ? 0 : pods, 0, MAX_PODS);
         requireRange("--history-gigabytes", historyGigabytes == null ? 0 : historyGigabytes, 0, MAX_GIGABYTES);
         requireRange("--page-size", pageSize, 1, MAX_PODS);
@@ -208,8 +220,9 @@ final class Cluster implements Callable<Integer> {
                 previous = run.nodes();
             }
         }
+        int first = starts.getOrDefault(server.label(), nodes);
         Map<String, Long> unfinished = new TreeMap<>();
-        int largest = CapacitySearch.largest(previous > 0 ? previous : nodes, previous > 0, size -> {
+        int largest = CapacitySearch.largest(previous > 0 ? previous : first, previous > 0, size -> {
             Run run = trial(settings, server, round, size);
             report.probes().add(run);
             run.errors().keySet().stream()
