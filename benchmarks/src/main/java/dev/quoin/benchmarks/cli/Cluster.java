@@ -145,7 +145,9 @@ final class Cluster implements Callable<Integer> {
         Settings settings = settings();
         List<ServerSpec> specs = new ServerSpecs(ServerOptions.launcher(quoin), serverFlags, List.of()).read(compare);
         for (String label : starts.keySet()) {
-            require(specs.stream().anyMatch(server -> server.label().equals(label)), "--start names no server: " + label);
+            require(
+                    specs.stream().anyMatch(server -> server.label().equals(label)),
+                    "--start names no server: " + label);
         }
         List<ServerInfo> servers = new ArrayList<>();
         for (ServerSpec server : specs) {
@@ -171,7 +173,8 @@ final class Cluster implements Callable<Integer> {
     private Settings settings() {
         requireRange("--nodes", nodes, capacity ? CapacitySearch.MIN_NODES : 0, CapacitySearch.MAX_NODES);
         require(capacity || starts.isEmpty(), "--start needs --capacity");
-        starts.values().forEach(size -> requireRange("--start", size, CapacitySearch.MIN_NODES, CapacitySearch.MAX_NODES));
+        starts.values()
+                .forEach(size -> requireRange("--start", size, CapacitySearch.MIN_NODES, CapacitySearch.MAX_NODES));
         requireRange("--pods", pods == null ? 0 : pods, 0, MAX_PODS);
         requireRange("--history-gigabytes", historyGigabytes == null ? 0 : historyGigabytes, 0, MAX_GIGABYTES);
         requireRange("--page-size", pageSize, 1, MAX_PODS);
