@@ -43,8 +43,12 @@ class MemberRolesTest {
         middle.options = options(50, false);
         cluster.start().runUntil("the highest priority leads", high::leads);
 
+        long killedTerm = high.status().term();
         high.kill();
-        cluster.runUntil("the middle priority leads", middle::leads);
+        // The previous leader may not have heard of the killed leader's term yet.
+        cluster.runUntil(
+                "the middle priority leads",
+                () -> middle.leads() && middle.status().term() > killedTerm);
         long term = middle.status().term();
         cluster.run(Duration.ofSeconds(20));
         assertThat(middle.status().term()).isEqualTo(term);
