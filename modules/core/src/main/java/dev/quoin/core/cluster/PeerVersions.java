@@ -5,8 +5,8 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * What the other members last reported about their programs. A member that is down keeps its last report. Updated by
- * one agent; read by any thread.
+ * Holds the versions that the other members last reported. A member that is down keeps its last report. Updated by one
+ * agent; read by any thread.
  */
 public final class PeerVersions {
     private Map<Long, MemberVersion> reports = Map.of();
