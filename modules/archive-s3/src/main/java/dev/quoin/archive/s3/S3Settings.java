@@ -41,10 +41,10 @@ import software.amazon.awssdk.services.sts.auth.StsWebIdentityTokenFileCredentia
 /** The validated settings, from which a client is built. */
 final class S3Settings {
     /**
-     * The JDK keeps 5 idle connections, and some servers close a connection without notice after a failed conditional
-     * write. A request may therefore fail on each of them before it gets a new one.
+     * Some servers close a connection without notice after a failed conditional write. A request may then fail on each
+     * of the JDK's 5 idle connections, and on one more for each concurrent write that is rejected.
      */
-    private static final int ATTEMPTS = 8;
+    private static final int ATTEMPTS = 16;
 
     /** The smallest part that S3 accepts. */
     private static final int PART_BYTES = 5 << 20;

@@ -123,6 +123,26 @@ class S3ArchiveTest extends ArchiveConformance {
     }
 
     @Test
+    void retriesOnEveryConnectionThatConcurrentWritersLeaveClosed() throws IOException {
+        // The JDK's 5 idle connections, and one from each of 7 other writers.
+        AtomicInteger closed = new AtomicInteger(5 + 7);
+        HttpServer closing = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+        closing.createContext("/", exchange -> {
+            exchange.getRequestBody().readAllBytes();
+            if (closed.getAndDecrement() <= 0) {
+                exchange.sendResponseHeaders(412, -1);
+            }
+            exchange.close();
+        });
+        closing.start();
+        try (Archive archive = open("http://127.0.0.1:" + closing.getAddress().getPort(), "timeout", "30s")) {
+            assertThat(archive.create("taken", new byte[1])).isFalse();
+        } finally {
+            closing.stop(0);
+        }
+    }
+
+    @Test
     void doesNotPrintAWrongSecret() {
         try (Archive archive = open(server.endpoint(), "secret-access-key", "wrong-secret")) {
             assertThatThrownBy(() -> archive.list(""))
