@@ -53,6 +53,11 @@
       <artifactId>quoin-testkit</artifactId>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <groupId>dev.quoin</groupId>
+      <artifactId>quoin-tests-harness</artifactId>
+      <scope>test</scope>
+    </dependency>
     <!-- Used only by the test client. The server needs no gRPC library. -->
     <dependency>
       <groupId>io.grpc</groupId>

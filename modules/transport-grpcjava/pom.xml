@@ -29,5 +29,10 @@
       <artifactId>quoin-testkit</artifactId>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <groupId>dev.quoin</groupId>
+      <artifactId>quoin-tests-harness</artifactId>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 </project>

@@ -3,6 +3,7 @@ package dev.quoin.transport.grpc;
 import dev.quoin.api.transport.ClientTransportProvider;
 import dev.quoin.testkit.transport.ClientTransportConformance;
 import dev.quoin.testkit.transport.TransportClient;
+import dev.quoin.tests.harness.GrpcTestClient;
 
 /** Runs the conformance tests against the gRPC client transport. */
 final class GrpcClientTransportTest extends ClientTransportConformance {

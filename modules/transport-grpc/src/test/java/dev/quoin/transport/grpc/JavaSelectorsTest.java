@@ -10,6 +10,7 @@ import dev.quoin.net.client.Port;
 import dev.quoin.net.client.SharedTransport;
 import dev.quoin.testkit.transport.ClientTransportConformance;
 import dev.quoin.testkit.transport.TransportClient;
+import dev.quoin.tests.harness.GrpcTestClient;
 import java.util.List;
 import java.util.Map;
 

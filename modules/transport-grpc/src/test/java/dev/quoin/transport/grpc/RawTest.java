@@ -11,6 +11,7 @@ import dev.quoin.net.client.Port;
 import dev.quoin.net.client.SharedTransport;
 import dev.quoin.testkit.transport.TestApi;
 import dev.quoin.testkit.transport.TransportHarness;
+import dev.quoin.tests.harness.GrpcTestClient;
 import java.net.InetSocketAddress;
 import java.util.HashMap;
 import java.util.List;

@@ -22,6 +22,7 @@ import dev.quoin.testkit.auth.IssuedCertificate;
 import dev.quoin.testkit.transport.TestApi;
 import dev.quoin.testkit.transport.TransportClient;
 import dev.quoin.testkit.transport.TransportHarness;
+import dev.quoin.tests.harness.GrpcTestClient;
 import io.grpc.netty.GrpcSslContexts;
 import io.grpc.netty.NettyChannelBuilder;
 import io.netty.handler.ssl.SslContextBuilder;

@@ -3,6 +3,7 @@ package dev.quoin.transport.grpcjava;
 import dev.quoin.api.transport.ClientTransportProvider;
 import dev.quoin.testkit.transport.ClientTransportConformance;
 import dev.quoin.testkit.transport.TransportClient;
+import dev.quoin.tests.harness.GrpcTestClient;
 
 /** Runs the conformance tests against the grpc-java transport. */
 final class GrpcJavaTransportTest extends ClientTransportConformance {

@@ -11,6 +11,7 @@ import dev.quoin.testkit.transport.TestApi;
 import dev.quoin.testkit.transport.TransportClient;
 import dev.quoin.testkit.transport.TransportClient.ClientCall;
 import dev.quoin.testkit.transport.TransportHarness;
+import dev.quoin.tests.harness.GrpcTestClient;
 import java.net.InetSocketAddress;
 import java.net.URI;
 import java.nio.ByteBuffer;

@@ -18,6 +18,7 @@ import dev.quoin.testkit.transport.Outcome;
 import dev.quoin.testkit.transport.TestApi;
 import dev.quoin.testkit.transport.TransportClient;
 import dev.quoin.testkit.transport.TransportHarness;
+import dev.quoin.tests.harness.GrpcTestClient;
 import io.grpc.netty.GrpcSslContexts;
 import io.grpc.netty.NettyChannelBuilder;
 import java.net.InetAddress;

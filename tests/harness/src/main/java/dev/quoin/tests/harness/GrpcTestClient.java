@@ -1,4 +1,4 @@
-package dev.quoin.transport.grpcjava;
+package dev.quoin.tests.harness;
 
 import dev.quoin.api.transport.MethodKind;
 import dev.quoin.api.transport.StatusCode;
@@ -23,26 +23,29 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import org.jspecify.annotations.Nullable;
 
 /** A test client based on grpc-java. */
-final class GrpcTestClient implements TransportClient {
+public final class GrpcTestClient implements TransportClient {
     private static final int TIMEOUT_SECONDS = 60;
 
     private final ManagedChannel channel;
 
-    GrpcTestClient(InetSocketAddress address) {
+    /** Connects without TLS. */
+    public GrpcTestClient(InetSocketAddress address) {
         this(NettyChannelBuilder.forAddress(address)
                 .usePlaintext()
                 .maxInboundMessageSize(128 << 20)
                 .build());
     }
 
-    GrpcTestClient(ManagedChannel channel) {
+    /** Uses the channel, and shuts it down when closed. */
+    public GrpcTestClient(ManagedChannel channel) {
         this.channel = channel;
     }
 
     @Override
-    public ClientCall call(String method, MethodKind kind, Map<String, String> headers, Duration deadline) {
+    public ClientCall call(String method, MethodKind kind, Map<String, String> headers, @Nullable Duration deadline) {
         CallOptions options = CallOptions.DEFAULT;
         if (deadline != null) {
             options = options.withDeadlineAfter(deadline.toNanos(), TimeUnit.NANOSECONDS);
@@ -50,7 +53,8 @@ final class GrpcTestClient implements TransportClient {
         return new Running(channel.newCall(descriptor(method, kind), options), headers);
     }
 
-    static MethodDescriptor<byte[], byte[]> descriptor(String path, MethodKind kind) {
+    /** Describes a method whose messages are raw bytes. */
+    public static MethodDescriptor<byte[], byte[]> descriptor(String path, MethodKind kind) {
         MethodDescriptor.MethodType type = switch (kind) {
             case UNARY -> MethodDescriptor.MethodType.UNARY;
             case SERVER_STREAM -> MethodDescriptor.MethodType.SERVER_STREAMING;
@@ -123,11 +127,11 @@ final class GrpcTestClient implements TransportClient {
 
         @Override
         public void cancel() {
-            call.cancel("as the test wants", null);
+            call.cancel("canceled by the test", null);
         }
 
         @Override
-        public byte[] read() throws InterruptedException {
+        public byte @Nullable [] read() throws InterruptedException {
             call.request(1);
             byte[] message = messages.poll(TIMEOUT_SECONDS, TimeUnit.SECONDS);
             if (message == null) {
