@@ -27,7 +27,7 @@ public record ObservabilityOptions(boolean extensive, boolean debugging, Meterin
                         "0",
                         "Number of the busiest key prefixes to show in the metrics.",
                         ConfigRange.between("0", "100"))
-                .key("enable-pprof", ConfigType.FLAG, "false", "Serve thread dumps and profiles under /debug/pprof/.")
+                .key("enable-pprof", ConfigType.FLAG, "false", "Serve thread dumps and profiles under /debug/.")
                 .key("warning-apply-duration", ConfigType.DURATION, "100ms", "Log requests that take longer to apply.")
                 .key(
                         "warning-unary-request-duration",

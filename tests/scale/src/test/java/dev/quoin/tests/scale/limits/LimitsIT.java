@@ -15,7 +15,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Fills one member, calls every RPC, and goes beyond each limit. Writes the wall time, the member's CPU time and its
- * peak memory for each step to {@code results.md} in the run's directory. {@code docs/limits.md} has the results.
+ * peak memory for each step to {@code results.md} in the run's directory. {@code docs/internals/scale.md} has the
+ * results.
  *
  * <ul>
  *   <li>{@code -Dquoin.limits.keys} sets the number of keys, from which {@link Scale} derives all other sizes.
