@@ -45,7 +45,8 @@ import picocli.CommandLine.Spec;
         },
         footer = {
             "Suites, run as bench SUITE; the scripts in benchmarks/suites describe their arguments:",
-            "  table          Compares the backends with etcd under many workloads.",
+            "  table          Compares the backends with etcd under ten workloads.",
+            "  costs          Measures the CPU cost of TLS, encryption and other options.",
             "  control-plane  Compares stores under a real Kubernetes control plane.",
             "  mixed          Compares clusters of etcd and Quoin members.",
             "  shared-log     Compares Raft with a log in PostgreSQL.",

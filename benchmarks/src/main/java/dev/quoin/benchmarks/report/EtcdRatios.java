@@ -24,8 +24,8 @@ record EtcdRatios(Collection<String> etcds, Collection<String> quoins) {
             }
         });
         return RatioPlot.of(
-                "Quoin as a multiple of the better etcd; less is better",
-                List.of("CPU a request", "p99 of the latency"),
+                "Ratio to etcd (lower is better)",
+                List.of("CPU per request", "p99 latency"),
                 List.copyOf(quoins),
                 rows);
     }
