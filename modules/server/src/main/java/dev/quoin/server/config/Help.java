@@ -18,7 +18,7 @@ public final class Help {
               quoin utl --help           list all tools for a member's data
               quoin --version            print the versions
               quoin --help               print the flags that most members need
-              quoin --help all           print every flag
+              quoin --help all           print the full list of flags
 
             A flag is written --x=y, --x y or -x=y. The variables QUOIN_SOME_FLAG and ETCD_SOME_FLAG set --some-flag too, and so
             does the key some-flag in the YAML file of --config-file. With that file, flags and variables are ignored.

@@ -40,11 +40,12 @@ final class PluginDetails {
                                 .orElse(""));
         line(text, "module", plugin.module());
         line(text, "file", PluginList.where(plugin, home).toString());
-        Collection<ConfigKey> keys = plugin.provider().configSpec().keys().stream()
-                .filter(Help::isListed)
-                .toList();
+        Collection<ConfigKey> keys = plugin.provider().configSpec().keys();
         text.append(keys.isEmpty() ? "It has no flags.\n" : "Flags:\n");
-        keys.forEach(key -> text.append(Help.entry(key.flag(plugin.name()), key)));
+        for (ConfigKey key : keys) {
+            // An unlisted key takes the value of the node's flag with the same name.
+            text.append(Help.entry(Help.isListed(key) ? key.flag(plugin.name()) : key.name(), key));
+        }
         return text.toString();
     }
 

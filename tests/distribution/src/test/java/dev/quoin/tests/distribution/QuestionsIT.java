@@ -45,8 +45,9 @@ class QuestionsIT {
     @Test
     void duplicateFlagIsHiddenButAccepted() throws Exception {
         assertThat(Outcome.of(tree.command("plugins", "raft")).output())
-                .contains("--raft-log-bytes")
+                .contains("--raft-log-bytes", "--max-wals")
                 .doesNotContain("--raft-max-wals");
+        assertThat(Outcome.of(tree.command("plugins", "otel")).output()).contains("--distributed-tracing-address");
         assertThat(Outcome.of(tree.command("config", "--changed", "--raft-max-wals=7"))
                         .output())
                 .containsPattern("raft-max-wals +7");
