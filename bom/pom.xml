@@ -189,6 +189,11 @@
       </dependency>
       <dependency>
         <groupId>dev.quoin</groupId>
+        <artifactId>quoin-training</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.quoin</groupId>
         <artifactId>quoin-ctl</artifactId>
         <version>${project.version}</version>
       </dependency>
