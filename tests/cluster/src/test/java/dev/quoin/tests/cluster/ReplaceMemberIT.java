@@ -53,7 +53,7 @@ class ReplaceMemberIT {
 
     private static Member replace(Members members, Member failed, String id) {
         assertThat(etcdctl(members).run("member", "remove", id).expectSuccess().text())
-                .contains("Member " + id + " removed from cluster");
+                .contains("Member %16s removed from cluster".formatted(id));
         members.left(failed);
         Member replacement = members.make();
         String url = replacement.gate().url();
