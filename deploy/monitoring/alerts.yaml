@@ -55,12 +55,12 @@ groups:
         expr: etcd_debugging_server_alarms{job="quoin",alarm_type="CORRUPT"} == 1
         labels: { severity: critical }
         annotations:
-          summary: "The data of {{ $labels.instance }} differs from that of the other members. The cluster rejects changes to keys and leases."
+          summary: "{{ $labels.instance }} reports a CORRUPT alarm for member {{ $labels.server_id }}: the data of the members differs. The cluster rejects changes to keys and leases."
       - alert: QuoinNoSpace
         expr: etcd_debugging_server_alarms{job="quoin",alarm_type="NOSPACE"} == 1
         labels: { severity: critical }
         annotations:
-          summary: "{{ $labels.instance }} has reached its storage quota or filled its disk. The cluster rejects writes until space is freed."
+          summary: "{{ $labels.instance }} reports a NOSPACE alarm for member {{ $labels.server_id }}: a quota or a disk is full. The cluster rejects writes until space is freed."
       - alert: QuoinMemberStalled
         expr: quoin_member_stalled{job="quoin", cause!="snapshot"} == 1
         for: 1m

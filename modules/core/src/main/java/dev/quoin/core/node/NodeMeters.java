@@ -2,6 +2,7 @@ package dev.quoin.core.node;
 
 import dev.quoin.api.consensus.ConsensusNode;
 import dev.quoin.api.consensus.ConsensusStatus;
+import dev.quoin.api.consensus.Membership;
 import dev.quoin.api.host.Label;
 import dev.quoin.api.host.Meters;
 import dev.quoin.core.cluster.Alarms;
@@ -15,6 +16,7 @@ import dev.quoin.core.store.StoreView;
 import dev.quoin.core.watch.WatchHub;
 import dev.quoin.protocol.rpc.AlarmType;
 import java.util.List;
+import java.util.function.LongPredicate;
 import java.util.function.ToDoubleFunction;
 
 /** Exports the components' existing counters under etcd's metric names. Values are read at scrape time. */
@@ -31,7 +33,7 @@ final class NodeMeters {
         NodeMeters shown = new NodeMeters(meters);
         shown.consensus(log);
         shown.member(config);
-        shown.alarms(storage.store, config.member().id());
+        shown.alarms(storage.store, log.consensus, config.member().id());
         shown.keys(storage.counts);
         shown.store(storage.store);
         shown.watches(storage.watches);
@@ -114,23 +116,33 @@ final class NodeMeters {
                 version);
     }
 
-    private void alarms(Store store, long ownId) {
+    /**
+     * Each member reports its own alarms. An alarm for member 0 or for a removed member stops writes too, so every
+     * member reports those under the ID 0.
+     */
+    private void alarms(Store store, ConsensusNode consensus, long ownId) {
         for (AlarmType type : List.of(AlarmType.NOSPACE, AlarmType.CORRUPT)) {
-            meters.gauge(
-                    "etcd_debugging_server_alarms",
-                    "Alarms for every member in cluster. 1 for 'server_id' label with current ID. 2 for 'alarm_type'"
-                            + " label with type of this alarm",
-                    () -> isRaised(store, type, ownId),
-                    new Label("alarm_type", type.name()),
-                    new Label("server_id", Long.toHexString(ownId)));
+            alarm(store, type, ownId, id -> id == ownId);
+            alarm(store, type, 0, id -> {
+                Membership members = consensus.status().membership();
+                return !members.voters().contains(id) && !members.learners().contains(id);
+            });
         }
     }
 
-    private static double isRaised(Store store, AlarmType type, long memberId) {
+    private void alarm(Store store, AlarmType type, long shownId, LongPredicate isReported) {
+        meters.gauge(
+                "etcd_debugging_server_alarms",
+                "Alarms for every member in cluster. 1 for 'server_id' label with current ID. 2 for 'alarm_type'"
+                        + " label with type of this alarm",
+                () -> isRaised(store, type, isReported) ? 1 : 0,
+                new Label("alarm_type", type.name()),
+                new Label("server_id", Long.toHexString(shownId)));
+    }
+
+    private static boolean isRaised(Store store, AlarmType type, LongPredicate isReported) {
         try (StoreView view = store.openView()) {
-            return Alarms.list(view.backend(), type).stream().anyMatch(alarm -> alarm.getMemberID() == memberId)
-                    ? 1
-                    : 0;
+            return Alarms.list(view.backend(), type).stream().anyMatch(alarm -> isReported.test(alarm.getMemberID()));
         }
     }
 

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.protobuf.ByteString;
 import dev.quoin.core.fixture.RecordedCall;
 import dev.quoin.protocol.method.EtcdMethods;
+import dev.quoin.protocol.rpc.AlarmRequest;
+import dev.quoin.protocol.rpc.AlarmType;
 import dev.quoin.protocol.rpc.CompactionRequest;
 import dev.quoin.protocol.rpc.DeleteRangeRequest;
 import dev.quoin.protocol.rpc.LeaseGrantRequest;
@@ -16,6 +18,8 @@ import dev.quoin.protocol.rpc.WatchCreateRequest;
 import dev.quoin.protocol.rpc.WatchRequest;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests that the metrics reflect client activity. */
 class NodeMetersTest {
@@ -89,6 +93,25 @@ class NodeMetersTest {
             assertThat(value(fixture, "etcd_debugging_server_lease_expired_total"))
                     .isEqualTo(1);
             assertThat(value(fixture, "etcd_debugging_lease_revoked_total")).isEqualTo(1);
+        }
+    }
+
+    /** Such an alarm stops writes too, but no member would report it as its own. */
+    @ParameterizedTest
+    @ValueSource(longs = {0, 99})
+    void reportsAlarmOfNoCurrentMemberWithIdZero(long memberId) {
+        try (NodeFixture fixture = new NodeFixture()) {
+            String series = "etcd_debugging_server_alarms{alarm_type=\"CORRUPT\",server_id=\"%s\"}";
+            assertThat(value(fixture, series.formatted("0"))).isZero();
+            fixture.callSuccessfully(
+                    EtcdMethods.MAINTENANCE_ALARM,
+                    AlarmRequest.newBuilder()
+                            .setAction(AlarmRequest.AlarmAction.ACTIVATE)
+                            .setAlarm(AlarmType.CORRUPT)
+                            .setMemberID(memberId)
+                            .build());
+            assertThat(value(fixture, series.formatted("0"))).isEqualTo(1);
+            assertThat(value(fixture, series.formatted("8e9e05c52164694d"))).isZero();
         }
     }
 

@@ -98,14 +98,14 @@ tests:
         exp_alerts:
           - exp_labels: { job: quoin, instance: m1, alarm_type: NOSPACE, server_id: "1", severity: critical }
             exp_annotations:
-              summary: "m1 has reached its storage quota or filled its disk. The cluster rejects writes until space is freed."
+              summary: "m1 reports a NOSPACE alarm for member 1: a quota or a disk is full. The cluster rejects writes until space is freed."
       - { eval_time: 8m, alertname: QuoinNoSpace }
       - eval_time: 8m
         alertname: QuoinCorrupt
         exp_alerts:
           - exp_labels: { job: quoin, instance: m1, alarm_type: CORRUPT, server_id: "1", severity: critical }
             exp_annotations:
-              summary: "The data of m1 differs from that of the other members. The cluster rejects changes to keys and leases."
+              summary: "m1 reports a CORRUPT alarm for member 1: the data of the members differs. The cluster rejects changes to keys and leases."
   # The heap of m1 exceeds its budget between two scrapes. The heap of m2 stays above its budget.
   - interval: 1m
     input_series:
