@@ -48,7 +48,7 @@ name: default
 #log:
 #transport: [grpc, http]
 #peer-transport: grpc
-# Default: those whose flags are given, else none.
+# Default: tls if a TLS flag is given, else none.
 #auth:
 
 # Additional plugin directory, for a read-only distribution.

@@ -292,8 +292,7 @@ public final class NodeKeys {
                         "auth",
                         ConfigType.LIST,
                         null,
-                        "Authentication plugins, tried in this order. Default: those whose flags are given, else"
-                                + " none.");
+                        "Authentication plugins, tried in this order. Default: tls if a TLS flag is given, else none.");
     }
 
     private static void logging(ConfigSpec.Builder spec) {
