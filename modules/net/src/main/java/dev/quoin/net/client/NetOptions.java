@@ -109,7 +109,7 @@ public record NetOptions(int eventLoops, boolean nativeIo, boolean nativeTls, Li
                         MAX_CONNECTIONS,
                         ConfigType.INTEGER,
                         "20000",
-                        "Maximum client connections per port. Further ones are closed.",
+                        "Maximum connections to all client URLs. Further ones are closed.",
                         ConfigRange.between("1", MAX_VALUE))
                 .key(
                         MAX_PENDING,
