@@ -11,6 +11,7 @@ module dev.quoin.core {
     requires org.slf4j;
     requires spring.security.crypto;
 
+    exports dev.quoin.core.admission;
     exports dev.quoin.core.backup;
     exports dev.quoin.core.backup.restore;
     exports dev.quoin.core.backup.upload;

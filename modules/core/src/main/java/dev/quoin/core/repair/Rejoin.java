@@ -7,12 +7,13 @@ import dev.quoin.api.peer.Completion;
 import dev.quoin.api.peer.MemberIdentity;
 import dev.quoin.api.peer.PeerTransport;
 import dev.quoin.api.transport.TransportException;
+import dev.quoin.core.admission.RepairResponse;
+import dev.quoin.core.admission.RepairResponse.Kind;
 import dev.quoin.core.cluster.KnownCluster;
 import dev.quoin.core.cluster.KnownMember;
 import dev.quoin.core.peer.MembersRpc;
 import dev.quoin.core.peer.PeerDirectory;
 import dev.quoin.core.repair.Applicant.State;
-import dev.quoin.core.repair.RepairResponse.Kind;
 import java.net.URI;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -197,7 +198,7 @@ public final class Rejoin implements AutoCloseable {
             reportDuplicate(verdict.reason());
         } else if (verdict.kind() == Kind.JOIN) {
             join(cluster, verdict.memberId(), lists);
-        } else if (verdict.kind() == Kind.WAIT) {
+        } else if (verdict.kind() == Kind.WAIT || verdict.kind() == Kind.CONNECTED) {
             heardLeaderAt = host.clock().nanoTime();
             retry(verdict.reason());
         } else if (verdict.kind() == Kind.NOT_A_MEMBER && applicant.former() != null) {
@@ -280,7 +281,7 @@ public final class Rejoin implements AutoCloseable {
 
     private boolean isDuplicate(RepairResponse verdict) {
         long now = host.clock().nanoTime();
-        if (!verdict.isStillConnected()) {
+        if (verdict.kind() != Kind.CONNECTED) {
             // A response without a leader's decision says nothing about the other process.
             contested &= verdict.kind() != Kind.WAIT;
             return false;

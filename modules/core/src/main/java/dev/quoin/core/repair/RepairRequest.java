@@ -2,8 +2,14 @@ package dev.quoin.core.repair;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.quoin.api.peer.ClusterException;
+import dev.quoin.api.peer.Completion;
+import dev.quoin.api.peer.PeerTransport;
+import dev.quoin.core.admission.RepairResponse;
+import java.net.URI;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 
 /**
  * The peer RPC with which a process without usable data asks for a member ID.
@@ -22,6 +28,22 @@ record RepairRequest(long newId, long formerId, List<String> peerUrls, String re
     /** Returns true if the URLs are those of the requesting process. */
     boolean isAt(List<String> urls) {
         return Set.copyOf(urls).equals(Set.copyOf(peerUrls));
+    }
+
+    CompletableFuture<RepairResponse> send(PeerTransport transport, URI url) {
+        CompletableFuture<RepairResponse> response = new CompletableFuture<>();
+        transport.call(url, METHOD, encode(), new Completion<>() {
+            @Override
+            public void done(byte[] bytes) {
+                response.complete(RepairResponse.decode(bytes));
+            }
+
+            @Override
+            public void failed(ClusterException cause) {
+                response.completeExceptionally(cause);
+            }
+        });
+        return response;
     }
 
     byte[] encode() {

@@ -1,5 +1,5 @@
 /**
- * Replaces a member that has lost its data. {@link dev.quoin.core.repair.Rejoin} runs on that member, and
+ * Replaces a member that has lost its data. {@link dev.quoin.core.repair.Enrollment} runs on that member, and
  * {@link dev.quoin.core.repair.RepairCoordinator} on the leader. See docs/internals/repair.md for the invariants.
  */
 @NullMarked

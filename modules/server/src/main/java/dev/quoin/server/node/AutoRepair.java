@@ -1,27 +1,15 @@
 package dev.quoin.server.node;
 
 import dev.quoin.api.config.ConfigException;
-import dev.quoin.api.consensus.Bootstrap;
-import dev.quoin.api.host.Host;
 import dev.quoin.api.peer.MemberIdentity;
-import dev.quoin.api.peer.PeerTransport;
-import dev.quoin.core.cluster.InitialMembers;
-import dev.quoin.core.repair.Admission;
-import dev.quoin.core.repair.Applicant;
-import dev.quoin.core.repair.Applicant.State;
-import dev.quoin.core.repair.Rejoin;
-import dev.quoin.server.config.InitialCluster;
+import dev.quoin.core.admission.Applicant.State;
 import dev.quoin.server.config.NodeOptions;
 import dev.quoin.server.data.Damage;
 import dev.quoin.server.data.DamagedFiles;
 import dev.quoin.server.data.DataDirectory;
 import dev.quoin.server.data.MemberFile;
 import java.io.IOException;
-import java.net.URI;
-import java.util.List;
-import java.util.Map;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -36,8 +24,8 @@ final class AutoRepair {
     private static final Logger LOG = LoggerFactory.getLogger(AutoRepair.class);
 
     private final NodeOptions options;
-    private final CompletableFuture<?> stopSignal;
-    private final DamagedFiles files;
+    final CompletableFuture<?> stopSignal;
+    final DamagedFiles files;
 
     /** The reason why the next start must not use the data, or null. */
     private @Nullable String unusable;
@@ -98,20 +86,14 @@ final class AutoRepair {
     /**
      * Prepares the data directory for a start. Blocks while unusable data waits for its repair.
      *
-     * @param transports supplies a transport without an identity; this class closes it
      * @return the bootstrap to use if the directory is empty
      * @throws NotStarted if the process must exit
      */
-    Supplier<BootstrapPlan> prepare(Host host, InitialMembers founders, Supplier<PeerTransport> transports) {
+    Supplier<BootstrapPlan> prepare(MemberBootstrap bootstrap) {
         files.requireVolumes();
         String reason = unusable != null || options.joining().forceNew() ? unusable : files.markedReason();
         if (reason == null) {
-            boolean isNew = !options.joining().existing() && files.keptCount() == 0;
-            return () -> awaitPlan(
-                    host,
-                    founders,
-                    transports,
-                    applicant(isNew ? State.NEW : State.LOST, null, "the data directory is empty"));
+            return bootstrap::plan;
         }
         unusable = reason;
         try (DataDirectory directory = DataDirectory.open(files.dataDir())) {
@@ -122,8 +104,7 @@ final class AutoRepair {
                         .log("this member's data is damaged; asking the cluster for a repair. To use the data as it"
                                 + " is, restart without --auto-repair");
             }
-            BootstrapPlan plan = awaitPlan(
-                    host, founders, transports, applicant(removed ? State.REMOVED : State.LOST, former, reason));
+            BootstrapPlan plan = bootstrap.plan(removed ? State.REMOVED : State.EXISTING, former, reason);
             LOG.atWarn()
                     .addKeyValue("path", files.moveAside(reason))
                     .addKeyValue("reason", reason)
@@ -148,67 +129,6 @@ final class AutoRepair {
                 throw e;
             }
             return null;
-        }
-    }
-
-    private Applicant applicant(State state, @Nullable MemberIdentity former, String reason) {
-        InitialCluster cluster = options.joining().cluster();
-        List<List<URI>> others = cluster.members().entrySet().stream()
-                .filter(member -> !member.getKey().equals(options.identity().name()))
-                .map(Map.Entry::getValue)
-                .toList();
-        if (others.isEmpty() && state == State.REMOVED) {
-            throw new NotStarted();
-        }
-        if (others.isEmpty()) {
-            throw new ConfigException(reason + ", and --initial-cluster=" + cluster + " names no other member to repair"
-                    + " it from: list the other members, or found a one-member cluster without --auto-repair");
-        }
-        if (state == State.NEW) {
-            options.checkBootstrap();
-        }
-        List<String> own =
-                options.urls().advertisePeer().stream().map(URI::toString).toList();
-        return new Applicant(own, others, state, former, reason, files::lackOfSpace);
-    }
-
-    private BootstrapPlan awaitPlan(
-            Host host, InitialMembers founders, Supplier<PeerTransport> transports, Applicant applicant) {
-        try (PeerTransport transport = transports.get()) {
-            return switch (await(host, transport, applicant)) {
-                case Admission.Found _ ->
-                    BootstrapPlan.founder(founders.identity(options.identity().name()), founders);
-                case Admission.Join join -> {
-                    MemberBootstrap.requireCompatible(new ClusterLookup(
-                            transport,
-                            options.joining()
-                                    .cluster()
-                                    .urlsOfOthers(options.identity().name())));
-                    LOG.atInfo()
-                            .addKeyValue(
-                                    "local-member-id",
-                                    Long.toHexString(join.identity().memberId()))
-                            .addKeyValue("reason", applicant.reason())
-                            .log("joining the cluster with an empty data directory");
-                    yield !options.joining().existing() && !join.restored() && founders.include(join.identity())
-                            ? BootstrapPlan.founder(join.identity(), founders)
-                            : new BootstrapPlan(
-                                    join.identity(), new Bootstrap(List.of()), join.others(), join.awaitsMark());
-                }
-                case Admission.Removed _ -> throw new NotStarted();
-            };
-        }
-    }
-
-    private Admission await(Host host, PeerTransport transport, Applicant applicant) {
-        try (Rejoin rejoin = new Rejoin(host, transport, applicant)) {
-            CompletableFuture.anyOf(rejoin.result(), stopSignal).join();
-            if (stopSignal.isDone()) {
-                throw new NotStarted();
-            }
-            return rejoin.result().join();
-        } catch (CompletionException e) {
-            throw e.getCause() instanceof RuntimeException cause ? cause : e;
         }
     }
 }

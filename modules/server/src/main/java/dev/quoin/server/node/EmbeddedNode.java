@@ -122,8 +122,7 @@ public final class EmbeddedNode implements AutoCloseable {
     public List<InetSocketAddress> serve(Duration timeout) {
         CompletableFuture<Boolean> ready = new CompletableFuture<>();
         assembly.whenReady(() -> ready.complete(true));
-        assembly.whenDirectoryIdMismatch(
-                () -> ready.completeExceptionally(MemberBootstrap.stranger(assembly.memberId())));
+        assembly.whenDirectoryIdMismatch(ready::completeExceptionally);
         assembly.whenRemoved(() -> ready.completeExceptionally(
                 new ConfigException("the member has been permanently removed from the cluster")));
         try {

@@ -2,158 +2,87 @@ package dev.quoin.server.node;
 
 import dev.quoin.api.config.ConfigException;
 import dev.quoin.api.consensus.Bootstrap;
+import dev.quoin.api.host.Host;
 import dev.quoin.api.peer.MemberIdentity;
 import dev.quoin.api.peer.PeerTransport;
+import dev.quoin.core.admission.Admission;
+import dev.quoin.core.admission.Applicant;
+import dev.quoin.core.admission.Applicant.State;
+import dev.quoin.core.admission.Evidence;
+import dev.quoin.core.admission.Verdict;
 import dev.quoin.core.cluster.InitialMembers;
-import dev.quoin.core.cluster.KnownCluster;
-import dev.quoin.core.cluster.KnownMember;
+import dev.quoin.core.repair.Enrollment;
 import dev.quoin.server.config.NodeOptions;
-import java.util.HashSet;
+import java.net.URI;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Function;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
-/** Bootstraps a member without data by founding or joining a cluster. The rules and messages are etcd's. */
-final class MemberBootstrap implements Supplier<BootstrapPlan> {
-    private final NodeOptions options;
-    private final InitialMembers founders;
-    private final Supplier<PeerTransport> transport;
+/**
+ * Runs the {@link Enrollment} of a member without usable data, and blocks until it ends.
+ *
+ * @param transports supplies a transport without an identity; this class closes it
+ */
+record MemberBootstrap(
+        NodeOptions options,
+        InitialMembers founders,
+        Host host,
+        Supplier<PeerTransport> transports,
+        @Nullable AutoRepair repair) {
+    private static final Logger LOG = LoggerFactory.getLogger(MemberBootstrap.class);
 
-    /**
-     * Prepares the bootstrap.
-     *
-     * @param transport supplies a transport that is used only for peer RPCs; this class closes it
-     */
-    MemberBootstrap(NodeOptions options, InitialMembers founders, Supplier<PeerTransport> transport) {
-        this.options = options;
-        this.founders = founders;
-        this.transport = transport;
+    /** Returns the plan for an empty data directory. */
+    BootstrapPlan plan() {
+        boolean existing = options.joining().existing() || (repair != null && repair.files.keptCount() > 0);
+        return plan(existing ? State.EXISTING : State.NEW, null, "the data directory is empty");
     }
 
-    @Override
-    public BootstrapPlan get() {
-        options.checkBootstrap();
-        return options.joining().existing() ? join() : found();
-    }
-
-    private BootstrapPlan found() {
-        MemberIdentity identity = founders.identity(options.identity().name());
-        KnownCluster there = options.joining().cluster().members().size() > 1 ? lookUp(ClusterLookup::glance) : null;
-        if (there != null) {
-            there.members().stream()
-                    .filter(member -> member.id() == identity.memberId() && member.hasStarted())
-                    .findFirst()
-                    .ifPresent(member -> {
-                        throw stranger(member.id());
-                    });
-            if (there.restored()
-                    || (there.restoredHistory() && there.members().stream().anyMatch(this::isSelf))) {
-                // With a founder's log, a majority of empty members could elect a leader without the restored data.
-                // A restore may derive other IDs than this member's flags do.
-                KnownMember self = self(there.members());
-                if (self.hasStarted()) {
-                    throw stranger(self.id());
-                }
-                MemberIdentity restored = new MemberIdentity(there.id(), self.id());
-                return new BootstrapPlan(restored, new Bootstrap(List.of()), there.members(), there.sendsMarks());
+    BootstrapPlan plan(State state, @Nullable MemberIdentity former, String reason) {
+        if (repair == null || state == State.NEW) {
+            options.checkBootstrap();
+        }
+        String name = options.identity().name();
+        List<String> urls = repair == null
+                ? options.joining().cluster().texts().getOrDefault(name, List.of())
+                : options.urls().advertisePeer().stream().map(URI::toString).toList();
+        Applicant applicant =
+                new Applicant(name, urls, founders, NodeConfigs.API_VERSION, repair != null, state, former, reason);
+        return switch (await(applicant)) {
+            case Verdict.Found found -> BootstrapPlan.founder(found.identity(), founders);
+            case Verdict.Join(MemberIdentity identity, var others, boolean awaitsRestore) -> {
+                LOG.atInfo()
+                        .addKeyValue("local-member-id", Long.toHexString(identity.memberId()))
+                        .addKeyValue("reason", reason)
+                        .log("joining the cluster with an empty data directory");
+                yield new BootstrapPlan(identity, new Bootstrap(List.of()), others, awaitsRestore);
             }
-        }
-        return BootstrapPlan.founder(identity, founders);
+            case Verdict.Refuse(Verdict.Cause cause, String why) ->
+                throw cause == Verdict.Cause.NOT_A_MEMBER ? new AutoRepair.NotStarted() : new ConfigException(why);
+            case Verdict verdict -> throw new IllegalStateException("not a final verdict: " + verdict);
+        };
     }
 
-    private BootstrapPlan join() {
-        KnownCluster there = lookUp(lookup -> {
-            KnownCluster found = lookup.patiently();
-            if (found != null) {
-                requireCompatible(lookup);
+    private Verdict await(Applicant applicant) {
+        if (applicant.others().isEmpty()) {
+            // There is no peer to ask, and opening a transport would delay the start.
+            return Admission.decide(new Evidence.Empty(applicant, Evidence.Past.NONE, Map.of(), Map.of(), null, null));
+        }
+        CompletableFuture<?> stop = repair == null ? new CompletableFuture<>() : repair.stopSignal;
+        try (PeerTransport transport = transports.get();
+                Enrollment enrollment = new Enrollment(
+                        host, transport, applicant, () -> repair == null ? null : repair.files.lackOfSpace())) {
+            CompletableFuture.anyOf(enrollment.result(), stop).join();
+            if (stop.isDone()) {
+                throw new AutoRepair.NotStarted();
             }
-            return found;
-        });
-        if (there == null) {
-            throw new ConfigException(
-                    "cannot fetch cluster info from peer urls: could not retrieve cluster information from the given"
-                            + " URLs");
-        }
-        List<KnownMember> members = there.members();
-        Map<String, List<String>> listed = options.joining().cluster().texts();
-        if (members.size() != listed.size()) {
-            throw mismatch(members, "member count is unequal");
-        }
-        for (KnownMember member : members) {
-            if (listed.values().stream().noneMatch(urls -> isAt(member, urls))) {
-                throw mismatch(
-                        members,
-                        "PeerURLs: no match found for existing member (" + Long.toHexString(member.id()) + ", "
-                                + member.peerUrls() + ")");
-            }
-        }
-        KnownMember self = self(members);
-        if (self.hasStarted()) {
-            throw stranger(self.id());
-        }
-        MemberIdentity identity = new MemberIdentity(there.id(), self.id());
-        return new BootstrapPlan(identity, new Bootstrap(List.of()), members, there.sendsMarks());
-    }
-
-    private KnownMember self(List<KnownMember> members) {
-        return members.stream()
-                .filter(this::isSelf)
-                .findFirst()
-                .orElseThrow(() -> mismatch(members, "no existing member has the URLs " + ownUrls()));
-    }
-
-    private boolean isSelf(KnownMember member) {
-        return isAt(member, ownUrls());
-    }
-
-    private List<String> ownUrls() {
-        return options.joining()
-                .cluster()
-                .texts()
-                .getOrDefault(options.identity().name(), List.of());
-    }
-
-    /**
-     * Checks the versions of the running members.
-     *
-     * @throws ConfigException if this member cannot join them
-     */
-    static void requireCompatible(ClusterLookup lookup) {
-        String misfit = lookup.misfit(NodeConfigs.API_VERSION);
-        if (misfit != null) {
-            throw new ConfigException("incompatible with current running cluster: " + misfit);
-        }
-    }
-
-    /**
-     * Returns the error for a member that has lost its original data directory. Such a member must not continue,
-     * because it has forgotten how it voted and has lost the entries that it acknowledged.
-     */
-    static ConfigException stranger(long member) {
-        return new ConfigException("member " + Long.toHexString(member)
-                + " has already been bootstrapped, with another data directory: remove the member and add it again");
-    }
-
-    private static boolean isAt(KnownMember member, List<String> urls) {
-        return new HashSet<>(member.peerUrls()).equals(new HashSet<>(urls));
-    }
-
-    private static ConfigException mismatch(List<KnownMember> members, String why) {
-        String shown = String.join(
-                ", ",
-                members.stream()
-                        .map(member -> Long.toHexString(member.id()) + "=" + member.peerUrls())
-                        .toList());
-        return new ConfigException("error validating peerURLs {" + shown + "}: " + why);
-    }
-
-    private @Nullable KnownCluster lookUp(Function<ClusterLookup, @Nullable KnownCluster> how) {
-        try (PeerTransport questions = transport.get()) {
-            return how.apply(new ClusterLookup(
-                    questions,
-                    options.joining().cluster().urlsOfOthers(options.identity().name())));
+            return enrollment.result().join();
+        } catch (CompletionException e) {
+            throw e.getCause() instanceof RuntimeException cause ? cause : e;
         }
     }
 }

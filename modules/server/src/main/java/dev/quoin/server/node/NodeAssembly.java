@@ -28,6 +28,7 @@ import dev.quoin.api.transport.ClientTransportContext;
 import dev.quoin.api.transport.ListenUrl;
 import dev.quoin.api.transport.PageHandler;
 import dev.quoin.api.transport.Pages;
+import dev.quoin.core.admission.Admission;
 import dev.quoin.core.audit.AuditHook;
 import dev.quoin.core.backup.ObjectStore;
 import dev.quoin.core.backup.upload.BackupOptions;
@@ -68,6 +69,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -258,13 +260,14 @@ final class NodeAssembly implements AutoCloseable {
     private MemberHome memberHome(@Nullable AutoRepair repair) {
         InitialMembers founders = new InitialMembers(
                 options.joining().cluster().texts(), options.joining().cluster().token());
-        Supplier<PeerTransport> anonymous = () -> peers(new MemberIdentity(0, 0));
+        MemberBootstrap bootstrap =
+                new MemberBootstrap(options, founders, seen, () -> peers(new MemberIdentity(0, 0)), repair);
         if (repair == null) {
-            return MemberHome.open(options, founders, new MemberBootstrap(options, founders, anonymous));
+            return MemberHome.open(options, founders, bootstrap::plan);
         }
-        Supplier<BootstrapPlan> bootstrap = repair.prepare(seen, founders, anonymous);
+        Supplier<BootstrapPlan> plan = repair.prepare(bootstrap);
         host.beforeHalt(repair::beforeHalt);
-        return MemberHome.open(options, founders, bootstrap);
+        return MemberHome.open(options, founders, plan);
     }
 
     private StoreHome store(MemberHome home) {
@@ -401,8 +404,9 @@ final class NodeAssembly implements AutoCloseable {
      * Runs a task once this member learns that its data directory ID differs from the ID that the cluster has on
      * record.
      */
-    void whenDirectoryIdMismatch(Runnable task) {
-        node.onDirectoryIdMismatch(task);
+    void whenDirectoryIdMismatch(Consumer<ConfigException> task) {
+        node.onDirectoryIdMismatch(() -> task.accept(
+                new ConfigException(Admission.alreadyStarted(memberId).reason())));
     }
 
     /** Listens for clients and returns the bound addresses. */

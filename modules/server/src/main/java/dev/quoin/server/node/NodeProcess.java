@@ -151,7 +151,7 @@ public final class NodeProcess {
         node.whenReady(() -> ready.complete(null));
         node.whenRemoved(() -> removed.complete(null));
         node.node().whenDiverged(diverged::complete);
-        node.whenDirectoryIdMismatch(() -> removed.completeExceptionally(MemberBootstrap.stranger(node.memberId())));
+        node.whenDirectoryIdMismatch(removed::completeExceptionally);
         // Also wait for a signal, so that a node can be stopped while it is still waiting for its cluster.
         awaitAny(ready, removed, diverged, signal.received());
         List<InetSocketAddress> addresses = ready.isDone() && !diverged.isDone() ? node.serve() : List.of();

@@ -7,10 +7,11 @@ import com.google.protobuf.InvalidProtocolBufferException;
 import dev.quoin.api.consensus.Membership;
 import dev.quoin.api.peer.ClusterException;
 import dev.quoin.api.peer.Completion;
+import dev.quoin.core.admission.Admission;
+import dev.quoin.core.admission.Applicant.State;
+import dev.quoin.core.admission.Verdict;
 import dev.quoin.core.membership.ClusterOptions;
 import dev.quoin.core.membership.LeaderPriority;
-import dev.quoin.core.repair.Admission;
-import dev.quoin.core.repair.Applicant.State;
 import dev.quoin.protocol.method.EtcdMethods;
 import dev.quoin.protocol.rpc.MemberAddRequest;
 import dev.quoin.protocol.rpc.MemberRemoveRequest;
@@ -47,6 +48,21 @@ class RepairTest {
         cluster.machines.get(2).startEmpty();
         cluster.awaitVoters(3);
         assertThat(cluster.leader().metric(steps("begin"))).isZero();
+    }
+
+    @Test
+    void foundsClusterWithMajorityIfRepairIsOff() {
+        RepairingCluster cluster = new RepairingCluster(3, ClusterOptions.DEFAULT);
+        cluster.machines.subList(0, 2).forEach(Machine::startEmpty);
+        assertThat(cluster.leader().put("key", "value").isOk()).isTrue();
+        Machine late = cluster.machines.getLast();
+        late.startEmpty();
+        cluster.awaitVoters(3);
+
+        long id = late.id();
+        late.startEmpty();
+        cluster.run(LONG);
+        assertThat(late.admission).isEqualTo(Admission.alreadyStarted(id));
     }
 
     @Test
@@ -115,7 +131,10 @@ class RepairTest {
         Machine leader = cluster.leader();
         Machine removed = cluster.followers().getFirst();
         remove(leader, removed.id());
-        cluster.runUntil("the member gives up", () -> removed.admission instanceof Admission.Removed);
+        cluster.runUntil(
+                "the member gives up",
+                () -> removed.admission instanceof Verdict.Refuse refuse
+                        && refuse.cause() == Verdict.Cause.NOT_A_MEMBER);
 
         removed.startEmpty();
         cluster.run(LONG);
@@ -199,7 +218,7 @@ class RepairTest {
         RepairingCluster cluster = startWithKey(3, REPAIR);
         Machine original = cluster.followers().getFirst();
         Machine duplicate = cluster.new Machine(original.name, REPAIR);
-        duplicate.rejoin(State.LOST);
+        duplicate.rejoin(State.EXISTING);
         cluster.network.locate(original.url, original.id());
         cluster.run(LONG);
         assertThat(duplicate.admission).isNull();
@@ -211,7 +230,7 @@ class RepairTest {
         RepairingCluster cluster = startWithKey(3, REPAIR);
         Machine original = cluster.followers().getFirst();
         Machine duplicate = cluster.new Machine(original.name, REPAIR);
-        duplicate.rejoin(State.LOST);
+        duplicate.rejoin(State.EXISTING);
         cluster.network.locate(original.url, original.id());
         cluster.run(LONG.multipliedBy(3));
 
@@ -375,7 +394,7 @@ class RepairTest {
                 .build();
         assertThat(cluster.leader().call(EtcdMethods.MEMBER_UPDATE, update).isOk())
                 .isTrue();
-        damaged.rejoin(State.LOST);
+        damaged.rejoin(State.EXISTING);
         cluster.run(LONG);
         assertThat(damaged.admission).isNull();
     }

@@ -10,6 +10,9 @@ import dev.quoin.api.storage.StorageBackend;
 import dev.quoin.api.storage.StorageBackendContext;
 import dev.quoin.api.storage.WriteTxn;
 import dev.quoin.consensus.raft.runtime.RaftProvider;
+import dev.quoin.core.admission.Applicant;
+import dev.quoin.core.admission.Applicant.State;
+import dev.quoin.core.admission.Verdict;
 import dev.quoin.core.cluster.InitialMembers;
 import dev.quoin.core.cluster.KnownMember;
 import dev.quoin.core.cluster.MemberInfo;
@@ -23,10 +26,7 @@ import dev.quoin.core.node.Node;
 import dev.quoin.core.node.NodeConfig;
 import dev.quoin.core.node.NodeEnvironment;
 import dev.quoin.core.peer.PeerHub;
-import dev.quoin.core.repair.Admission;
-import dev.quoin.core.repair.Applicant;
-import dev.quoin.core.repair.Applicant.State;
-import dev.quoin.core.repair.Rejoin;
+import dev.quoin.core.repair.Enrollment;
 import dev.quoin.core.snapshot.BackendHome;
 import dev.quoin.core.store.Keys;
 import dev.quoin.core.store.Tables;
@@ -59,15 +59,13 @@ final class RepairingCluster {
     final SimNetwork network = new SimNetwork(simulation);
     final List<Machine> machines = new ArrayList<>();
     private final InitialMembers founders;
+    private final Map<String, List<String>> urls = new TreeMap<>();
     private int hosts;
 
     /** Creates the machines of the initial members without starting them. */
     RepairingCluster(int size, ClusterOptions options) {
-        Map<String, List<String>> urls = new TreeMap<>();
         for (int i = 0; i < size; i++) {
-            Machine machine = new Machine("m" + i, options);
-            machines.add(machine);
-            urls.put(machine.name, List.of(machine.url.toString()));
+            machines.add(new Machine("m" + i, options));
         }
         founders = new InitialMembers(urls, "repair");
     }
@@ -155,7 +153,7 @@ final class RepairingCluster {
         /** The data directory, or null if it is empty. */
         Data data;
         /** The result of the last request for an ID, or null while the machine waits. */
-        Admission admission;
+        Verdict admission;
 
         boolean ready;
         private SimHost process;
@@ -167,12 +165,15 @@ final class RepairingCluster {
             this.name = name;
             this.url = URI.create("http://" + name + ":2380");
             this.options = options;
+            urls.put(name, List.of(url.toString()));
         }
 
-        /** Restarts with an empty data directory, configured to found a cluster. */
+        /** Restarts with an empty data directory, configured to found a cluster if it is an initial member. */
         void startEmpty() {
             data = null;
-            rejoin(State.NEW);
+            boolean initial = founders.members().stream()
+                    .anyMatch(member -> member.getName().equals(name));
+            rejoin(initial ? State.NEW : State.EXISTING);
         }
 
         void rejoin(State state) {
@@ -180,25 +181,25 @@ final class RepairingCluster {
             admission = null;
             SimHost host = new SimHost(simulation, "host" + hosts++);
             connect(host, -hosts);
-            List<List<URI>> others = founders.members().stream()
-                    .map(member -> List.of(URI.create(member.getPeerURLs(0))))
-                    .filter(urls -> !urls.contains(url))
-                    .toList();
             MemberIdentity former = data == null ? null : data.identity;
-            Applicant applicant = new Applicant(List.of(url.toString()), others, state, former, "test", () -> null);
-            new Rejoin(host, network.connect(address), applicant)
+            InitialMembers initial = state == State.NEW ? founders : new InitialMembers(urls, "repair");
+            // A one-member cluster must be founded without automatic repair.
+            boolean repairs = options.repairs() && urls.size() > 1;
+            Applicant applicant =
+                    new Applicant(name, List.of(url.toString()), initial, "3.7.1", repairs, state, former, "test");
+            new Enrollment(host, network.connect(address), applicant, () -> null)
                     .result()
                     .thenAccept(result -> later(host, () -> admitted(result)));
         }
 
-        private void admitted(Admission result) {
+        private void admitted(Verdict result) {
             kill();
             admission = result;
-            if (result instanceof Admission.Join join) {
+            if (result instanceof Verdict.Join join) {
                 data = new Data(join.identity());
                 start(join.others());
-            } else if (result instanceof Admission.Found) {
-                data = new Data(founders.identity(name));
+            } else if (result instanceof Verdict.Found found) {
+                data = new Data(found.identity());
                 start(List.of());
             }
         }
@@ -214,7 +215,7 @@ final class RepairingCluster {
             connect(host, identity.memberId());
             RaftProvider raft = new RaftProvider();
             PeerHub peers = new PeerHub(network.connect(address));
-            Bootstrap bootstrap = new Bootstrap(founders.include(identity) ? founders.changes() : List.of());
+            Bootstrap bootstrap = new Bootstrap(admission instanceof Verdict.Found ? founders.changes() : List.of());
             node = new Node(
                     config(),
                     new NodeEnvironment(host, data, peers, known),
@@ -222,7 +223,7 @@ final class RepairingCluster {
                             raft.configSpec().read(Map.of()),
                             new ConsensusContext(host, LOG, identity, bootstrap, machine, peers)));
             node.whenReady(() -> ready = true);
-            node.whenDiverged(reason -> later(host, () -> rejoin(State.LOST)));
+            node.whenDiverged(reason -> later(host, () -> rejoin(State.EXISTING)));
             node.whenRemoved(() -> later(host, () -> rejoin(State.REMOVED)));
             running = new SimulatedNode(host, node);
         }
