@@ -92,9 +92,10 @@ final class LiveSegments {
         return files.create(tail.segment().sequence() + 1, firstIndex, records, content);
     }
 
-    /** Returns true if all segments match the current encryption settings. */
-    boolean fits(Sealing sealing) {
-        return segments.stream().allMatch(segment -> segment.fits(sealing));
+    /** Returns true if all segments match the current encryption and compression settings. */
+    boolean fits(Sealing sealing, boolean allowsCompression) {
+        return segments.stream()
+                .allMatch(segment -> segment.fits(sealing) && (allowsCompression || !segment.allowsCompression()));
     }
 
     /** Replaces all segments, including obsolete ones, with a single new one. The log must be reopened afterwards. */

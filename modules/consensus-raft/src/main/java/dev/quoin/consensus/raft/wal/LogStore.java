@@ -42,13 +42,20 @@ public final class LogStore implements AutoCloseable {
         this.latest = state;
     }
 
+    /** Opens or creates a log that may have compressed segments. */
+    public static LogStore open(Disk disk, Path directory, MemberIdentity identity, LogOptions options) {
+        return open(disk, directory, identity, options, true);
+    }
+
     /**
      * Opens or creates the log in a directory. All recovered content is durable on return.
      *
+     * @param allowsCompression false to rewrite a log of format 3, so that releases without that format can open it
      * @throws ClusterException {@code CORRUPT}, with the file and offset, if the log has damage other than a torn tail
      *     or belongs to another member; {@code IO} on an I/O error
      */
-    public static LogStore open(Disk disk, Path directory, MemberIdentity identity, LogOptions options) {
+    public static LogStore open(
+            Disk disk, Path directory, MemberIdentity identity, LogOptions options, boolean allowsCompression) {
         SegmentFiles files = new SegmentFiles(disk, directory, identity, options);
         LogIndex index = new LogIndex(options.cacheBytes());
         Recovery recovery = new Recovery(files, index);
@@ -56,12 +63,12 @@ public final class LogStore implements AutoCloseable {
             TailWriter tail = recovery.run();
             LiveSegments segments = new LiveSegments(files, options, recovery.segments(), recovery.records(), tail);
             LogStore opened = new LogStore(index, new EntryReader(files.disk(), index), segments, recovery.hardState());
-            if (segments.fits(disk.sealing())) {
+            if (segments.fits(disk.sealing(), allowsCompression)) {
                 return opened;
             }
-            LOG.info("rewriting the log in {} because its encryption settings have changed", directory);
+            LOG.info("rewriting the log in {} because its encryption or compression settings have changed", directory);
             opened.rewrite();
-            return open(disk, directory, identity, options);
+            return open(disk, directory, identity, options, allowsCompression);
         } catch (IOException e) {
             throw failed("open", directory, e);
         }

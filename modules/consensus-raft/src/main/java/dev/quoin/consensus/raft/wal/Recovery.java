@@ -182,6 +182,9 @@ final class Recovery {
     }
 
     static ClusterException damaged(Path path, CorruptSegmentException damage) {
+        if (damage.getCause() instanceof ConfigException) {
+            return incompatible("log segment " + path + " needs a later version of Quoin: " + damage.getMessage());
+        }
         return new ClusterException(
                 Reason.CORRUPT,
                 "log segment " + path + " is damaged at offset " + damage.offset() + ": " + damage.getMessage(),

@@ -96,6 +96,19 @@ class CompressedLogTest {
         assertThat(versions()).containsOnly(2);
     }
 
+    @Test
+    void returnsToFirstFormatIfCompressionIsTurnedOff() {
+        try (LogStore log = open()) {
+            log.compress();
+            append(log, 300);
+        }
+        try (LogStore log = LogStore.open(disk, Logs.DIRECTORY, Logs.IDENTITY, UNCACHED, false)) {
+            append(log, 10);
+            assertSame(log.entries(1, 311, Long.MAX_VALUE), written);
+        }
+        assertThat(versions()).containsExactly(1);
+    }
+
     private LogStore open() {
         return LogStore.open(disk, Logs.DIRECTORY, Logs.IDENTITY, UNCACHED);
     }

@@ -89,14 +89,16 @@ class LogCrashTest {
         }
 
         private LogStore open() {
-            LogStore log = Logs.open(disk);
+            // Turning compression off also causes a rewrite.
+            boolean compresses = seed % 3 == 1 || seed % 3 == 2 && random.nextBoolean();
+            LogStore log = LogStore.open(disk, Logs.DIRECTORY, Logs.IDENTITY, Logs.SMALL, compresses);
             LogModel.State found = new LogModel.State(log.firstIndex() - 1, Logs.texts(Logs.all(log)));
             String expected = model.toString();
             assertThat(model.accepts(found, log.hardState()))
                     .as("seed %d, %s: found %s %s, expected %s", seed, phase, found, log.hardState(), expected)
                     .isTrue();
             checkTerms(log);
-            if (seed % 3 != 0) {
+            if (compresses) {
                 log.compress();
             }
             return log;

@@ -124,7 +124,9 @@ class LogDamageTest {
         crc.update(header, 0, 60);
         ByteBuffer.wrap(header).order(java.nio.ByteOrder.LITTLE_ENDIAN).putInt(60, (int) crc.getValue());
         disk.damage(segment, 0, header);
-        assertThatThrownBy(() -> Logs.open(disk)).hasMessageContaining("format version 4, this program knows 3");
+        assertThatThrownBy(() -> Logs.open(disk))
+                .hasMessageContaining("format version 4, this program knows 3")
+                .hasMessageNotContaining("damaged");
     }
 
     @Test
