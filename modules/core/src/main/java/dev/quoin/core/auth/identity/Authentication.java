@@ -82,6 +82,11 @@ public final class Authentication implements Callers {
         return method.startsWith(GRPC_PREFIX) || method.equals(EtcdMethods.AUTHENTICATE.path());
     }
 
+    /** Returns true if the call carries a token, whether or not the token is valid. */
+    public boolean hasToken(Call call) {
+        return token(call) != null;
+    }
+
     private static @Nullable String token(Call call) {
         String token = call.header(TOKEN);
         if (token == null) {
