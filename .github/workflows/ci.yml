@@ -11,6 +11,10 @@ permissions:
 jobs:
   test:
     runs-on: ubuntu-24.04
+    # .ci/run takes etcd 3.5 from Debian. Fault tests mount volumes and create network namespaces.
+    container:
+      image: buildpack-deps:trixie
+      options: --privileged --init
     timeout-minutes: 90
     steps:
       - uses: actions/checkout@v4
@@ -22,4 +26,6 @@ jobs:
           distribution: temurin
           java-version: 25
           cache: maven
+      - uses: mamba-org/setup-micromamba@v2
+      - run: git config --global --add safe.directory "$PWD"
       - run: bash .ci/run

@@ -48,7 +48,9 @@ public record Peer(Path bin) {
     /** Returns the installation in {@code QUOIN_PEER_NEWEST_BIN} if that is set, and otherwise the default one. */
     public static Optional<Peer> findNewest() {
         String named = System.getenv("QUOIN_PEER_NEWEST_BIN");
-        return named == null || named.isEmpty() ? find() : complete(Path.of(named));
+        Optional<Peer> newest = named == null || named.isEmpty() ? find() : complete(Path.of(named));
+        Programs.failIfRequired("etcd-3." + SERVED_MINOR, newest.filter(Peer::isOfServedVersion));
+        return newest;
     }
 
     /** Returns the newest installation, or empty if it is older than 3.7. Quoin's responses match those of etcd 3.7. */
