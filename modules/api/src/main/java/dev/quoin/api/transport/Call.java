@@ -111,6 +111,19 @@ public interface Call {
         return false;
     }
 
+    /**
+     * Offers to send a large message twice. A transport accepts if it converts messages to another encoding, and must
+     * announce their converted length. The caller then sends the pieces as after {@link #beginLargeMessage}, but the
+     * client receives none of them. Next, the caller calls {@link #beginLargeMessage}, which must return true, and
+     * sends the same bytes again.
+     *
+     * @param size the size of the message in bytes; positive
+     * @return false if the transport needs no preview; the call is then unchanged
+     */
+    default boolean previewLargeMessage(int size) {
+        return false;
+    }
+
     /** Sends the response of a unary call, and ends the call with {@link StatusCode#OK}. */
     default void complete(ByteBuffer response) {
         send(response);

@@ -61,6 +61,11 @@ abstract class ForwardedCall implements Call, Waiter {
     }
 
     @Override
+    public boolean previewLargeMessage(int size) {
+        return call.previewLargeMessage(size);
+    }
+
+    @Override
     public void close(StatusCode code, String message) {
         call.close(code, message);
     }

@@ -72,6 +72,11 @@ final class LeaderBoundCall extends ForwardedCall implements CallListener {
     }
 
     @Override
+    public synchronized boolean previewLargeMessage(int size) {
+        return !ended && call.previewLargeMessage(size);
+    }
+
+    @Override
     public void close(StatusCode code, String message) {
         synchronized (this) {
             if (ended) {

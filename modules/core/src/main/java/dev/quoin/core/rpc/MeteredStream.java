@@ -23,6 +23,8 @@ final class MeteredStream extends ForwardedCall {
      */
     private int unsentBytes;
 
+    private boolean isPreview;
+
     MeteredStream(Call call, ApiMeters meters, MethodMeter meter, @Nullable CallObserver observer) {
         super(call);
         this.observer = observer;
@@ -46,11 +48,21 @@ final class MeteredStream extends ForwardedCall {
     @Override
     public boolean beginLargeMessage(int size) {
         boolean begun = super.beginLargeMessage(size);
+        isPreview = false;
         unsentBytes = begun ? size : 0;
         return begun;
     }
 
+    @Override
+    public boolean previewLargeMessage(int size) {
+        isPreview = super.previewLargeMessage(size);
+        return isPreview;
+    }
+
     private void sent(int bytes) {
+        if (isPreview) {
+            return;
+        }
         unsentBytes = Math.max(0, unsentBytes - bytes);
         if (unsentBytes == 0) {
             meter.sent();

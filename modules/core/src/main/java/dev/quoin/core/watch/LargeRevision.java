@@ -45,7 +45,7 @@ final class LargeRevision {
         this.pageBytes = pageBytes;
     }
 
-    /** Reads the next page. The first call also measures all events. */
+    /** Reads the next page. The first call also measures all events. The first page follows the last. */
     void readPage(Store store) {
         try (StoreView view = store.openView()) {
             // The compacted revision can be watched, but the versions that it replaced are gone.
@@ -61,6 +61,10 @@ final class LargeRevision {
                     withPrevious = watcher.options().previous() && view.compacted() < revision;
                     measure(view, open);
                 }
+                if (unread == 0) {
+                    unread = size;
+                    open.rewind();
+                }
                 fill(view, open);
             }
         } catch (RuntimeException e) {
@@ -75,8 +79,6 @@ final class LargeRevision {
             size += SharedRevision.encodedSize(event, withPrevious ? change.previousLength(view) : -1);
             events++;
         }
-        unread = size;
-        all.rewind();
     }
 
     private void fill(StoreView view, RevisionChanges all) {

@@ -73,6 +73,9 @@ final class LargeRevisionSender {
         final WatchStream stream;
         final ArrayDeque<LargeRevision> revisions = new ArrayDeque<>(1);
         Mode mode = Mode.UNDECIDED;
+        /** The response's header during a preview. It is kept because the Raft term in it must not change. */
+        byte @Nullable [] previewedHeader;
+
         long collectedBytes;
         /** True if the stream has not been ready since the last stall check. */
         boolean isStalled;
@@ -242,6 +245,11 @@ final class LargeRevisionSender {
         } else if (revision.events() > 0 && !send(queue, revision)) {
             finish(queue);
             outlet.endTooLarge(watcher);
+        } else if (revision.isRead() && queue.previewedHeader != null) {
+            byte[] header = queue.previewedHeader;
+            queue.previewedHeader = null;
+            queue.stream.call().beginLargeMessage((int) (header.length + revision.size()));
+            queue.stream.call().send(ByteBuffer.wrap(header));
         } else if (revision.isRead()) {
             finish(queue);
             outlet.sent(watcher, revision.events());
@@ -264,7 +272,9 @@ final class LargeRevisionSender {
             call.send(withHeader(header, revision.takePages()));
         } else if (queue.mode == Mode.UNDECIDED) {
             long size = header.size() + revision.size();
-            if (size <= limits.maxResponseBytes() && call.beginLargeMessage((int) size)) {
+            boolean fits = size <= limits.maxResponseBytes();
+            queue.previewedHeader = fits && call.previewLargeMessage((int) size) ? header.toByteArray() : null;
+            if (queue.previewedHeader != null || (fits && call.beginLargeMessage((int) size))) {
                 queue.mode = Mode.STREAMED;
                 call.send(withHeader(header, revision.takePages()));
             } else {
@@ -283,6 +293,7 @@ final class LargeRevisionSender {
 
     private static void finish(Queue queue) {
         queue.revisions.removeFirst();
+        queue.previewedHeader = null;
         queue.mode = Mode.UNDECIDED;
         if (queue.stream.isReserved) {
             queue.stream.isReserved = false;

@@ -32,6 +32,8 @@ final class TestCall extends MemoryCall {
     private boolean cancelled;
     private boolean takesLargeMessages = true;
     private ByteBuffer largeMessage;
+    private boolean takesPreviews;
+    private ByteBuffer preview;
 
     TestCall() {
         super(EtcdMethods.WATCH.path(), Runnable::run);
@@ -86,6 +88,10 @@ final class TestCall extends MemoryCall {
         }
     }
 
+    synchronized void takePreviews() {
+        takesPreviews = true;
+    }
+
     synchronized void takeWholeMessagesOnly() {
         takesLargeMessages = false;
     }
@@ -136,10 +142,16 @@ final class TestCall extends MemoryCall {
     protected synchronized void received(byte[] message) {
         assertThat(status).as("status when a response is sent").isNull();
         if (!cancelled) {
-            if (largeMessage == null) {
+            if (preview != null && largeMessage == null) {
+                preview.put(message);
+            } else if (largeMessage == null) {
                 responses.add(decode(message));
             } else if (!largeMessage.put(message).hasRemaining()) {
                 responses.add(decode(largeMessage.array()));
+                if (takesPreviews) {
+                    assertThat(largeMessage.flip()).isEqualTo(preview.flip());
+                }
+                preview = null;
                 largeMessage = null;
             }
             unread += message.length;
@@ -153,6 +165,12 @@ final class TestCall extends MemoryCall {
         assertThat(largeMessage).as("an incomplete large message").isNull();
         largeMessage = takesLargeMessages ? ByteBuffer.allocate(size) : null;
         return takesLargeMessages;
+    }
+
+    @Override
+    public synchronized boolean previewLargeMessage(int size) {
+        preview = takesPreviews ? ByteBuffer.allocate(size) : null;
+        return takesPreviews;
     }
 
     /** Decodes a response, and checks that the custom encoding equals protobuf's own. */

@@ -15,6 +15,8 @@ import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Tests revisions that are too large for memory. Such a revision must be read from the store, and must be sent to each
@@ -77,9 +79,13 @@ class WatchLargeRevisionTest {
         return responses;
     }
 
-    @Test
-    void streamsOneResponseWithBoundedMemory() {
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void streamsOneResponseWithBoundedMemory(boolean withPreview) {
         TestCall stream = fixture.stream();
+        if (withPreview) {
+            stream.takePreviews();
+        }
         fixture.create(stream, everything().setPrevKv(true));
         stream.slowDown(1);
         deleteAll(fixture);

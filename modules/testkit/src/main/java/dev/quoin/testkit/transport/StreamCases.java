@@ -67,11 +67,18 @@ public interface StreamCases extends Cases {
         Call call = sides.server().call;
         byte[] message = someBytes(300_000);
         call.send(ByteBuffer.wrap(someBytes(3)));
+        boolean isPreviewed = call.previewLargeMessage(message.length);
+        if (isPreviewed) {
+            call.send(ByteBuffer.wrap(message));
+        }
         if (call.beginLargeMessage(message.length)) {
             call.send(ByteBuffer.wrap(message, 0, 10));
             call.send(List.of(ByteBuffer.wrap(message, 10, 99_990), ByteBuffer.wrap(message, 100_000, 100_000)));
             call.send(TestApi.copy(call.allocate(100_000), ByteBuffer.wrap(message, 200_000, 100_000)));
         } else {
+            assertThat(isPreviewed)
+                    .as("a preview of a message that is then refused")
+                    .isFalse();
             call.send(ByteBuffer.wrap(message));
         }
         call.send(ByteBuffer.wrap(someBytes(5)));

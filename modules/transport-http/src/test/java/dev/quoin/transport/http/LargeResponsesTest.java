@@ -23,6 +23,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** Tests that large responses are converted to JSON as clients read them. */
@@ -68,6 +69,43 @@ final class LargeResponsesTest extends HttpTest {
         assertThat(lines).hasSize(6);
         for (int i = 1; i <= 6; i++) {
             assertThat(lines.get(i - 1)).startsWith("{\"result\":{\"remaining_bytes\":\"" + i + "\"");
+        }
+    }
+
+    @Test
+    void eachMessageOfStreamIsOneChunk() throws Exception {
+        List<byte[]> messages = Stream.of(1, 8_189, 8_190, 24_567, 24_570, 25_000, 200_000, 200_001, 2)
+                .map(LargeResponsesTest::blob)
+                .toList();
+        api.streaming("/etcdserverpb.Maintenance/Snapshot", MethodKind.SERVER_STREAM, call -> {
+            for (byte[] wire : messages) {
+                Runnable pieces = () -> {
+                    call.send(ByteBuffer.wrap(wire, 0, 2));
+                    call.send(ByteBuffer.wrap(wire, 2, wire.length - 2));
+                };
+                call.send(ByteBuffer.wrap(wire));
+                if (call.previewLargeMessage(wire.length)) {
+                    pieces.run();
+                }
+                call.beginLargeMessage(wire.length);
+                pieces.run();
+            }
+            call.close(StatusCode.OK, "");
+            return message -> {};
+        });
+        start();
+        StringBuilder chunks = new StringBuilder();
+        for (byte[] wire : messages) {
+            String line = "{\"result\":" + ReferenceJson.write(SnapshotResponse.parseFrom(wire)) + "}\n";
+            chunks.repeat(Integer.toHexString(line.length()) + "\r\n" + line + "\r\n", 2);
+        }
+
+        try (Socket socket = connect()) {
+            socket.getOutputStream()
+                    .write("POST /v3/maintenance/snapshot HTTP/1.1\r\nHost: x\r\nConnection: close\r\n\r\n"
+                            .getBytes(StandardCharsets.US_ASCII));
+            assertThat(new String(socket.getInputStream().readAllBytes(), StandardCharsets.US_ASCII))
+                    .endsWith("\r\n\r\n" + chunks + "0\r\n\r\n");
         }
     }
 

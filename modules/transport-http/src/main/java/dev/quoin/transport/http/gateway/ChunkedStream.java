@@ -16,11 +16,14 @@ import java.io.StringReader;
 /**
  * A stream in one HTTP exchange: the request body is a sequence of JSON objects, and each response is one line. Event
  * loop only.
+ *
+ * <p>Each response is also one HTTP chunk, as in etcd, because clients such as etcd3gw parse each chunk by itself.
  */
 final class ChunkedStream implements RequestBody, StreamSink {
     private final Exchange exchange;
     private final CallHead head;
     private final boolean onlyOne;
+    private final boolean hasChunks;
     private final ValueSplitter splitter;
     private final StreamCall call;
     private int requests;
@@ -29,6 +32,7 @@ final class ChunkedStream implements RequestBody, StreamSink {
         this.exchange = exchange;
         this.head = head;
         this.onlyOne = onlyOne;
+        hasChunks = exchange.hasChunks();
         splitter = new ValueSplitter(maxBytes);
         call = new StreamCall(head, this);
     }
@@ -83,6 +87,17 @@ final class ChunkedStream implements RequestBody, StreamSink {
     }
 
     // ---- responses
+
+    @Override
+    public boolean needsLength() {
+        return hasChunks;
+    }
+
+    @Override
+    public void announce(long length) {
+        begin();
+        exchange.beginChunk(length + "\n".length());
+    }
 
     @Override
     public ChannelFuture send(ByteBuf json, boolean first, boolean last) {

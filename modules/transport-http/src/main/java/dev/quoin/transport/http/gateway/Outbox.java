@@ -24,16 +24,30 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Invariant: at most one slice of JSON exists per call. The next slice is produced only after the socket has
  * accepted the previous one, so a stalled client holds that slice and the queued protobuf bytes.
+ *
+ * <p>If the owner must announce the length of each message, a large message passes through the queue twice. The first
+ * pass only measures its JSON.
  */
 final class Outbox {
     /** The size of a slice of JSON. The event loop serves other connections between slices. */
     private static final int SLICE_BYTES = 32 << 10;
+
+    /** The encoded size up to which a message is written as one slice, so that it need not be measured. */
+    private static final int SMALL_BYTES = 8 << 10;
 
     /** The number of unsent bytes at which the handler is asked to pause. */
     private static final long READY_BYTES = 128 << 10;
 
     /** The call that owns an outbox. Called on the event loop. */
     interface Owner {
+        /** Returns true if {@link #announce} must precede a message of several slices. Called on any thread. */
+        default boolean needsLength() {
+            return false;
+        }
+
+        /** Receives the total length of the next message's slices. */
+        default void announce(long length) {}
+
         /**
          * Writes a slice of a message, and takes ownership of the buffer. Returns null if nothing is written yet.
          *
@@ -56,7 +70,16 @@ final class Outbox {
         void handlerFailed(Throwable cause);
     }
 
-    private record Begin(int size) {}
+    /** The purpose for which a message is queued. */
+    private enum Pass {
+        WRITE,
+        /** Measures pieces that the handler will send again. */
+        PREVIEW,
+        /** Measures buffers that are also queued for writing, and are charged only there. */
+        MEASURE
+    }
+
+    private record Begin(int size, Pass pass) {}
 
     private record End(StatusCode code, String message) {}
 
@@ -82,6 +105,11 @@ final class Outbox {
     private @Nullable ResponseJson message;
     private ByteBuffer piece = ByteBuffer.allocate(0);
     private @Nullable ByteBuf slice;
+    private Pass pass = Pass.WRITE;
+    private int sliceBytes;
+    /** The measured length of the next message to write, or 0. */
+    private long measured;
+
     private boolean insideMessage;
     /** True while a write is in flight, or the next turn is scheduled. */
     private boolean waiting;
@@ -109,7 +137,13 @@ final class Outbox {
     /** Begins a message whose bytes follow in pieces. */
     void begin(int size) {
         missing = size;
-        queue.add(new Begin(size));
+        queue.add(new Begin(size, Pass.WRITE));
+    }
+
+    /** Begins a message whose pieces are only measured. The next message must have the same bytes. */
+    void preview(int size) {
+        missing = size;
+        queue.add(new Begin(size, Pass.PREVIEW));
     }
 
     /** Queues the next piece of the current message, or else a whole message. */
@@ -119,16 +153,24 @@ final class Outbox {
             size = Math.addExact(size, part.remaining());
         }
         if (missing == 0) {
+            if (size > SMALL_BYTES && owner.needsLength()) {
+                queue.add(new Begin(size, Pass.MEASURE));
+                enqueue(parts);
+            }
             begin(size);
         }
         missing -= size;
         lent.set(0);
         unsent.addAndGet(size);
+        enqueue(parts);
+        memory.update();
+    }
+
+    private void enqueue(List<ByteBuffer> parts) {
         for (ByteBuffer part : parts) {
             // Use a slice, because watchers share the buffers of an event.
             queue.add(part.slice());
         }
-        memory.update();
     }
 
     /** Returns true if the handler has sent only a part of the current message. */
@@ -207,7 +249,11 @@ final class Outbox {
             switch (queue.poll()) {
                 case ByteBuffer next -> piece = next;
                 case Begin begin -> {
-                    message = new ResponseJson(type, begin.size());
+                    pass = begin.pass();
+                    sliceBytes = begin.size() <= SMALL_BYTES ? Integer.MAX_VALUE : SLICE_BYTES;
+                    message = pass == Pass.WRITE
+                            ? new ResponseJson(type, begin.size())
+                            : ResponseJson.measuring(type, begin.size());
                     convert(message);
                 }
                 case End end -> owner.finish(end.code(), end.message());
@@ -221,21 +267,36 @@ final class Outbox {
     private void convert(ResponseJson current) {
         ByteBuf json = slice == null ? Unpooled.buffer(insideMessage ? SLICE_BYTES + (8 << 10) : 256) : slice;
         slice = json;
-        current.convert(piece, json, SLICE_BYTES);
+        current.convert(piece, json, sliceBytes);
         if (current.isComplete() && piece.hasRemaining()) {
             throw new IllegalStateException("the pieces of a response exceed its size");
         }
         if (!piece.hasRemaining()) {
-            unsent.addAndGet(-piece.capacity());
+            unsent.addAndGet(pass == Pass.MEASURE ? 0 : -piece.capacity());
             piece = ByteBuffer.allocate(0);
             memory.progress();
         }
-        if (current.isComplete() || json.readableBytes() >= SLICE_BYTES) {
-            write(json, current.isComplete());
+        if (current.isComplete() || json.readableBytes() >= sliceBytes) {
+            if (pass == Pass.WRITE) {
+                write(json, current.isComplete());
+            } else {
+                measure(json, current);
+            }
         }
     }
 
-    @SuppressWarnings("FutureReturnValueIgnored") // the scheduled task reports its own failures
+    private void measure(ByteBuf json, ResponseJson current) {
+        measured += json.readableBytes();
+        json.clear();
+        if (current.isComplete()) {
+            measured += current.omitted();
+            message = null;
+        } else {
+            waiting = true;
+            continueLater(0);
+        }
+    }
+
     private void write(ByteBuf json, boolean last) {
         boolean first = !insideMessage;
         int size = json.readableBytes();
@@ -244,6 +305,10 @@ final class Outbox {
         if (last) {
             message = null;
         }
+        if (measured > 0 && !last) {
+            owner.announce(measured);
+        }
+        measured = 0;
         ChannelFuture written = owner.write(json, first, last);
         if (written == null || last && written.isDone()) {
             return;
@@ -252,8 +317,13 @@ final class Outbox {
         memory.awaitsClient(true);
         unsent.addAndGet(size);
         memory.update();
-        // Continue in a scheduled task. Unlike an ordinary task, it runs only after the loop has polled its sockets.
-        written.addListener(done -> loop.eventLoop().schedule(() -> written(size), 0, TimeUnit.NANOSECONDS));
+        written.addListener(done -> continueLater(size));
+    }
+
+    /** Continues in a scheduled task. Unlike an ordinary task, it runs only after the loop has polled its sockets. */
+    @SuppressWarnings("FutureReturnValueIgnored") // the scheduled task reports its own failures
+    private void continueLater(int writtenBytes) {
+        loop.eventLoop().schedule(() -> written(writtenBytes), 0, TimeUnit.NANOSECONDS);
     }
 
     private void written(int size) {

@@ -149,6 +149,16 @@ final class StreamCall extends HttpCall implements Runnable {
     // ---- responses; on the event loop
 
     @Override
+    public boolean needsLength() {
+        return sink.needsLength();
+    }
+
+    @Override
+    public void announce(long length) {
+        sink.announce(RESULT.length + length + "}".length());
+    }
+
+    @Override
     public ChannelFuture write(ByteBuf json, boolean first, boolean last) {
         if (last) {
             json.writeByte('}');
@@ -180,6 +190,15 @@ final class StreamCall extends HttpCall implements Runnable {
             outbox().begin(size);
         }
         return true;
+    }
+
+    @Override
+    public boolean previewLargeMessage(int size) {
+        boolean isNeeded = needsLength() && !closed && !isCancelled();
+        if (isNeeded) {
+            outbox().preview(size);
+        }
+        return isNeeded;
     }
 
     @Override

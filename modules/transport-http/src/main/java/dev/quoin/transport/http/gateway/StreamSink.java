@@ -6,6 +6,14 @@ import io.netty.channel.ChannelFuture;
 
 /** The client side of a stream, as seen by its call. Event loop only. */
 interface StreamSink {
+    /** Returns true if {@link #announce} must precede a response of several slices. Any thread may call it. */
+    default boolean needsLength() {
+        return false;
+    }
+
+    /** Receives the total length of the next response's slices. */
+    default void announce(long length) {}
+
     /** Sends a slice of a response, which may be its first, its last or both. Takes ownership of the buffer. */
     ChannelFuture send(ByteBuf json, boolean first, boolean last);
 

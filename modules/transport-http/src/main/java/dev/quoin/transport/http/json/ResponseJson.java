@@ -63,6 +63,9 @@ public final class ResponseJson {
         }
     }
 
+    private final boolean omitsBytes;
+    private long omitted;
+
     private Frame frame;
     private State state = State.START;
     private long position;
@@ -80,7 +83,22 @@ public final class ResponseJson {
 
     /** Creates a transcoder for a message of the given type and encoded size. */
     public ResponseJson(Descriptor type, int size) {
+        this(type, size, false);
+    }
+
+    private ResponseJson(Descriptor type, int size, boolean omitsBytes) {
         frame = new Frame(null, type, size);
+        this.omitsBytes = omitsBytes;
+    }
+
+    /** Creates a transcoder that finds the length of the JSON cheaply: it counts byte strings without writing them. */
+    public static ResponseJson measuring(Descriptor type, int size) {
+        return new ResponseJson(type, size, true);
+    }
+
+    /** Returns the length of the JSON that was counted but not written. */
+    public long omitted() {
+        return omitted;
     }
 
     /** Returns a message as one line of JSON. */
@@ -201,6 +219,10 @@ public final class ResponseJson {
             out.writeByte('{');
             frame = new Frame(frame, known.getMessageType(), valueEnd);
             state = State.TAG;
+        } else if (known.getType() == FieldDescriptor.Type.BYTES && omitsBytes) {
+            ascii("\"\"", out);
+            omitted += Math.ceilDiv(length, 3) * 4;
+            state = State.SKIP;
         } else if (known.getType() == FieldDescriptor.Type.BYTES) {
             out.writeByte('"');
             state = State.BYTES;
@@ -215,8 +237,13 @@ public final class ResponseJson {
 
     private void payload(ByteBuffer in, ByteBuf out) {
         int length = (int) Math.min(Math.min(in.remaining(), BLOCK), valueEnd - position);
-        byte[] block = Arrays.copyOf(carried, carried.length + length);
-        in.get(block, carried.length, length);
+        byte[] block = NONE;
+        if (state == State.SKIP) {
+            in.position(in.position() + length);
+        } else {
+            block = Arrays.copyOf(carried, carried.length + length);
+            in.get(block, carried.length, length);
+        }
         position += length;
         if (state == State.STRING) {
             text.writeBytes(block);

@@ -6,6 +6,7 @@ import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelOutboundInvoker;
 import io.netty.handler.codec.DateFormatter;
 import io.netty.handler.codec.http.DefaultFullHttpResponse;
 import io.netty.handler.codec.http.DefaultHttpContent;
@@ -15,6 +16,7 @@ import io.netty.handler.codec.http.HttpHeaders;
 import io.netty.handler.codec.http.HttpRequest;
 import io.netty.handler.codec.http.HttpResponse;
 import io.netty.handler.codec.http.HttpResponseStatus;
+import io.netty.handler.codec.http.HttpServerCodec;
 import io.netty.handler.codec.http.HttpUtil;
 import io.netty.handler.codec.http.HttpVersion;
 import io.netty.handler.codec.http.LastHttpContent;
@@ -34,6 +36,8 @@ public final class Exchange {
     private final Map<String, String> common = new LinkedHashMap<>();
     private boolean begun;
     private boolean ended;
+    /** The bytes that the chunk of {@link #beginChunk} still lacks. */
+    private long missing;
 
     Exchange(HttpConnection owner, HttpRequest request, RequestTarget target) {
         this.owner = owner;
@@ -131,9 +135,42 @@ public final class Exchange {
         owner.channel().writeAndFlush(response);
     }
 
-    /** Sends a chunk of a response that has begun. */
-    public ChannelFuture write(ByteBuf chunk) {
-        return owner.channel().writeAndFlush(new DefaultHttpContent(chunk));
+    /** Returns true if a response of unknown length uses chunked encoding, which HTTP/1.0 and HTTP/2 lack. */
+    public boolean hasChunks() {
+        return request.protocolVersion().isKeepAliveDefault() && codec() != null;
+    }
+
+    /** Begins one chunk that consists of the next writes. Requires {@link #hasChunks}. */
+    public void beginChunk(long length) {
+        missing = length;
+        unframed().write(ascii(Long.toHexString(length) + "\r\n"));
+    }
+
+    /** Sends the next part of the chunk that has begun, or else a whole chunk. */
+    public ChannelFuture write(ByteBuf bytes) {
+        if (missing == 0) {
+            return owner.channel().writeAndFlush(new DefaultHttpContent(bytes));
+        }
+        missing -= bytes.readableBytes();
+        if (missing < 0) {
+            bytes.release();
+            throw new IllegalStateException("a chunk exceeds its announced length");
+        }
+        return unframed().writeAndFlush(missing == 0 ? Unpooled.wrappedBuffer(bytes, ascii("\r\n")) : bytes);
+    }
+
+    /** Returns the pipeline below the codec, which would make each write a chunk. A closed channel has no codec. */
+    private ChannelOutboundInvoker unframed() {
+        ChannelHandlerContext codec = codec();
+        return codec == null ? owner.channel() : codec;
+    }
+
+    private @Nullable ChannelHandlerContext codec() {
+        return owner.channel().pipeline().context(HttpServerCodec.class);
+    }
+
+    private static ByteBuf ascii(String text) {
+        return Unpooled.wrappedBuffer(text.getBytes(StandardCharsets.US_ASCII));
     }
 
     /** Ends a response that has begun. */

@@ -3,9 +3,15 @@ package dev.quoin.tests.compat.http;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import com.google.protobuf.ByteString;
+import com.google.protobuf.Message;
+import dev.quoin.protocol.method.EtcdMethods;
+import dev.quoin.protocol.rpc.DeleteRangeRequest;
+import dev.quoin.protocol.rpc.PutRequest;
 import dev.quoin.tests.compat.Servers;
 import dev.quoin.tests.compat.script.Comparison;
 import dev.quoin.tests.compat.script.Observation;
+import dev.quoin.tests.harness.ApiClient;
 import dev.quoin.tests.harness.Node;
 import dev.quoin.tests.harness.Peer;
 import dev.quoin.tests.harness.Ports;
@@ -18,7 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Sends the same HTTP requests in the same order to the newest available etcd and to the server under test. Status,
- * headers and body must match exactly, except for IDs, terms, log indexes, sizes and times.
+ * headers and body must match exactly, except for IDs, terms, log indexes, sizes, times and patch levels.
  */
 class HttpCompatIT {
     @TempDir
@@ -51,6 +57,7 @@ class HttpCompatIT {
             watches(talk);
             maintenance(talk);
             pages(talk);
+            framing(talk, node);
             return talk.observations();
         }
     }
@@ -132,6 +139,34 @@ class HttpCompatIT {
         talk.stream("watch", "{\"create_request\":{\"key\":\"dw==\",\"start_revision\":\"1\"}}", 2);
         talk.stream("watch", "{\"create_request\":{\"key\":\"dw==\",\"watch_id\":\"5\"}}", 1);
         talk.stream("watch", "{\"create_request\":{}}{\"cancel_request\":{\"watch_id\":\"0\"}}", 2);
+    }
+
+    /** Watches a small event, a large event, and a revision that Quoin reads from the store in pages. */
+    private static void framing(HttpRecorder talk, Node node) {
+        try (ApiClient client = node.client()) {
+            String watch = "{\"create_request\":{\"key\":\"eA==\",\"range_end\":\"eQ==\",\"prev_kv\":true}}";
+            for (int size : List.of(1, 3_000, 25_000, 1_000_000)) {
+                talk.chunks("watch", watch, () -> put(client, "x" + size, size));
+            }
+            for (int i = 0; i < 500; i++) {
+                put(client, "x/" + i, 20_000 + i);
+            }
+            DeleteRangeRequest all = DeleteRangeRequest.newBuilder()
+                    .setKey(ByteString.copyFromUtf8("x"))
+                    .setRangeEnd(ByteString.copyFromUtf8("y"))
+                    .build();
+            talk.chunks("watch", watch, () -> client.call(EtcdMethods.KV_DELETE_RANGE, all, Message.class));
+            put(client, "election/1", 100_000);
+            talk.chunks("election/observe", "{\"name\":\"ZWxlY3Rpb24=\"}", () -> put(client, "election/1", 50_000));
+        }
+    }
+
+    private static void put(ApiClient client, String key, int size) {
+        PutRequest put = PutRequest.newBuilder()
+                .setKey(ByteString.copyFromUtf8(key))
+                .setValue(ByteString.copyFrom(new byte[size]))
+                .build();
+        client.call(EtcdMethods.KV_PUT, put, Message.class);
     }
 
     private static void maintenance(HttpRecorder talk) {

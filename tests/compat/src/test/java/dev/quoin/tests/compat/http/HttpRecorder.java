@@ -3,12 +3,15 @@ package dev.quoin.tests.compat.http;
 import dev.quoin.tests.compat.script.Observation;
 import dev.quoin.tests.harness.Ports;
 import java.io.BufferedReader;
+import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStreamReader;
+import java.net.Socket;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.nio.CharBuffer;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -32,6 +35,7 @@ final class HttpRecorder implements AutoCloseable {
      */
     private static final Pattern STORE_HASH = Pattern.compile("\"hash\":[0-9]+}");
 
+    private static final Pattern PATCH_LEVEL = Pattern.compile("(\"(?:version|etcdserver)\":\"3\\.[0-9]+)\\.[0-9]+");
     private static final Pattern SPACE = Pattern.compile("([\"}\\]0-9el][,:]) (?=[\"{\\[0-9tf-])");
     private static final Pattern MEMBER = Pattern.compile("\\{\"ID\":\"[0-9]{6,}\"");
     private static final List<String> UNIMPORTANT = List.of("date", "content-length");
@@ -126,8 +130,45 @@ final class HttpRecorder implements AutoCloseable {
         note("POST /v3/" + path + " " + json, lines);
     }
 
+    /** Records the first HTTP chunk of a streaming response, and the chunk that an action causes. */
+    void chunks(String path, String json, Runnable action) {
+        try (Socket socket = new Socket(URI.create(ports.clientUrl()).getHost(), ports.client())) {
+            socket.setSoTimeout((int) TIMEOUT.toMillis());
+            String request = "POST /v3/%s HTTP/1.1\r\nHost: localhost\r\nContent-Length: %d\r\n\r\n%s"
+                    .formatted(path, json.length(), json);
+            socket.getOutputStream().write(request.getBytes(StandardCharsets.US_ASCII));
+            BufferedReader in =
+                    new BufferedReader(new InputStreamReader(socket.getInputStream(), StandardCharsets.ISO_8859_1));
+            String status =
+                    in.lines().takeWhile(line -> !line.isEmpty()).toList().getFirst();
+            String first = chunk(in);
+            action.run();
+            note("chunks of POST /v3/" + path + " " + json, List.of(status, first, chunk(in)));
+        } catch (IOException e) {
+            throw new AssertionError(path + ": " + e, e);
+        }
+    }
+
+    /** Summarizes the next chunk. Skips a lone line break, which etcd sends after a message of more than 2 KiB. */
+    private static String chunk(BufferedReader in) throws IOException {
+        CharBuffer bytes = CharBuffer.allocate(Integer.parseInt(in.readLine(), 16));
+        while (bytes.hasRemaining()) {
+            if (in.read(bytes) < 0) {
+                throw new EOFException("the response ends inside a chunk");
+            }
+        }
+        if (!"".equals(in.readLine())) {
+            throw new IOException("a chunk exceeds its announced length");
+        }
+        String text = plain(bytes.flip().toString().strip());
+        return text.isEmpty()
+                ? chunk(in)
+                : "%.200s (%d bytes, hash %x)".formatted(text, text.length(), text.hashCode());
+    }
+
     private static String plain(String body) {
-        String ids = DIFFERS.matcher(compact(body)).replaceAll("\"$1\":N");
+        String ids = DIFFERS.matcher(PATCH_LEVEL.matcher(compact(body)).replaceAll("$1"))
+                .replaceAll("\"$1\":N");
         return STORE_HASH.matcher(MEMBER.matcher(ids).replaceAll("{\"ID\":N")).replaceAll("\"hash\":N}");
     }
 
