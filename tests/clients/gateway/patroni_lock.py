@@ -3,6 +3,7 @@
 Argument: comma-separated endpoints. When it prints "kill HOST:PORT", kill that member and send a line to its stdin.
 """
 
+import json
 import logging
 import sys
 import time
@@ -33,6 +34,12 @@ def until(what, condition):
         time.sleep(0.1)
 
 
+def share_large_config(rules):
+    config = {"ttl": 20, "postgresql": {"pg_hba": [f"host all user{i} samenet md5" for i in range(rules)]}}
+    assert a.set_config_value(json.dumps(config))
+    until("b sees the large configuration by its watch", lambda: b.get_cluster().config.data == config)
+
+
 a, b = node("a"), node("b")
 assert a.initialize(create_new=True, sysid="7000000000000000001")
 assert not b.initialize(create_new=True, sysid="7000000000000000002")
@@ -45,6 +52,7 @@ until("b sees the leader by its watch", lambda: b.get_cluster().leader and b.get
 assert sorted(member.name for member in b.get_cluster().members) == ["a", "b"]
 assert a.update_leader(a.get_cluster(), 42)
 until("b sees the position", lambda: b.get_cluster().status.last_lsn == 42)
+share_large_config(1_000)
 say("ok leader, Patroni " + __version__)
 
 say("kill " + a._client._base_uri.removeprefix("http://"))
@@ -53,6 +61,7 @@ for _ in range(3):
     assert a.update_leader(a.get_cluster(), 43)
 until("b sees the position after the loss", lambda: b.get_cluster().status.last_lsn == 43)
 assert not b.attempt_to_acquire_leader()
+share_large_config(10_000)
 say("ok fail-over")
 
 assert a.delete_leader(a.get_cluster().leader)

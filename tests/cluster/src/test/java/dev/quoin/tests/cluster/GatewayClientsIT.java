@@ -11,16 +11,17 @@ import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Tests that JSON gateway clients keep a lock when the member they use is killed. One client is plain Python and the
- * other is Patroni's.
+ * Tests that JSON gateway clients keep a lock when the member they use is killed. The clients are plain Python,
+ * Patroni's and OpenStack's etcd3gw.
  *
- * <p>{@code -Dquoin.patroni.python=FILE} names a Python interpreter with Patroni installed ({@code pip install
- * patroni[etcd3]}).
+ * <p>{@code QUOIN_GATEWAY_PYTHON} names a Python interpreter that has {@code tests/clients/gateway/requirements.txt}.
  */
 class GatewayClientsIT {
-    private static final String PATRONI = System.getProperty("quoin.patroni.python", "");
+    private static final String PYTHON = System.getenv().getOrDefault("QUOIN_GATEWAY_PYTHON", "");
     private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
     @TempDir
@@ -32,13 +33,11 @@ class GatewayClientsIT {
         holdLock("python3", "main.py");
     }
 
-    @Test
-    void patroniHoldsALock() {
-        assumeTrue(!PATRONI.isEmpty(), "no Patroni: name a Python that has it by -Dquoin.patroni.python=");
-        assertThat(runs(PATRONI, "import patroni.dcs.etcd3"))
-                .as("has Patroni: " + PATRONI)
-                .isTrue();
-        holdLock(PATRONI, "patroni_lock.py");
+    @ParameterizedTest
+    @ValueSource(strings = {"patroni_lock.py", "etcd3gw_watch.py"})
+    void libraryHoldsALockAndWatchesLargeValues(String program) {
+        assumeTrue(!PYTHON.isEmpty(), "QUOIN_GATEWAY_PYTHON does not name a Python with Patroni and etcd3gw");
+        holdLock(PYTHON, program);
     }
 
     private static boolean runs(String python, String line) {
