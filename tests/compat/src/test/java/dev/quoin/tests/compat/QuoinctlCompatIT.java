@@ -20,8 +20,10 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -30,14 +32,26 @@ import org.junit.jupiter.api.io.TempDir;
  * Runs the same commands with etcd's etcdctl and with quoinctl, which is invoked under the name etcdctl. Each tool gets
  * a fresh member. The exit codes must match, and so must the output in every format. Help texts and client log lines
  * are ignored.
+ *
+ * <p>Most commands of quoinctl run in this JVM. {@code -Dquoin.ctl.processes=true} starts a process for each.
  */
 class QuoinctlCompatIT {
+    private static final boolean PROCESSES = Boolean.getBoolean("quoin.ctl.processes");
+
+    private static LoadedQuoinctl loaded;
 
     @TempDir
     Path folder;
 
     private Peer peer;
     private Peer ours;
+
+    @BeforeAll
+    static void load() throws Exception {
+        assumeTrue(ServerProgram.underTest().isQuoin(), "only Quoin has quoinctl");
+        loaded = new LoadedQuoinctl(
+                ServerProgram.underTest().executable().getParent().getParent());
+    }
 
     @BeforeEach
     void findBoth() {
@@ -72,9 +86,19 @@ class QuoinctlCompatIT {
         assertThat(expected).as("steps that did not complete with etcdctl").allMatch(Observation::complete);
     }
 
-    private static List<Observation> run(Peer tools, ServerProgram program, Ports ports, Path dataDir, Script script) {
+    private CommandResult command(Peer tools, String endpoint, List<String> words, String input) {
+        return tools.equals(ours) && !PROCESSES && LoadedQuoinctl.supports(words)
+                ? loaded.run(endpoint, words, input)
+                : new Etcdctl(tools, endpoint).run(words, input);
+    }
+
+    private List<Observation> run(Peer tools, ServerProgram program, Ports ports, Path dataDir, Script script) {
         try (Node node = Servers.spec(program, ports, dataDir).start()) {
-            return script.runOn(new Etcdctl(tools, node.ports())).stream()
+            return script
+                    .runOn(
+                            new Etcdctl(tools, ports),
+                            (words, input) -> command(tools, ports.clientEndpoint(), words, input))
+                    .stream()
                     .map(QuoinctlCompatIT::withoutWords)
                     .toList();
         }
@@ -140,9 +164,9 @@ class QuoinctlCompatIT {
     private void assertSame(String endpoint, List<String> command) {
         List<String> words = new ArrayList<>(command);
         words.addAll(List.of("--command-timeout=700ms", "--dial-timeout=700ms"));
-        CommandResult expected = new Etcdctl(peer, endpoint).run(words, "");
-        CommandResult actual = new Etcdctl(ours, endpoint).run(words, "");
-        assertThat(shown(actual)).as("%s at %s", command, endpoint).isEqualTo(shown(expected));
+        var expected = CompletableFuture.supplyAsync(() -> command(peer, endpoint, words, ""));
+        CommandResult actual = command(ours, endpoint, words, "");
+        assertThat(shown(actual)).as("%s at %s", command, endpoint).isEqualTo(shown(expected.join()));
     }
 
     private static String shown(CommandResult result) {

@@ -138,7 +138,8 @@ class QuoinutlCompatIT {
                     });
         }
         CommandResult result = execute(tool, words);
-        return result.text() + "exit code " + result.exitCode();
+        return result.text().replaceFirst("(etcdutl version: 3\\.\\d+)\\.\\d+", "$1") + "exit code "
+                + result.exitCode();
     }
 
     private static CommandResult execute(Path tool, List<String> words) {

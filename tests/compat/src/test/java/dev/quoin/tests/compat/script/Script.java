@@ -1,11 +1,13 @@
 package dev.quoin.tests.compat.script;
 
+import dev.quoin.tests.harness.CommandResult;
 import dev.quoin.tests.harness.Etcdctl;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.function.BiFunction;
 
 /** A parsed script that can run against any number of servers. */
 public final class Script {
@@ -32,6 +34,11 @@ public final class Script {
 
     /** Runs all steps of the script. */
     public List<Observation> runOn(Etcdctl etcdctl) {
-        return ScriptRun.of(steps, etcdctl);
+        return runOn(etcdctl, etcdctl::run);
+    }
+
+    /** Runs all steps, and passes the words and input of each command that ends by itself to {@code foreground}. */
+    public List<Observation> runOn(Etcdctl etcdctl, BiFunction<List<String>, String, CommandResult> foreground) {
+        return ScriptRun.of(steps, etcdctl, foreground);
     }
 }

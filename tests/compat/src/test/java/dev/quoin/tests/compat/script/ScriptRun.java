@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BiFunction;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -21,17 +22,20 @@ final class ScriptRun {
     private static final Pattern NAME = Pattern.compile("\\$(\\w+)");
 
     private final Etcdctl etcdctl;
+    private final BiFunction<List<String>, String, CommandResult> foreground;
     private final Normalizer normalizer = new Normalizer();
     private final Map<String, String> captured = new HashMap<>();
     private final Map<String, BackgroundCommand> running = new HashMap<>();
     private final List<Observation> observations = new ArrayList<>();
 
-    private ScriptRun(Etcdctl etcdctl) {
+    private ScriptRun(Etcdctl etcdctl, BiFunction<List<String>, String, CommandResult> foreground) {
+        this.foreground = foreground;
         this.etcdctl = etcdctl;
     }
 
-    static List<Observation> of(List<Step> steps, Etcdctl etcdctl) {
-        ScriptRun run = new ScriptRun(etcdctl);
+    static List<Observation> of(
+            List<Step> steps, Etcdctl etcdctl, BiFunction<List<String>, String, CommandResult> foreground) {
+        ScriptRun run = new ScriptRun(etcdctl, foreground);
         try {
             steps.forEach(run::runStep);
         } finally {
@@ -58,7 +62,7 @@ final class ScriptRun {
     }
 
     private void run(Step.Run step) {
-        CommandResult result = etcdctl.run(filled(step.words()), filled(step.input()));
+        CommandResult result = foreground.apply(filled(step.words()), filled(step.input()));
         step.captures().forEach(capture -> capture(capture, result.text()));
         List<String> errors = new ArrayList<>(result.errors().lines().toList());
         errors.add("exit code " + result.exitCode());
