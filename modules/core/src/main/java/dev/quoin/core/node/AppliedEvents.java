@@ -82,7 +82,11 @@ final class AppliedEvents implements ApplyListener {
     public void leaderChanged(long term, long leaderId) {
         storage.headers.term(term);
         Proposer offered = proposer;
-        if (leaderId != 0 && leaderId != lastLeader) { leaderChanges++; } lastLeader = leaderId; if (leaderId != 0) {
+        if (leaderId != 0 && leaderId != lastLeader) {
+            leaderChanges++;
+        }
+        lastLeader = leaderId;
+        if (leaderId != 0) {
             pending.leaderFound(term);
             if (offered != null) {
                 offered.leaderFound();

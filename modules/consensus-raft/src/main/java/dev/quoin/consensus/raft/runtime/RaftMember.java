@@ -38,8 +38,9 @@ final class RaftMember implements ConsensusNode {
     }
 
     static RaftMember open(RaftOptions options, ConsensusContext context) {
-        LogStore log = LogStore.open(context.host().disk(), context.directory(), context.identity(), options.log());
-        if (options.compressesLog() && log.isCompressed()) {
+        LogStore log = LogStore.open(
+                context.host().disk(), context.directory(), context.identity(), options.log(), options.compressesLog());
+        if (log.isCompressed()) {
             log.compress();
         }
         try {
