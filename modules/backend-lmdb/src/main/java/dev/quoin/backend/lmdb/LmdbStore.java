@@ -221,7 +221,7 @@ final class LmdbStore implements BaseStore {
         }
         // Check before the first write changes the format, so that the earlier version can still open the store.
         long needed = largest + Math.min(largest, BucketConversion.STEP_BYTES);
-        long free = directory.toFile().getUsableSpace() + fileBytes() - inUseBytes();
+        long free = Volume.usable(directory) + fileBytes() - inUseBytes();
         if (free < needed) {
             throw new StorageException(
                     StorageException.Kind.FULL,

@@ -190,7 +190,7 @@ final class Writer {
         boolean grown = used > GROWTH_FACTOR * space.state().root().copiedPages() + MARGIN_PAGES
                 && recordsObsoleted * WRITES_PER_OBSOLETE > recordsWritten;
         boolean emptied = used > MARGIN_PAGES && live < used * PageFile.SIZE / SHRINK_FACTOR;
-        long room = space.directory().toFile().getUsableSpace() + space.freePages() * PageFile.SIZE;
+        long room = Volume.usable(space.directory()) + space.freePages() * PageFile.SIZE;
         return (grown || emptied) && live < room;
     }
 

@@ -74,7 +74,7 @@ final class DiskSpaceGuard {
     }
 
     private long usable() {
-        return directory.toFile().getUsableSpace();
+        return Volume.usable(directory);
     }
 
     /**

@@ -4,9 +4,12 @@ import dev.quoin.api.host.Disk;
 import dev.quoin.api.host.DiskFile;
 import dev.quoin.api.host.Sealing;
 import dev.quoin.api.internal.Fsync;
+import dev.quoin.backend.support.Volume;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.NotDirectoryException;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
@@ -57,7 +60,7 @@ public final class FileDisk implements Disk {
 
     @Override
     public long room(Path directory) {
-        return directory.toFile().getUsableSpace();
+        return Volume.usable(directory);
     }
 
     @Override
@@ -111,11 +114,10 @@ public final class FileDisk implements Disk {
 
     @Override
     public List<Path> list(Path directory) throws IOException {
-        if (!Files.isDirectory(directory)) {
-            return List.of();
-        }
         try (Stream<Path> names = Files.list(directory)) {
             return names.sorted().toList();
+        } catch (NoSuchFileException | NotDirectoryException e) {
+            return List.of();
         }
     }
 
