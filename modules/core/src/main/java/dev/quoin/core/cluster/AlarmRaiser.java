@@ -9,6 +9,7 @@ import dev.quoin.protocol.rpc.AlarmMember;
 import dev.quoin.protocol.rpc.AlarmRequest;
 import dev.quoin.protocol.rpc.AlarmRequest.AlarmAction;
 import dev.quoin.protocol.rpc.AlarmType;
+import java.util.List;
 
 /** Raises and clears alarms through the log. Thread-safe. */
 public final class AlarmRaiser {
@@ -31,6 +32,16 @@ public final class AlarmRaiser {
     public boolean isOwn(AlarmType type, long memberId) {
         try (StoreView view = store.openView()) {
             return Alarms.isOwn(view.backend(), type, memberId);
+        }
+    }
+
+    /** Returns the IDs of the members that have an automatic alarm of this type. */
+    public List<Long> owners(AlarmType type) {
+        try (StoreView view = store.openView()) {
+            return Alarms.list(view.backend(), type).stream()
+                    .map(AlarmMember::getMemberID)
+                    .filter(id -> Alarms.isOwn(view.backend(), type, id))
+                    .toList();
         }
     }
 

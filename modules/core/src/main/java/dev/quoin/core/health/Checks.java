@@ -12,6 +12,7 @@ import dev.quoin.protocol.rpc.AlarmType;
 import java.util.List;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** The individual checks of the health endpoints. Thread-safe. */
@@ -20,6 +21,7 @@ final class Checks {
     private final ConsensusNode consensus;
     private final LinearizableReads reads;
     private final MemberRole role;
+    private volatile Supplier<String> localTrouble = () -> "";
 
     /** A health check. Its result is null on success, or else a one-line reason. */
     @FunctionalInterface
@@ -33,6 +35,10 @@ final class Checks {
         this.store = store;
         this.consensus = consensus;
         this.reads = reads;
+    }
+
+    void failWhile(Supplier<String> trouble) {
+        localTrouble = trouble;
     }
 
     List<AlarmMember> alarms() {
@@ -52,7 +58,8 @@ final class Checks {
 
     /** Checks that a linearizable read succeeds. */
     void linearizableRead(Executor loop, Consumer<@Nullable String> reply) {
-        String trouble = consensus.trouble();
+        String local = localTrouble.get();
+        String trouble = local.isEmpty() ? consensus.trouble() : local;
         if (!trouble.isEmpty()) {
             reply.accept(trouble);
             return;

@@ -13,11 +13,14 @@ final class Volumes {
      * volume can also recover.
      */
     private static final long MIN_BYTES = 1 << 20;
+    /** Free space above this size always counts as ample. */
+    private static final long AMPLE_BYTES = 1 << 30;
 
     private final Store store;
     private final ConsensusNode consensus;
     private final LogTrimmer syncs;
     private boolean isFull;
+    private boolean isAmple;
 
     Volumes(Store store, ConsensusNode consensus, LogTrimmer syncs) {
         this.store = store;
@@ -35,6 +38,15 @@ final class Volumes {
         long freeBytes = Math.min(store.backend().room(), consensus.room());
         long resumeBytes = Math.clamp(store.inUseBytes(), MIN_BYTES, RESUME_BYTES);
         isFull = syncs.isFull() || freeBytes <= (isFull ? resumeBytes : 0);
+        isAmple = !isFull && freeBytes > Math.clamp(store.inUseBytes() / 2, RESUME_BYTES, AMPLE_BYTES);
         return isFull;
+    }
+
+    /**
+     * Returns true if the volumes were far from full at the last {@link #areFull}. The margin exceeds the usual
+     * difference between the file sizes of two members.
+     */
+    boolean wereAmple() {
+        return isAmple;
     }
 }
