@@ -18,6 +18,11 @@ public final class HeapSize {
     /** Returns the bytes that objects may use. Like {@link Runtime#maxMemory}, excludes one survivor space. */
     public static long usable() {
         long soft = softLimit();
-        return soft == 0 ? Runtime.getRuntime().maxMemory() : soft - soft / 20;
+        return soft == 0 ? Runtime.getRuntime().maxMemory() : usable(soft);
+    }
+
+    /** Returns the bytes that objects may use in a heap with the given budget. */
+    public static long usable(long budget) {
+        return budget - budget / 20;
     }
 }

@@ -7,6 +7,7 @@ import dev.quoin.api.config.ConfigType;
 import dev.quoin.api.config.ConfigValues;
 import dev.quoin.api.config.MemoryPart;
 import dev.quoin.api.config.MemoryShare;
+import dev.quoin.api.internal.Descriptors;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -98,7 +99,7 @@ record RocksdbConfig(
             .key(
                     "open-files",
                     ConfigType.INTEGER,
-                    "512",
+                    Integer.toString(Math.min(512, Descriptors.maxStoreFiles())),
                     "Maximum number of open data files.",
                     ConfigRange.between("16", "1000000"))
             .key(
@@ -146,7 +147,7 @@ record RocksdbConfig(
                 values.text("compression").equals("auto"),
                 values.decimal("bloom-bits"),
                 (int) values.number("background-jobs"),
-                (int) values.number("open-files"),
+                openFiles(values),
                 values.optionalText("native-library-dir"));
         if (config.memtableTotalSize > config.blockCacheSize) {
             throw new ConfigException("--rocksdb-memtable-total-size " + config.memtableTotalSize
@@ -154,6 +155,19 @@ record RocksdbConfig(
                     + ", which must include it");
         }
         return config;
+    }
+
+    private static int openFiles(ConfigValues values) {
+        int wanted = (int) values.number("open-files");
+        int granted = Descriptors.reserveStoreFiles(wanted);
+        if (granted < wanted) {
+            System.getLogger(RocksdbConfig.class.getName())
+                    .log(
+                            System.Logger.Level.WARNING,
+                            "lowering --rocksdb-open-files from " + wanted + " to " + granted
+                                    + ", because the limit on open files (ulimit -n) is " + Descriptors.limit());
+        }
+        return granted;
     }
 
     private static CompressionType compression(String name) {

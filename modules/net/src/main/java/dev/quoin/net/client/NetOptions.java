@@ -60,7 +60,7 @@ public record NetOptions(int eventLoops, boolean nativeIo, boolean nativeTls, Li
     }
 
     /** Reads the options, and lowers the default connection limit if the heap cannot hold that many connections. */
-    static NetOptions of(ConfigValues values, long heapBytes) {
+    public static NetOptions of(ConfigValues values, long heapBytes) {
         long connections = values.number(MAX_CONNECTIONS);
         if (!values.isGiven(MAX_CONNECTIONS)) {
             connections = Math.min(connections, heapBytes / HEAP_PER_CONNECTION);

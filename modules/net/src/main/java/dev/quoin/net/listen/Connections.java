@@ -1,5 +1,6 @@
 package dev.quoin.net.listen;
 
+import dev.quoin.api.internal.Descriptors;
 import io.netty.channel.Channel;
 import java.util.LinkedHashSet;
 import java.util.SequencedSet;
@@ -18,6 +19,7 @@ final class Connections {
 
     private final int maxOpen;
     private final int maxPending;
+    private final Descriptors descriptors;
     private final Set<Channel> open = ConcurrentHashMap.newKeySet();
     private final AtomicInteger openCount = new AtomicInteger();
     /** Connections that are still in their handshake, oldest first. Guarded by this set's own monitor. */
@@ -32,7 +34,8 @@ final class Connections {
      * @param maxOpen the maximum number of connections
      * @param maxPending the maximum number of connections that are still in their handshake
      */
-    Connections(int maxOpen, int maxPending) {
+    Connections(int maxOpen, int maxPending, Descriptors descriptors) {
+        this.descriptors = descriptors;
         this.maxOpen = maxOpen;
         this.maxPending = maxPending;
     }
@@ -42,7 +45,8 @@ final class Connections {
      * connection limit is reached and no connection can be evicted.
      */
     boolean admit(Channel channel) {
-        if (openCount.incrementAndGet() > maxOpen && !giveWay() || stopped) {
+        boolean tooMany = openCount.incrementAndGet() > maxOpen || descriptors.excess() > 0;
+        if (tooMany && !giveWay() || stopped) {
             openCount.decrementAndGet();
             return false;
         }
@@ -71,10 +75,14 @@ final class Connections {
         }
         if (full.compareAndSet(false, true)) {
             LOG.warn(
-                    "too many connections: {} open (limit {}, limit on pending handshakes {})",
+                    "too many connections: {} open (limit {}, limit on pending handshakes {}){}",
                     openCount,
-                    maxOpen,
-                    maxPending);
+                    Math.min(maxOpen, descriptors.size()),
+                    maxPending,
+                    descriptors.excess() > 0
+                            ? "; to allow more, raise the limit on open files (ulimit -n), which is "
+                                    + Descriptors.limit()
+                            : "");
         }
         if (oldest == null) {
             return false;

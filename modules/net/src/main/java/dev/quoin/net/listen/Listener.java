@@ -1,5 +1,6 @@
 package dev.quoin.net.listen;
 
+import dev.quoin.api.internal.Descriptors;
 import dev.quoin.api.transport.ListenUrl;
 import dev.quoin.api.transport.TransportException;
 import dev.quoin.net.loop.EventLoops;
@@ -46,6 +47,7 @@ public final class Listener implements AutoCloseable {
 
     private final Settings settings;
     private final List<String> applicationProtocols;
+    private final Descriptors descriptors;
     private final Connections connections;
     private final List<BoundSocket> sockets = new ArrayList<>();
 
@@ -65,8 +67,13 @@ public final class Listener implements AutoCloseable {
     /** Creates a listener that is not bound yet. */
     public Listener(Settings settings) {
         this.settings = settings;
+        descriptors = switch (settings.tls().sideName()) {
+            case "peer" -> Descriptors.PEERS;
+            case "metrics" -> Descriptors.METRICS;
+            default -> Descriptors.CLIENTS;
+        };
         connections =
-                new Connections(settings.limits().maxOpen(), settings.limits().maxPending());
+                new Connections(settings.limits().maxOpen(), settings.limits().maxPending(), descriptors);
         applicationProtocols = inOrder(settings.protocols());
     }
 
@@ -126,7 +133,7 @@ public final class Listener implements AutoCloseable {
                 .childOption(ChannelOption.RECVBUF_ALLOCATOR, INPUT)
                 .childHandler(new ConnectionSetup(listen.tls(), places.hasClearText(listen.url())));
         Duration rest = settings.limits().restWhenFull();
-        return rest.isZero() ? bootstrap : bootstrap.handler(new AcceptPace(connections, rest.toNanos()));
+        return bootstrap.handler(new AcceptPace(connections, descriptors, rest.toNanos()));
     }
 
     /**

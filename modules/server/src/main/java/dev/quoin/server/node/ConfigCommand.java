@@ -2,6 +2,9 @@ package dev.quoin.server.node;
 
 import dev.quoin.api.Provider;
 import dev.quoin.api.config.ConfigException;
+import dev.quoin.api.internal.Descriptors;
+import dev.quoin.api.internal.HeapSize;
+import dev.quoin.net.client.NetOptions;
 import dev.quoin.server.config.ChangedConfig;
 import dev.quoin.server.config.EffectiveConfig;
 import dev.quoin.server.config.Help;
@@ -77,14 +80,20 @@ public final class ConfigCommand {
             out.print(EffectiveConfig.yaml(settings, chosen));
         } else {
             MemoryBudget budget = MemoryBudget.ofLauncher();
-            out.print(EffectiveConfig.table(settings, chosen, derived(options, budget)));
+            out.print(EffectiveConfig.table(settings, chosen, derived(options, settings, budget)));
             out.print(budget.table());
         }
     }
 
     /** Returns the defaults that are computed from other keys. */
-    private static Map<String, String> derived(NodeOptions options, MemoryBudget budget) {
+    private static Map<String, String> derived(NodeOptions options, Settings settings, MemoryBudget budget) {
+        // This command's own heap differs from that of a member.
+        long heapBytes = HeapSize.usable(budget.ofHeap(1, Long.MAX_VALUE));
+        int connections =
+                NetOptions.of(settings.of(NetOptions.KEYS), heapBytes).limits().maxOpen();
         return Map.of(
+                "net-max-connections",
+                Integer.toString(Math.min(connections, Descriptors.CLIENTS.size())),
                 "memory",
                 budget.text(),
                 "data-dir",

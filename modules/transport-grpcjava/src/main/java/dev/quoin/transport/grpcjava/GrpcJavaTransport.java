@@ -60,7 +60,8 @@ final class GrpcJavaTransport implements ClientTransport {
     private Server server(ListenAddress address) {
         boolean unix = address.listen().unix();
         NettyServerBuilder builder = NettyServerBuilder.forAddress(address.resolve())
-                .channelType(unix ? NioServerDomainSocketChannel.class : NioServerSocketChannel.class)
+                .channelFactory(() ->
+                        DescriptorLimit.addTo(unix ? new NioServerDomainSocketChannel() : new NioServerSocketChannel()))
                 .withOption(ChannelOption.SO_BACKLOG, BACKLOG)
                 .bossEventLoopGroup(loops.group())
                 .workerEventLoopGroup(loops.group())
