@@ -1,6 +1,7 @@
 package dev.quoin.server.audit;
 
 import dev.quoin.api.host.Agent;
+import dev.quoin.api.host.Clock;
 import dev.quoin.api.host.Host;
 import dev.quoin.core.audit.AuditHook;
 import dev.quoin.core.audit.AuditRecord;
@@ -9,6 +10,7 @@ import dev.quoin.server.log.RotationOptions;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.LongAdder;
 import org.jctools.queues.MpscArrayQueue;
 import org.jspecify.annotations.Nullable;
@@ -25,11 +27,14 @@ public final class AuditLog implements AuditHook, AutoCloseable {
     private static final int INBOX = 16;
     private static final long GATHER_NANOS = 20_000_000;
     private static final long RETRY_NANOS = 1_000_000_000;
+    private static final long WARNING_INTERVAL_NANOS = 60_000_000_000L;
 
     private final Policy policy;
     private final AuditOutput output;
     private final AuditLines lines;
     private final Agent writer;
+    private final Clock clock;
+    private final AtomicLong warnedAt;
     private final MpscArrayQueue<AuditRecord> waiting = new MpscArrayQueue<>(MAX_WAITING);
     private final AtomicBoolean called = new AtomicBoolean();
     private final LongAdder written = new LongAdder();
@@ -41,6 +46,8 @@ public final class AuditLog implements AuditHook, AutoCloseable {
     AuditLog(Host host, Policy policy, AuditOutput output) {
         this.policy = policy;
         this.output = output;
+        this.clock = host.clock();
+        this.warnedAt = new AtomicLong(clock.nanoTime() - WARNING_INTERVAL_NANOS);
         this.lines = new AuditLines(host.clock());
         this.writer = host.startAgent("audit", INBOX, () -> {});
         host.meters().counter("quoin_audit_records_total", "Client calls written to the audit log.", written::sum);
@@ -87,9 +94,19 @@ public final class AuditLog implements AuditHook, AutoCloseable {
         }
         if (!waiting.offer(record)) {
             dropped.increment();
+            warnOfFullQueue();
         }
         if (!called.get() && called.compareAndSet(false, true)) {
             writer.schedule(GATHER_NANOS, this::write);
+        }
+    }
+
+    /** Runs on the caller's thread, because the writer may be blocked indefinitely. */
+    private void warnOfFullQueue() {
+        long now = clock.nanoTime();
+        long last = warnedAt.get();
+        if (now - last >= WARNING_INTERVAL_NANOS && warnedAt.compareAndSet(last, now)) {
+            LOG.warn("the audit log is too slow; dropping records because {} are waiting to be written", MAX_WAITING);
         }
     }
 

@@ -2,6 +2,9 @@ package dev.quoin.server.audit;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import ch.qos.logback.classic.Level;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.read.ListAppender;
 import com.google.protobuf.ByteString;
 import dev.quoin.core.audit.AuditRecord;
 import dev.quoin.protocol.method.EtcdMethods;
@@ -18,6 +21,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.slf4j.LoggerFactory;
 
 /** Tests writing audit records to a file. */
 class AuditLogTest {
@@ -82,6 +86,25 @@ class AuditLogTest {
         }
         assertThat(sim.meters().value("quoin_audit_dropped_total")).isEqualTo(2);
         assertThat(sim.meters().value("quoin_audit_records_total")).isZero();
+    }
+
+    @Test
+    void warnsOnceIfQueueOverflowsWhileWriterMakesNoProgress() {
+        ListAppender<ILoggingEvent> lines = new ListAppender<>();
+        var logger = (ch.qos.logback.classic.Logger) LoggerFactory.getLogger(AuditLog.class);
+        lines.start();
+        logger.addAppender(lines);
+        logger.setLevel(Level.WARN);
+        try (AuditLog log =
+                AuditLog.open(SimHost.alone(1), options(dir.resolve("audit.log").toString(), "{}"))) {
+            for (int i = 0; i < 20_000; i++) {
+                log.onAudit(put(ByteString.copyFromUtf8("a")));
+            }
+            assertThat(lines.list).singleElement().asString().contains("dropping records");
+        } finally {
+            logger.setLevel(null);
+            logger.detachAppender(lines);
+        }
     }
 
     private static AuditOptions options(String target, String rotation) {
