@@ -39,4 +39,16 @@ public interface StorageBackendProvider extends Provider {
      * @throws dev.quoin.api.config.ConfigException naming the key and the value, when a value cannot be used
      */
     StorageBackend open(ConfigValues config, StorageBackendContext context);
+
+    /**
+     * Opens the store of a stopped member for a tool that only reads it, and that may run as another user. The caller
+     * only opens views, reads the indexes and statistics, and closes the store. It also keeps other processes out.
+     *
+     * <p>The views MUST show the same state as after {@link #open}. The engine SHOULD NOT create, change or delete a
+     * file, unless the store must be recovered or converted first. Threads, blocking and exceptions are as for
+     * {@link #open}, except that the engine need not lock the store.
+     */
+    default StorageBackend openForReading(ConfigValues config, StorageBackendContext context) {
+        return open(config, context);
+    }
 }

@@ -36,7 +36,7 @@ final class DurableMark implements AutoCloseable {
     /** Opens the mark, or creates it if the store does not exist yet. */
     static DurableMark open(Path directory, boolean storePresent) {
         Path file = directory.resolve(NAME);
-        if (storePresent && !Files.exists(file)) {
+        if (storePresent && Files.notExists(file)) {
             throw StorageErrors.corrupt(file, "missing");
         }
         try {

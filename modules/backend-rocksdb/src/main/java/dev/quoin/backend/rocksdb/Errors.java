@@ -3,7 +3,9 @@ package dev.quoin.backend.rocksdb;
 import dev.quoin.api.storage.StorageException;
 import dev.quoin.api.storage.StorageException.Kind;
 import dev.quoin.backend.support.StorageErrors;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.Status;
@@ -13,6 +15,15 @@ import org.rocksdb.Status;
  * names the file.
  */
 final class Errors {
+    /** Errors that say nothing about a file's content. RocksDB reports some of them as corruption while it opens. */
+    private static final List<String> ENVIRONMENT_ERRORS = List.of(
+            "Permission denied",
+            "Operation not permitted",
+            "Read-only file system",
+            "Too many open files",
+            "Cannot allocate memory",
+            "Resource temporarily unavailable");
+
     private Errors() {}
 
     static StorageException of(Path directory, RocksDBException e) {
@@ -20,7 +31,11 @@ final class Errors {
         // RocksDB's message names the file if it knows it. Otherwise, add the directory.
         String named = message.contains(directory.toString()) ? message : directory + ": " + message;
         Status status = e.getStatus();
-        Kind kind = kind(status, message);
+        Kind kind = kind(directory, status, message);
+        if (kind == Kind.IO) {
+            // The cause is left out, because its text may blame an intact manifest.
+            return new StorageException(kind, named.replaceAll("Corruption: | *The file .* may be corrupted\\.", ""));
+        }
         // RocksDB reports these codes for files of a newer version, and for options that do not fit the files.
         boolean intact = status != null
                 && (status.getCode() == Status.Code.NotSupported || status.getCode() == Status.Code.InvalidArgument);
@@ -29,7 +44,7 @@ final class Errors {
                 : new StorageException(kind, named, e);
     }
 
-    private static Kind kind(@Nullable Status status, String message) {
+    private static Kind kind(Path directory, @Nullable Status status, String message) {
         Status.Code code = status == null ? Status.Code.Undefined : status.getCode();
         if (message.contains("While lock file") || message.contains("lock hold by current process")) {
             return Kind.LOCKED;
@@ -39,6 +54,10 @@ final class Errors {
                 || message.contains("Compaction too large")
                 || (status != null && status.getSubCode() == Status.SubCode.NoSpace)) {
             return Kind.FULL;
+        }
+        // If the whole directory is missing, it may only have been moved or unmounted.
+        if (ENVIRONMENT_ERRORS.stream().anyMatch(message::contains) || !Files.isDirectory(directory)) {
+            return Kind.IO;
         }
         return switch (code) {
             case Corruption, NotSupported, InvalidArgument -> Kind.CORRUPT;

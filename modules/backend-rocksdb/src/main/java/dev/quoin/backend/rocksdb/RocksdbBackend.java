@@ -21,6 +21,7 @@ final class RocksdbBackend implements StorageBackend {
     private final Snapshots snapshots;
     private final CommitPath commits;
     private final FlushOptions flushOptions;
+    private final boolean readOnly;
     private final Object syncing = new Object();
 
     RocksdbBackend(
@@ -29,10 +30,12 @@ final class RocksdbBackend implements StorageBackend {
             DenseMode dense,
             DurableMark mark,
             long index,
+            boolean readOnly,
             NativeObjects natives) {
         this.store = store;
         this.dense = dense;
         this.mark = mark;
+        this.readOnly = readOnly;
         this.natives = natives;
         this.lifecycle = new StoreLife(store.directory().toString(), index);
         this.snapshots = new Snapshots(store.db(), lifecycle.gate());
@@ -71,6 +74,9 @@ final class RocksdbBackend implements StorageBackend {
     }
 
     private long flush() {
+        if (readOnly) {
+            return lifecycle.lastDurable();
+        }
         synchronized (syncing) {
             long start = System.nanoTime();
             long index = lifecycle.lastApplied();

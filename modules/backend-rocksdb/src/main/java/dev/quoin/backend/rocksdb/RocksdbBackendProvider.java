@@ -54,9 +54,18 @@ public final class RocksdbBackendProvider implements StorageBackendProvider {
 
     @Override
     public StorageBackend open(ConfigValues config, StorageBackendContext context) {
+        return open(config, context, false);
+    }
+
+    @Override
+    public StorageBackend openForReading(ConfigValues config, StorageBackendContext context) {
+        return open(config, context, true);
+    }
+
+    private StorageBackend open(ConfigValues config, StorageBackendContext context, boolean onlyReads) {
         RocksdbConfig read = RocksdbConfig.from(config);
         String version = NativeLibrary.load(read.nativeLibraryDir());
         Tuning tuning = Tuning.of(KnobSettings.ofProcess());
-        return StoreOpening.open(read, context, tuning.directScan() && version.equals(scannedVersion));
+        return StoreOpening.open(read, context, tuning.directScan() && version.equals(scannedVersion), onlyReads);
     }
 }

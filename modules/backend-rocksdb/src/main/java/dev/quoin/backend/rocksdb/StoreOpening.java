@@ -5,7 +5,10 @@ import dev.quoin.api.storage.StorageBackendContext;
 import dev.quoin.api.storage.StorageException;
 import dev.quoin.api.storage.StorageException.Kind;
 import dev.quoin.api.storage.Table;
+import dev.quoin.backend.support.StorageErrors;
 import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.DirectoryStream;
@@ -30,12 +33,14 @@ final class StoreOpening {
      * Opens the store in the context's directory.
      *
      * @param scansDirectly true if cursors may use {@link DirectScan}
+     * @param onlyReads true to change no file, unless a table must be created
      */
-    static StorageBackend open(RocksdbConfig config, StorageBackendContext context, boolean scansDirectly) {
+    static StorageBackend open(
+            RocksdbConfig config, StorageBackendContext context, boolean scansDirectly, boolean onlyReads) {
         Path directory = context.directory().toAbsolutePath().normalize();
         NativeObjects natives = new NativeObjects();
         try {
-            return open(config, directory, context.tables(), scansDirectly, natives);
+            return open(config, directory, context.tables(), scansDirectly, onlyReads, natives);
         } catch (RocksDBException e) {
             natives.close();
             throw Errors.of(directory, e);
@@ -46,16 +51,23 @@ final class StoreOpening {
     }
 
     private static RocksdbBackend open(
-            RocksdbConfig config, Path directory, List<Table> tables, boolean scansDirectly, NativeObjects natives)
+            RocksdbConfig config,
+            Path directory,
+            List<Table> tables,
+            boolean scansDirectly,
+            boolean onlyReads,
+            NativeObjects natives)
             throws RocksDBException {
         boolean present = isPresent(directory);
         DurableMark mark = natives.add(DurableMark.open(directory, present));
         RocksdbConfig onDisk = config.on(directory);
         NativeOptions options = new NativeOptions(onDisk, directory, natives);
         List<String> families = present ? stored(directory) : new ArrayList<>(List.of("default"));
+        boolean readOnly = onlyReads && present;
         for (Table table : tables) {
             if (!families.contains(Families.nameOf(table))) {
                 families.add(Families.nameOf(table));
+                readOnly = false;
             }
         }
         options.database.setCreateMissingColumnFamilies(true);
@@ -67,14 +79,17 @@ final class StoreOpening {
                         rarelyRead.contains(name) ? options.rarelyRead : options.tables))
                 .toList();
         List<ColumnFamilyHandle> handles = new ArrayList<>();
-        RocksDB db = natives.add(RocksDB.open(options.database, directory.toString(), descriptors, handles));
+        RocksDB db = natives.add(
+                readOnly
+                        ? RocksDB.openReadOnly(options.database, directory.toString(), descriptors, handles)
+                        : RocksDB.open(options.database, directory.toString(), descriptors, handles));
         handles.forEach(natives::add);
-        if (onDisk.memtableSize() < config.memtableSize()) {
+        if (!readOnly && onDisk.memtableSize() < config.memtableSize()) {
             growMemtables(db, handles, config.memtableSize());
         }
         RocksdbStore store = new RocksdbStore(db, Families.of(families, handles, tables), directory, scansDirectly);
         DenseMode dense = new DenseMode(store, onDisk, tables);
-        return new RocksdbBackend(store, options, dense, mark, applied(store, mark), natives);
+        return new RocksdbBackend(store, options, dense, mark, applied(store, mark), readOnly, natives);
     }
 
     /**
@@ -112,10 +127,24 @@ final class StoreOpening {
                 names.add(new String(name, StandardCharsets.UTF_8));
             }
             if (!names.contains("default")) {
+                requireReadableManifest(directory);
                 throw new StorageException(
                         Kind.CORRUPT, directory.resolve("CURRENT") + ": the manifest it names is missing or damaged");
             }
             return names;
+        }
+    }
+
+    /** Finds the I/O errors that {@link RocksDB#listColumnFamilies} hides behind an empty list. */
+    private static void requireReadableManifest(Path directory) {
+        try (DirectoryStream<Path> files = Files.newDirectoryStream(directory, "{CURRENT,MANIFEST-*}")) {
+            for (Path file : files) {
+                try (InputStream in = Files.newInputStream(file)) {
+                    in.transferTo(OutputStream.nullOutputStream());
+                }
+            }
+        } catch (IOException e) {
+            throw StorageErrors.of(directory, e);
         }
     }
 
@@ -124,7 +153,7 @@ final class StoreOpening {
      * this check, RocksDB would create an empty store in such a directory.
      */
     private static boolean isPresent(Path directory) {
-        if (Files.exists(directory.resolve("CURRENT"))) {
+        if (!Files.notExists(directory.resolve("CURRENT"))) {
             return true;
         }
         try (DirectoryStream<Path> files = Files.newDirectoryStream(directory, "{*.sst,MANIFEST-*}")) {
@@ -134,7 +163,7 @@ final class StoreOpening {
                         directory.resolve("CURRENT") + ": missing, but " + file.getFileName() + " exists");
             }
         } catch (IOException e) {
-            throw new StorageException(Kind.IO, directory + ": " + e.getMessage(), e);
+            throw StorageErrors.of(directory, e);
         }
         return false;
     }

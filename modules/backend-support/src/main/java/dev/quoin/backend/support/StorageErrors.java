@@ -4,6 +4,7 @@ import dev.quoin.api.config.ConfigException;
 import dev.quoin.api.storage.StorageException;
 import dev.quoin.api.storage.StorageException.Kind;
 import java.io.IOException;
+import java.nio.file.AccessDeniedException;
 import java.nio.file.Path;
 
 /**
@@ -16,6 +17,10 @@ public final class StorageErrors {
     /** Converts an I/O error to an exception of kind FULL if the disk is full, or of kind IO otherwise. */
     public static StorageException of(Path file, IOException e) {
         String message = String.valueOf(e.getMessage()).replace('\n', ' ');
+        if (e instanceof AccessDeniedException) {
+            // The message of this exception is only the file name.
+            message += ": permission denied";
+        }
         boolean full = message.contains("No space left") || message.contains("quota exceeded");
         String named = message.contains(file.toString()) ? message : file + ": " + message;
         return new StorageException(full ? Kind.FULL : Kind.IO, named, e);

@@ -30,6 +30,7 @@ public final class DataDirectory implements AutoCloseable {
     private final Path path;
     private final Path member;
     private final DirectoryLock lock;
+    private boolean restoresOwner;
 
     private DataDirectory(Path path, DirectoryLock lock) {
         this.path = path;
@@ -56,6 +57,13 @@ public final class DataDirectory implements AutoCloseable {
         } catch (IOException e) {
             throw DurableDirectories.cannotAccess(path, e);
         }
+    }
+
+    /** Like {@link #open}, for a tool that may run as root. Closing gives new files to the directory's owner. */
+    public static DataDirectory openForTool(Path path) {
+        DataDirectory directory = open(path);
+        directory.restoresOwner = true;
+        return directory;
     }
 
     private static DirectoryLock lock(Path path) throws IOException {
@@ -236,6 +244,19 @@ public final class DataDirectory implements AutoCloseable {
     /** Releases the lock. */
     @Override
     public void close() {
+        try {
+            if (restoresOwner) {
+                FileOwner.restore(member);
+            }
+        } catch (IOException e) {
+            throw new ConfigException(
+                    "cannot give the files in " + member + " to its owner: " + DurableDirectories.reason(e));
+        } finally {
+            unlock();
+        }
+    }
+
+    private void unlock() {
         try {
             lock.close();
         } catch (StorageException e) {

@@ -111,6 +111,16 @@ public final class StoreHome implements BackendHome {
         return fresh.backend();
     }
 
+    /** Opens the current store, and leaves incomplete and replaced stores in place. */
+    public StorageBackend openWithoutCleanup() {
+        try {
+            Path found = store(highestComplete());
+            return Files.isDirectory(found) ? opener.apply(found) : open();
+        } catch (IOException e) {
+            throw DurableDirectories.cannotAccess(dir, e);
+        }
+    }
+
     private int highestComplete() throws IOException {
         return names().stream()
                 .filter(name -> name.endsWith(COMPLETE))

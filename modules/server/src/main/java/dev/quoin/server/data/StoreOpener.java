@@ -24,10 +24,21 @@ import java.util.stream.Stream;
 public record StoreOpener(StorageBackendProvider backend, ConfigValues config, Sealing sealing, MemberIdentity owner) {
     /** Opens the store in a directory. */
     public StorageBackend open(Path dir) {
+        StorageBackendProvider provider = provider(dir);
+        return PluginCalls.in(backend, () -> provider.open(config, new StorageBackendContext(dir, Node.tables())));
+    }
+
+    /** Opens the store in a directory for a tool that only reads it. */
+    public StorageBackend openForReading(Path dir) {
+        StorageBackendProvider provider = provider(dir);
+        return PluginCalls.in(
+                backend, () -> provider.openForReading(config, new StorageBackendContext(dir, Node.tables())));
+    }
+
+    private StorageBackendProvider provider(Path dir) {
         boolean sealed = isNew(dir) ? sealing.isOn() : SealedBackendProvider.isSealed(dir);
         String name = "cluster %x member %x".formatted(owner.clusterId(), owner.memberId());
-        StorageBackendProvider provider = sealed ? new SealedBackendProvider(backend, sealing, name) : backend;
-        return PluginCalls.in(backend, () -> provider.open(config, new StorageBackendContext(dir, Node.tables())));
+        return sealed ? new SealedBackendProvider(backend, sealing, name) : backend;
     }
 
     /** Returns true if the store is new or its encryption matches the configuration. */

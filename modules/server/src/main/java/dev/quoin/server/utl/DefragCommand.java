@@ -28,7 +28,7 @@ final class DefragCommand {
         if (!Files.isDirectory(dataDir.resolve("member"))) {
             throw new ConfigException(dataDir + " is not a Quoin data directory: it has no member directory");
         }
-        try (DataDirectory directory = DataDirectory.open(dataDir)) {
+        try (DataDirectory directory = DataDirectory.openForTool(dataDir)) {
             MemberFile member = directory
                     .identity()
                     .orElseThrow(

@@ -68,4 +68,10 @@ final class NewMember implements AutoCloseable {
         StoreOpener opener = new StoreOpener(provider, provider.configSpec().read(Map.of()), sealing, owner);
         return new StoreHome(directory.store(), opener::open).open();
     }
+
+    static StorageBackend openForReading(
+            DataDirectory directory, StorageBackendProvider provider, Sealing sealing, MemberIdentity owner) {
+        StoreOpener opener = new StoreOpener(provider, provider.configSpec().read(Map.of()), sealing, owner);
+        return new StoreHome(directory.store(), opener::openForReading).openWithoutCleanup();
+    }
 }

@@ -46,9 +46,9 @@ final class SaveCommand {
         StorageBackendProvider backend =
                 with.plugins().choose(Kind.BACKEND, StorageBackendProvider.class, member.backend());
         FileWork.done(() -> {
-            try (DataDirectory directory = DataDirectory.open(dataDir);
-                    StorageBackend store =
-                            NewMember.open(directory, backend, MemberFlags.sealing(given), member.identity())) {
+            try (DataDirectory directory = DataDirectory.openForTool(dataDir);
+                    StorageBackend store = NewMember.openForReading(
+                            directory, backend, MemberFlags.sealing(given), member.identity())) {
                 save(
                         store,
                         file,

@@ -21,8 +21,16 @@ record Opened(StoreKeys keys, State state, Freed freed) {
     /**
      * Reads an existing store or initializes a new one. If the master key was rotated after the store was written, this
      * method adds a new data key. All pages that are written from then on are encrypted with the new data key.
+     *
+     * @param onlyReads true to write nothing to the store
      */
-    static Opened of(Path directory, StorageBackend inner, List<String> tables, Sealing sealing, String owner) {
+    static Opened of(
+            Path directory,
+            StorageBackend inner,
+            List<String> tables,
+            Sealing sealing,
+            String owner,
+            boolean onlyReads) {
         try (ReadView view = inner.openView()) {
             byte[] keys = view.getArray(Layout.STATE, Layout.KEYS);
             byte[] roots = view.getArray(Layout.STATE, Layout.ROOTS);
@@ -33,6 +41,9 @@ record Opened(StoreKeys keys, State state, Freed freed) {
                 }
                 Opened fresh =
                         new Opened(StoreKeys.of(sealing.create(owner)), State.FIRST.arrange(tables), new Freed(0));
+                if (onlyReads) {
+                    return fresh;
+                }
                 fresh.removeUnfinished(inner, view);
                 // Write the metadata immediately, so that even an empty store records that it is encrypted and which
                 // key it uses.
@@ -49,6 +60,9 @@ record Opened(StoreKeys keys, State state, Freed freed) {
             }
             State state = State.decode(directory, plain).arrange(tables);
             Opened found = new Opened(known, state, Freed.read(view, state));
+            if (onlyReads) {
+                return found;
+            }
             found.removeUnfinished(inner, view);
             return sealing.isOn() && !known.newest().seal().isCurrent()
                     ? found.withNewKey(inner, sealing.create(owner))

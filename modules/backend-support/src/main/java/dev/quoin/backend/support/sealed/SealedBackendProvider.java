@@ -72,12 +72,22 @@ public class SealedBackendProvider implements StorageBackendProvider {
 
     @Override
     public StorageBackend open(ConfigValues config, StorageBackendContext context) {
+        return open(config, context, false);
+    }
+
+    @Override
+    public StorageBackend openForReading(ConfigValues config, StorageBackendContext context) {
+        return open(config, context, true);
+    }
+
+    private StorageBackend open(ConfigValues config, StorageBackendContext context, boolean onlyReads) {
         Path directory = context.directory().toAbsolutePath().normalize();
-        StorageBackend store = inner.open(config, new StorageBackendContext(folder(directory), Layout.TABLES));
+        StorageBackendContext pages = new StorageBackendContext(folder(directory), Layout.TABLES);
+        StorageBackend store = onlyReads ? inner.openForReading(config, pages) : inner.open(config, pages);
         try {
             List<String> tables = context.tables().stream().map(Table::name).toList();
-            Opened opened = Opened.of(directory, store, tables, sealing, owner);
-            SealedStore base = new SealedStore(directory, store, opened, sealing.isOn());
+            Opened opened = Opened.of(directory, store, tables, sealing, owner, onlyReads);
+            SealedStore base = new SealedStore(directory, store, opened, sealing.isOn() && !onlyReads);
             return new LayeredBackend(directory.toString(), base, tables.size(), memtableBytes());
         } catch (RuntimeException | Error e) {
             store.close();

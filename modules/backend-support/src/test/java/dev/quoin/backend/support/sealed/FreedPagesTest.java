@@ -123,7 +123,8 @@ class FreedPagesTest {
                 StorageBackend.class,
                 (_, method, arguments) ->
                         method.getName().equals("begin") ? observed(real.begin()) : method.invoke(real, arguments));
-        Opened opened = Opened.of(directory, inner, List.of(ONE.name()), SealedFixture.sealing("a"), "this test");
+        Opened opened =
+                Opened.of(directory, inner, List.of(ONE.name()), SealedFixture.sealing("a"), "this test", false);
         return new LayeredBackend("test", new SealedStore(directory, inner, opened, false), 1, 8 << 20);
     }
 
