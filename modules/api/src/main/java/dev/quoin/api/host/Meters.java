@@ -5,7 +5,7 @@ import java.util.function.DoubleSupplier;
 /**
  * Creates metrics. A component creates each meter once, with its labels, and keeps it. Updating a meter is thread-safe
  * and does not allocate. A metric that etcd also exports uses etcd's name. A second meter with the same name and labels
- * replaces the first.
+ * replaces the first, except that such histograms share their observations.
  */
 public interface Meters {
     /** A factory for no-op meters. */

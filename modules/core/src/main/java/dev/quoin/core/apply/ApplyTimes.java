@@ -1,5 +1,6 @@
 package dev.quoin.core.apply;
 
+import dev.quoin.api.internal.CommitDurations;
 import dev.quoin.api.consensus.Entry;
 import dev.quoin.api.host.Clock;
 import dev.quoin.api.host.Host;
@@ -28,6 +29,7 @@ public final class ApplyTimes {
     private final Map<Integer, Meters.Histogram> succeeded = new HashMap<>();
     private final Map<Integer, Meters.Histogram> failed = new HashMap<>();
     private final Meters.Histogram applyStage;
+    private final Meters.Histogram commits;
     private final Meters.Histogram responseStage;
     private final Meters.Counter slow;
     private final TracedRequests marks;
@@ -48,6 +50,7 @@ public final class ApplyTimes {
         clock = host.clock();
         meters = host.meters();
         slowNanos = slow.toNanos();
+        commits = CommitDurations.of(meters);
         applyStage = stage("apply");
         responseStage = stage("answer");
         this.slow = meters.counter(
@@ -107,6 +110,7 @@ public final class ApplyTimes {
         long now = clock.nanoTime();
         committing = now - mark;
         mark = now;
+        commits.observeNanos(committing);
         applyStage.observeNanos(now - begun);
     }
 

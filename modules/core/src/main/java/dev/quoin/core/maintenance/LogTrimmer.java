@@ -71,8 +71,8 @@ public final class LogTrimmer implements AutoCloseable {
         this.policy = policy;
         this.syncs = host.meters()
                 .histogram(
-                        "etcd_disk_backend_commit_duration_seconds",
-                        "The latency distributions of commit called by backend.",
+                        "quoin_store_sync_duration_seconds",
+                        "The duration of the background syncs that make the store durable.",
                         Meters.exponential(0.001, 2, 14));
         this.lastSync = host.clock().nanoTime();
         this.agent = host.startAgent("store-sync", INBOX, () -> {});

@@ -1,5 +1,6 @@
 package dev.quoin.core.propose;
 
+import java.util.concurrent.atomic.LongAdder;
 import dev.quoin.core.response.Outcome;
 import dev.quoin.protocol.error.EtcdError;
 import java.util.concurrent.atomic.AtomicLong;
@@ -31,6 +32,7 @@ public final class PendingRequests {
     private final long mask;
     private final long prefix;
     private final AtomicLong sequence;
+    private final LongAdder failed = new LongAdder();
     /**
      * All requests up to this sequence number had completed when {@link #expire} last ran. Only that method uses this
      * field and the next two.
@@ -95,7 +97,16 @@ public final class PendingRequests {
 
     /** Removes a request that is being applied. Returns null if it is not pending on this member. */
     public @Nullable Waiter take(long id) {
-        return remove(id, true);
+        Waiter waiter = remove(id, true);
+        if (waiter != null && waiter.isCancelled()) {
+            failed.increment();
+        }
+        return waiter;
+    }
+
+    /** Returns the number of requests that failed while pending, or whose client left before they were applied. */
+    long failed() {
+        return failed.sum();
     }
 
     @Nullable
@@ -211,6 +222,7 @@ public final class PendingRequests {
     }
 
     private void fail(Pending removed, EtcdError error) {
+        failed.increment();
         removed.waiter.done(Outcome.of(error));
         listener.removed(removed.cost, false);
     }

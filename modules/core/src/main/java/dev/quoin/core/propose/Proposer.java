@@ -154,9 +154,9 @@ public final class Proposer {
                 : Priority.NORMAL;
     }
 
-    /** Returns the number of requests that were refused or dropped before they reached the log. */
+    /** Returns the number of requests that were refused, were dropped, timed out, or lost their client. */
     public long failed() {
-        return failed.sum();
+        return failed.sum() + pending.failed();
     }
 
     private void offer(long id, byte[] command, Priority priority, Caller caller, boolean waitsForLeader) {

@@ -29,6 +29,26 @@ class PendingRequestsTest {
     }
 
     @Test
+    void countsExpiredAndAbandonedRequestsAsFailed() {
+        pending.take(add());
+        assertThat(pending.failed()).isZero();
+        pending.add(outcome -> {}, 1, 0);
+        pending.expire(2);
+        assertThat(pending.failed()).isEqualTo(1);
+        Waiter gone = new Waiter() {
+            @Override
+            public void done(Outcome outcome) {}
+
+            @Override
+            public boolean isCancelled() {
+                return true;
+            }
+        };
+        pending.take(pending.add(gone, 100, 0));
+        assertThat(pending.failed()).isEqualTo(2);
+    }
+
+    @Test
     void supersededTermFailsNoRequests() {
         pending.leaderFound(1);
         add();

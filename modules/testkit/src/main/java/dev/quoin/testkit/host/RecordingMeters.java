@@ -16,6 +16,7 @@ import java.util.function.DoubleSupplier;
  * {@code name{label="value"}}.
  */
 public final class RecordingMeters implements Meters {
+    private final Map<String, Histogram> histograms = new ConcurrentHashMap<>();
     private final ConcurrentMap<String, DoubleSupplier> metrics = new ConcurrentHashMap<>();
 
     /** Creates an instance with no metrics. */
@@ -73,6 +74,10 @@ public final class RecordingMeters implements Meters {
 
     @Override
     public Histogram histogram(String name, String help, double[] bounds, Label... labels) {
+        return histograms.computeIfAbsent(figure(name, labels), key -> newHistogram(name, labels));
+    }
+
+    private Histogram newHistogram(String name, Label... labels) {
         LongAdder count = new LongAdder();
         DoubleAdder sum = new DoubleAdder();
         metrics.put(figure(name + "_count", labels), count::sum);

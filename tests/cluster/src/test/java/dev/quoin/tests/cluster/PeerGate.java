@@ -11,6 +11,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.function.IntPredicate;
 
 /**
  * A TCP proxy in front of a member's peer port. The member advertises the proxy's address as its peer URL.
@@ -28,6 +29,7 @@ final class PeerGate implements AutoCloseable {
     private boolean closed;
     private long passed;
     private long cutAt = Long.MAX_VALUE;
+    private volatile IntPredicate refused = port -> false;
 
     /** @param target the port on which the member listens */
     PeerGate(int target) {
@@ -46,6 +48,12 @@ final class PeerGate implements AutoCloseable {
 
     synchronized void cut() {
         cut = true;
+    }
+
+    /** Closes all connections, and from now on also each new one whose source port matches. */
+    synchronized void refuse(IntPredicate sourcePorts) {
+        refused = sourcePorts;
+        closeAll();
     }
 
     /** Cuts the link after the given number of additional bytes. */
@@ -95,6 +103,10 @@ final class PeerGate implements AutoCloseable {
 
     private void connect(Socket from) {
         try {
+            if (refused.test(from.getPort())) {
+                close(from);
+                return;
+            }
             if (!mayPass(0)) {
                 return;
             }

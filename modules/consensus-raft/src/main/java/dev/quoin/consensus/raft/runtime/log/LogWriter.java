@@ -1,5 +1,6 @@
 package dev.quoin.consensus.raft.runtime.log;
 
+import dev.quoin.api.internal.CommitDurations;
 import dev.quoin.api.host.Clock;
 import dev.quoin.api.host.Host;
 import dev.quoin.api.host.Meters;
@@ -29,6 +30,7 @@ public final class LogWriter {
     private List<Message> forRaft = new ArrayList<>();
     private final Clock clock;
     private final Meters.Histogram syncs;
+    private final Meters.Histogram commits;
     private final Meters.Histogram writes;
     private volatile long writtenBytes;
     private volatile long durableBytes;
@@ -55,6 +57,7 @@ public final class LogWriter {
                         "etcd_disk_wal_fsync_duration_seconds",
                         "The latency distributions of fsync called by WAL.",
                         Meters.exponential(0.001, 2, 14));
+        this.commits = CommitDurations.of(host.meters());
         this.writes = host.meters()
                 .histogram(
                         "etcd_disk_wal_write_duration_seconds",
@@ -142,7 +145,9 @@ public final class LogWriter {
         }
         long begun = clock.nanoTime();
         log.flush(true);
-        syncs.observeNanos(clock.nanoTime() - begun);
+        long nanos = clock.nanoTime() - begun;
+        syncs.observeNanos(nanos);
+        commits.observeNanos(nanos);
     }
 
     /**

@@ -80,6 +80,7 @@ final class PeerLink {
     /** Queues a message. Returns false if it was dropped. */
     boolean send(List<byte[]> message) {
         if (stream == null || closed) {
+            peer.metrics().failures().increment();
             return false;
         }
         if (!queue.offer(message)) {
