@@ -40,6 +40,14 @@ public interface Call {
     Identity identity();
 
     /**
+     * Identifies the caller again, so that the core notices if a token expires while a stream is open. Does not change
+     * the result of {@link #identity}. A transport that does not override this method keeps accepting such a token.
+     */
+    default Identity currentIdentity() {
+        return identity();
+    }
+
+    /**
      * Returns the client's deadline, in nanoseconds on the clock of {@link System#nanoTime}, or {@link Long#MAX_VALUE}
      * if there is none. The transport itself ends the call at the deadline, so a handler need not check it.
      */

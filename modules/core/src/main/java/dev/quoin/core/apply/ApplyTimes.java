@@ -1,11 +1,11 @@
 package dev.quoin.core.apply;
 
-import dev.quoin.api.internal.CommitDurations;
 import dev.quoin.api.consensus.Entry;
 import dev.quoin.api.host.Clock;
 import dev.quoin.api.host.Host;
 import dev.quoin.api.host.Label;
 import dev.quoin.api.host.Meters;
+import dev.quoin.api.internal.CommitDurations;
 import dev.quoin.api.trace.Tracing;
 import dev.quoin.core.inspect.RequestText;
 import dev.quoin.core.trace.TracedRequests;

@@ -1,10 +1,10 @@
 package dev.quoin.core.propose;
 
-import java.util.concurrent.atomic.LongAdder;
 import dev.quoin.core.response.Outcome;
 import dev.quoin.protocol.error.EtcdError;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReferenceArray;
+import java.util.concurrent.atomic.LongAdder;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -91,6 +91,11 @@ abstract class ForwardedCall implements Call, Waiter {
     }
 
     @Override
+    public Identity currentIdentity() {
+        return call.currentIdentity();
+    }
+
+    @Override
     public long deadlineNanos() {
         return call.deadlineNanos();
     }

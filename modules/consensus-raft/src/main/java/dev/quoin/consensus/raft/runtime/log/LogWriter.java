@@ -1,9 +1,9 @@
 package dev.quoin.consensus.raft.runtime.log;
 
-import dev.quoin.api.internal.CommitDurations;
 import dev.quoin.api.host.Clock;
 import dev.quoin.api.host.Host;
 import dev.quoin.api.host.Meters;
+import dev.quoin.api.internal.CommitDurations;
 import dev.quoin.consensus.raft.algorithm.message.ConfState;
 import dev.quoin.consensus.raft.algorithm.message.Entry;
 import dev.quoin.consensus.raft.algorithm.message.HardState;
