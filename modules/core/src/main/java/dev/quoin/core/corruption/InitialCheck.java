@@ -2,140 +2,147 @@ package dev.quoin.core.corruption;
 
 import dev.quoin.api.host.Agent;
 import dev.quoin.api.host.Host;
+import dev.quoin.api.peer.MemberIdentity;
 import dev.quoin.api.peer.PeerTransport;
+import dev.quoin.api.storage.ReadView;
+import dev.quoin.core.admission.Admission;
+import dev.quoin.core.admission.Evidence;
+import dev.quoin.core.admission.Verdict;
 import dev.quoin.core.cluster.ClusterTable;
+import dev.quoin.core.cluster.KnownCluster;
+import dev.quoin.core.cluster.KnownMember;
 import dev.quoin.core.corruption.HashReply.State;
+import dev.quoin.core.peer.MembersRpc;
 import dev.quoin.core.peer.PeerDirectory;
 import dev.quoin.core.store.Store;
-import dev.quoin.core.store.StoreView;
-import dev.quoin.protocol.rpc.Member;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
-import java.util.stream.Collectors;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Compares a member's hash with the hashes of its peers before the member rejoins the cluster. As in etcd, the check
- * fails only if a hash differs at the same revision and the same compacted revision. Peers that time out, lag or have
- * compacted further are skipped. With automatic repair, a majority of the voters decides which member is wrong.
+ * Gathers the evidence for a member with data, before it votes or serves clients. Peers that do not respond are
+ * skipped, because they may be running the same check. Each comparison runs, and reports its verdict, on its own agent.
  */
 public final class InitialCheck {
-    /** The end of the reason that is reported if this member is to be repaired. */
-    public static final String OUTVOTED = ": a majority of the voters has a different hash";
-
     private static final Logger LOG = LoggerFactory.getLogger(InitialCheck.class);
-    private static final int INBOX = 64;
+    private static final int INBOX = 4;
     private static final long TICK = 200_000_000L;
 
     private final Host host;
     private final PeerTransport peers;
-    private final HashKeeper hashes;
-    private final long ownId;
-    private final String ownName;
-    private final Set<Long> judges;
+    private final MemberIdentity self;
+    private final List<KnownMember> members;
+    private final List<Long> removed;
     private final long timeoutNanos;
-    private final Consumer<@Nullable String> done;
-    private final HashRound round;
-    private final Agent agent;
-    private long knownAt;
+    private long waitingSince;
 
-    /**
-     * Creates the check for a member that has not started yet.
-     *
-     * @param timeoutNanos how long to wait for responses, in addition to the hashing time
-     * @param repairs whether automatic repair is enabled
-     * @param done receives null if the check passes, or else a one-line reason; called on an agent
-     */
-    public InitialCheck(
-            Host host,
-            Store store,
-            PeerTransport peers,
-            HashKeeper hashes,
-            long ownId,
-            long timeoutNanos,
-            boolean repairs,
-            Consumer<@Nullable String> done) {
+    /** Reads the member list from {@code state}. The timeout does not include the hashing time. */
+    public InitialCheck(Host host, PeerTransport peers, MemberIdentity self, ReadView state, long timeoutNanos) {
         this.host = host;
         this.peers = peers;
-        this.hashes = hashes;
-        this.ownId = ownId;
-        this.judges = repairs ? voters(store) : Set.of();
-        this.ownName = Long.toHexString(ownId);
+        this.self = self;
+        this.members = ClusterTable.members(state).stream().map(KnownMember::of).toList();
+        this.removed = ClusterTable.removed(state);
         this.timeoutNanos = timeoutNanos;
-        this.done = done;
-        HashPoint present = new HashPoint(store.revision(), store.compacted());
-        this.round = new HashRound(present, host.clock().nanoTime(), PeerDirectory.others(store, ownId));
-        this.agent = host.startAgent("initial-check", INBOX, () -> {});
     }
 
-    private static Set<Long> voters(Store store) {
-        try (StoreView view = store.openView()) {
-            return ClusterTable.members(view.backend()).stream()
-                    .filter(member -> !member.getIsLearner())
-                    .map(Member::getID)
-                    .collect(Collectors.toSet());
-        }
+    /** Compares the member list of imported data with those of the peers. */
+    public void compareMembers(Consumer<Verdict> done) {
+        Map<String, CompletableFuture<KnownCluster>> calls = new TreeMap<>();
+        members.stream()
+                .filter(member -> member.id() != self.memberId())
+                .flatMap(member -> PeerDirectory.urls(member).stream())
+                .forEach(url -> calls.put(url.toString(), MembersRpc.query(peers, url)));
+        begin(() -> calls.values().stream().allMatch(CompletableFuture::isDone) || isLate(0) ? lists(calls) : null, done);
     }
 
-    /** Starts the check. Its agent stops when the check ends. */
-    public void begin() {
-        LOG.atInfo().addKeyValue("local-member-id", ownName).log("starting initial corruption check");
-        agent.offer(this::poll);
-    }
-
-    private void poll() {
-        HashReply own = hashes.query(round.point());
-        round.query(peers);
-        long now = host.clock().nanoTime();
-        if (own.state() != State.KNOWN) {
-            knownAt = now;
-        } else if (round.isOver() || now - knownAt >= timeoutNanos + 2 * hashes.lastNanos()) {
-            agent.close();
-            end(own.hash());
-            return;
-        }
-        agent.schedule(TICK, this::poll);
-    }
-
-    private void end(int ownHash) {
-        Map<Long, HashReply> replies = round.replies();
-        round.members().forEach(id -> {
-            HashReply reply = replies.getOrDefault(id, HashReply.PENDING);
-            if (reply.state() == State.KNOWN && reply.hash() != ownHash) {
-                warn(id, "found different hash values from remote peer");
-            } else if (reply.state() != State.KNOWN) {
-                warn(id, "cannot compare hash with remote peer: " + why(reply.state()));
+    private Evidence lists(Map<String, CompletableFuture<KnownCluster>> calls) {
+        Map<String, KnownCluster> lists = new TreeMap<>();
+        calls.forEach((url, call) -> {
+            if (!call.isDone() || call.isCompletedExceptionally()) {
+                LOG.atWarn().addKeyValue("address", url).log("cannot compare membership with remote peer; it does not respond");
+            } else if (lists.computeIfAbsent(url, _ -> call.join()).id() != self.clusterId()) {
+                LOG.atWarn().addKeyValue("address", url).log("peer URL belongs to another cluster");
             }
         });
-        boolean differs =
-                replies.values().stream().anyMatch(reply -> reply.state() == State.KNOWN && reply.hash() != ownHash);
-        List<Long> outvoted = HashVerdict.outvoted(round.hashes(ownId, ownHash), judges);
-        if (outvoted == null ? differs : outvoted.contains(ownId)) {
-            done.accept(ownName + " found data inconsistency with peers" + (outvoted == null ? "" : OUTVOTED));
-            return;
-        }
-        LOG.atInfo().addKeyValue("local-member-id", ownName).log("initial corruption checking passed; no corruption");
-        done.accept(null);
+        return new Evidence.Imported(self, members, removed, lists);
     }
 
-    private static String why(State state) {
+    /** Compares the hash of the store with those of the peers that have its revision and its compacted revision. */
+    public void compareHashes(Store store, HashKeeper keeper, boolean repairs, Consumer<Verdict> done) {
+        String name = Long.toHexString(self.memberId());
+        LOG.atInfo().addKeyValue("local-member-id", name).log("starting initial corruption check");
+        HashPoint present = new HashPoint(store.revision(), store.compacted());
+        HashRound round = new HashRound(present, host.clock().nanoTime(), PeerDirectory.others(store, self.memberId()));
+        begin(() -> hashes(round, keeper, repairs), verdict -> {
+            if (verdict instanceof Verdict.Join) {
+                LOG.atInfo().addKeyValue("local-member-id", name).log("initial corruption checking passed; no corruption");
+            }
+            done.accept(verdict);
+        });
+    }
+
+    private @Nullable Evidence hashes(HashRound round, HashKeeper keeper, boolean repairs) {
+        HashReply own = keeper.query(round.point());
+        round.query(peers);
+        if (own.state() != State.KNOWN) {
+            waitingSince = host.clock().nanoTime();
+            return null;
+        } else if (!round.isOver() && !isLate(2 * keeper.lastNanos())) {
+            return null;
+        }
+        for (long peer : round.members()) {
+            HashReply reply = round.replies().getOrDefault(peer, HashReply.PENDING);
+            if (reply.state() != State.KNOWN || reply.hash() != own.hash()) {
+                LOG.atWarn()
+                        .addKeyValue("local-member-id", Long.toHexString(self.memberId()))
+                        .addKeyValue("local-member-revision", round.point().revision())
+                        .addKeyValue("local-member-compact-revision", round.point().compacted())
+                        .addKeyValue("remote-peer-id", Long.toHexString(peer))
+                        .log(warning(reply.state()));
+            }
+        }
+        Set<Long> voters = new HashSet<>();
+        members.stream().filter(member -> !member.isLearner()).forEach(member -> voters.add(member.id()));
+        Map<Long, Integer> hashes = round.hashes(self.memberId(), own.hash());
+        boolean differs = Set.copyOf(hashes.values()).size() > 1;
+        return new Evidence.Hashes(self, repairs, differs, HashVerdict.outvoted(hashes, voters));
+    }
+
+    private static String warning(State state) {
         return switch (state) {
-            case GONE -> "it has compacted further";
-            case SILENT -> "it does not respond";
-            default -> "it is behind, or takes too long";
+            case KNOWN -> "found different hash values from remote peer";
+            case GONE -> "cannot compare hash with remote peer: it has compacted further";
+            case SILENT -> "cannot compare hash with remote peer: it does not respond";
+            case PENDING -> "cannot compare hash with remote peer: it is behind, or takes too long";
         };
     }
 
-    private void warn(long peer, String what) {
-        LOG.atWarn()
-                .addKeyValue("local-member-id", ownName)
-                .addKeyValue("local-member-revision", round.point().revision())
-                .addKeyValue("local-member-compact-revision", round.point().compacted())
-                .addKeyValue("remote-peer-id", Long.toHexString(peer))
-                .log(what);
+    private boolean isLate(long extraNanos) {
+        return host.clock().nanoTime() - waitingSince >= timeoutNanos + extraNanos;
+    }
+
+    private void begin(Supplier<@Nullable Evidence> source, Consumer<Verdict> done) {
+        waitingSince = host.clock().nanoTime();
+        Agent agent = host.startAgent("initial-check", INBOX, () -> {});
+        agent.offer(() -> poll(agent, source, done));
+    }
+
+    private static void poll(Agent agent, Supplier<@Nullable Evidence> source, Consumer<Verdict> done) {
+        Evidence evidence = source.get();
+        if (evidence == null) {
+            agent.schedule(TICK, () -> poll(agent, source, done));
+        } else {
+            agent.close();
+            done.accept(Admission.decide(evidence));
+        }
     }
 }

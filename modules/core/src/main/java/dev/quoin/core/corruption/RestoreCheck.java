@@ -2,6 +2,9 @@ package dev.quoin.core.corruption;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
+import dev.quoin.core.admission.Verdict;
+import dev.quoin.core.admission.Evidence;
+import dev.quoin.core.admission.Admission;
 import dev.quoin.api.host.Agent;
 import dev.quoin.api.host.Clock;
 import dev.quoin.api.peer.ClusterException;
@@ -30,18 +33,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Verifies the peers of a restored member that announce no history: those that etcdutl or a release without history IDs
+ * Gathers the evidence on the peers of a restored member that announce no history: those that etcdutl or a release without history IDs
  * restored. Runs on the given agent until the member is confirmed.
- *
- * <p>A verified peer's log must start from exactly this member's state. Three conditions ensure that:
- *
- * <ul>
- *   <li>The peer has this member's hash at the restored revision. This excludes an empty founder and unrelated data.
- *   <li>The peer has no later revision. This excludes a later snapshot of the same cluster, whose additional writes
- *       this member would lack, or erase as the leader. It also excludes peers that took writes after their restore.
- *   <li>The peer has never seen this member start, but the snapshot's source has, unless it did not list the member.
- *       This excludes that source, whose log would apply its writes twice.
- * </ul>
  */
 public final class RestoreCheck {
     private static final Logger LOG = LoggerFactory.getLogger(RestoreCheck.class);
@@ -69,20 +62,7 @@ public final class RestoreCheck {
     private int attemptCount;
 
     /** The requests to one peer. */
-    private static final class Attempt {
-        final URI url;
-        final HashRound round;
-        final CompletableFuture<KnownCluster> cluster;
-        /** Requested only after the hash has matched, so that the peer cannot have reached that state in between. */
-        @Nullable
-        CompletableFuture<Boolean> isAtRevision;
-
-        Attempt(URI url, HashRound round, CompletableFuture<KnownCluster> cluster) {
-            this.url = url;
-            this.round = round;
-            this.cluster = cluster;
-        }
-    }
+private record Attempt(HashRound round, CompletableFuture<KnownCluster> list, CompletableFuture<Boolean> sameHash, CompletableFuture<Boolean> hasLaterRevision) {}
 
     /** Creates the check. */
     public RestoreCheck(
@@ -122,14 +102,6 @@ public final class RestoreCheck {
     }
 
     private void advance(Sender sender) {
-        if (store.revision() <= Store.FIRST_REVISION) {
-            refuse(sender, "a snapshot without writes has the same hash as an empty cluster");
-            return;
-        }
-        if (sourceAwaitsMember()) {
-            refuse(sender, "a member had not started when the snapshot was taken, so it may be the snapshot's source");
-            return;
-        }
         HashPoint point = new HashPoint(store.revision(), store.compacted());
         if (own.state() != State.KNOWN) {
             own = hashes.query(point);
@@ -142,15 +114,28 @@ public final class RestoreCheck {
         }
         attempt.round.query(peers);
         HashReply reply = attempt.round.replies().getOrDefault(sender.memberId(), HashReply.PENDING);
-        if (reply.state() == State.SILENT || attempt.cluster.isCompletedExceptionally()) {
-            guard.refuse(sender.memberId(), "it does not respond to the comparison of hashes");
-            attempts.remove(sender);
-        } else if (reply.state() != State.PENDING && attempt.cluster.isDone()) {
-            decide(sender, reply, attempt);
-        } else if (clock.nanoTime() - attempt.round.begunNanos() > WARN_AFTER + 2 * hashes.lastNanos()) {
-            guard.refuse(sender.memberId(), "it has not reached the restored revision, or is still hashing");
-        }
-    }
+if (reply.state() == State.KNOWN || reply.state() == State.GONE) {
+attempt.sameHash.complete(reply.state() == State.KNOWN && reply.hash() == own.hash());
+}
+Verdict verdict = Admission.decide(new Evidence.Restored(ownId, store.revision() > Store.FIRST_REVISION, sourceAwaitsMember(), response(attempt.sameHash), response(attempt.list), response(attempt.hasLaterRevision)));
+if (verdict instanceof Verdict.Join) {
+            LOG.atInfo()
+                    .addKeyValue("remote-peer-id", Long.toHexString(sender.memberId()))
+                    .log("accepting a member without a history ID, which has the same hash at the restored revision");
+            guard.verified(sender);
+} else if (verdict instanceof Verdict.Refuse refusal) {
+refuse(sender, refusal.reason());
+} else if (reply.state() == State.SILENT || attempt.list.isCompletedExceptionally() || attempt.hasLaterRevision.isCompletedExceptionally()) {
+guard.refuse(sender.memberId(), "it does not respond to the comparison of hashes");
+attempts.remove(sender);
+} else if (verdict instanceof Verdict.Wait wait && !attempt.sameHash.isDone() && clock.nanoTime() - attempt.round.begunNanos() > WARN_AFTER + 2 * hashes.lastNanos()) {
+guard.refuse(sender.memberId(), wait.reason());
+}
+}
+
+private static <T> @Nullable T response(CompletableFuture<T> call) {
+return call.isDone() && !call.isCompletedExceptionally() ? call.join() : null;
+}
 
     private @Nullable Attempt begin(long member, HashPoint point) {
         List<URI> urls = PeerDirectory.others(store, ownId).getOrDefault(member, List.of());
@@ -158,9 +143,12 @@ public final class RestoreCheck {
             return null;
         }
         URI url = urls.get(Math.floorMod(attemptCount++, urls.size()));
-        return new Attempt(
-                url, new HashRound(point, clock.nanoTime(), Map.of(member, urls)), MembersRpc.query(peers, url));
-    }
+CompletableFuture<Boolean> sameHash = new CompletableFuture<>();
+// Ask for the revision after the hash, so that the peer cannot have reached the hashed state in between.
+CompletableFuture<Boolean> later = sameHash.thenCompose(_ -> mayHaveRevision(url, point.revision() + 1));
+HashRound round = new HashRound(point, clock.nanoTime(), Map.of(member, urls));
+return new Attempt(round, MembersRpc.query(peers, url), sameHash, later);
+}
 
     private boolean sourceAwaitsMember() {
         try (StoreView view = store.openView()) {
@@ -169,13 +157,13 @@ public final class RestoreCheck {
     }
 
     /** Uses etcd's endpoint, because the hash RPC does not distinguish a future revision from a pending hash. */
-    private CompletableFuture<Boolean> lacksRevision(URI url, long revision) {
+    private CompletableFuture<Boolean> mayHaveRevision(URI url, long revision) {
         CompletableFuture<Boolean> result = new CompletableFuture<>();
         byte[] body = ("{\"revision\":" + revision + "}").getBytes(US_ASCII);
         peers.request(url, new PeerRequest("GET", "/members/hashkv", "application/json", body, ""), new Completion<>() {
             @Override
             public void done(PeerResponse response) {
-                result.complete(new String(response.body(), US_ASCII).contains("is a future revision"));
+                result.complete(!new String(response.body(), US_ASCII).contains("is a future revision"));
             }
 
             @Override
@@ -184,30 +172,6 @@ public final class RestoreCheck {
             }
         });
         return result;
-    }
-
-    private void decide(Sender sender, HashReply reply, Attempt attempt) {
-        KnownCluster cluster = attempt.cluster.join();
-        CompletableFuture<Boolean> isAtRevision = attempt.isAtRevision;
-        if (reply.state() == State.GONE) {
-            refuse(sender, "it has compacted its history to another revision");
-        } else if (reply.hash() != own.hash()) {
-            refuse(sender, "it has another hash at the restored revision");
-        } else if (cluster.members().stream().noneMatch(member -> member.id() == ownId && !member.hasStarted())) {
-            refuse(sender, "this member has already started in its cluster, or is not part of it");
-        } else if (isAtRevision == null) {
-            attempt.isAtRevision = lacksRevision(attempt.url, store.revision() + 1);
-        } else if (isAtRevision.isCompletedExceptionally()) {
-            guard.refuse(sender.memberId(), "it does not report its revision");
-            attempts.remove(sender);
-        } else if (isAtRevision.isDone() && !isAtRevision.join()) {
-            refuse(sender, "it was restored from a later snapshot, or has taken writes since the restore");
-        } else if (isAtRevision.isDone()) {
-            LOG.atInfo()
-                    .addKeyValue("remote-peer-id", Long.toHexString(sender.memberId()))
-                    .log("accepting a member without a history ID, which has the same hash at the restored revision");
-            guard.verified(sender);
-        }
     }
 
     private void refuse(Sender sender, String reason) {

@@ -1,5 +1,6 @@
 package dev.quoin.core.node;
 
+import dev.quoin.core.admission.Verdict;
 import dev.quoin.api.consensus.ConsensusNode;
 import dev.quoin.api.consensus.ConsensusStatus;
 import dev.quoin.api.consensus.StateMachine;
@@ -9,7 +10,6 @@ import dev.quoin.api.transport.Pages;
 import dev.quoin.core.cluster.ImportMark;
 import dev.quoin.core.cluster.StoredMembership;
 import dev.quoin.core.corruption.InitialCheck;
-import dev.quoin.core.peer.MembershipCheck;
 import dev.quoin.core.quota.QuotaMetric;
 import dev.quoin.core.rpc.ApiMeters;
 import dev.quoin.core.store.StoreView;
@@ -17,7 +17,6 @@ import dev.quoin.core.store.Tables;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import org.jspecify.annotations.Nullable;
 
 /**
  * A member. Assembles the components over a storage backend and a consensus engine, and exposes the API to transports.
@@ -98,55 +97,33 @@ public final class Node implements AutoCloseable {
      * enabled, compares its data with the data of its peers. The caller must wait for the result before it calls
      * {@link #start}.
      *
-     * @param done receives null if the member may start, or else a one-line reason; must not block
+     * @param done receives {@code Join}, {@code Repair} or {@code Refuse}; must not block
      */
-    public void check(Consumer<@Nullable String> done) {
-        String conflict;
-        try (StoreView view = storage.store.openView()) {
-            conflict = StoredMembership.conflict(view.backend());
-        }
-        if (conflict != null) {
-            done.accept(conflict);
-        } else if (ImportMark.isUnconfirmed(storage.store.backend())) {
-            checkPeers(done);
-        } else {
-            checkData(done);
-        }
-    }
+public void check(Consumer<Verdict> done) {
+long timeout = config.options().requests().timeout().toNanos();
+String conflict;
+InitialCheck check;
+try (StoreView view = storage.store.openView()) {
+conflict = StoredMembership.conflict(view.backend());
+check = new InitialCheck(environment.host(), environment.peers(), config.member().identity(), view.backend(), timeout);
+}
+if (conflict != null) {
+done.accept(new Verdict.Refuse(Verdict.Cause.OTHER_MEMBERS, conflict));
+} else if (ImportMark.isUnconfirmed(storage.store.backend())) {
+check.compareMembers(verdict -> checkData(check, verdict, done));
+} else {
+checkData(check, new Verdict.Join(config.member().identity(), List.of(), false), done);
+}
+}
 
-    private void checkPeers(Consumer<@Nullable String> done) {
-        MembershipCheck check;
-        try (StoreView view = storage.store.openView()) {
-            check = new MembershipCheck(environment.host(), config.member().identity(), view.backend());
-        }
-        check.begin(environment.peers(), config.options().requests().timeout().toNanos(), refusal -> {
-            if (refusal == null) {
-                checkData(done);
-            } else {
-                done.accept(refusal);
-            }
-        });
-    }
-
-    private void checkData(Consumer<@Nullable String> done) {
-        // The peers of a restored member may have another history, and must not get it repaired.
-        boolean protectsRestore = config.options().cluster().repairs() && log.history.isUnconfirmed();
-        if (!config.options().corruption().initial() || protectsRestore) {
-            done.accept(null);
-            return;
-        }
-        long timeout = config.options().requests().timeout().toNanos();
-        new InitialCheck(
-                        environment.host(),
-                        storage.store,
-                        environment.peers(),
-                        storage.hashes,
-                        config.member().id(),
-                        timeout,
-                        config.options().cluster().repairs(),
-                        done)
-                .begin();
-    }
+private void checkData(InitialCheck check, Verdict soFar, Consumer<Verdict> done) {
+boolean repairs = config.options().cluster().repairs();
+// The peers of a restored member may have another history, and must not get it repaired.
+boolean protectsRestore = repairs && log.history.isUnconfirmed();
+if (soFar instanceof Verdict.Join && config.options().corruption().initial() && !protectsRestore) {
+check.compareHashes(storage.store, storage.hashes, repairs, done);
+} else { done.accept(soFar); }
+}
 
     /** Starts to take part in the cluster. */
     public void start() {

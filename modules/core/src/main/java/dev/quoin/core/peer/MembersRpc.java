@@ -1,5 +1,8 @@
 package dev.quoin.core.peer;
 
+import java.util.regex.Pattern;
+import java.util.regex.Matcher;
+import java.util.List;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.UnknownFieldSet;
 import dev.quoin.api.peer.ClusterException;
@@ -30,6 +33,9 @@ public final class MembersRpc {
                     UnknownFieldSet.Field.newBuilder().addVarint(1).build())
             .build();
 
+/** The refusal of a request from another cluster. It has no status code of its own, so its text is the format. */
+private static final Pattern OTHER_CLUSTER = Pattern.compile("cluster ID mismatch: this is ([1-9a-f][0-9a-f]{0,15})");
+
     private MembersRpc() {}
 
     /** Registers the handler. It responds from the local state, which may be stale. */
@@ -48,7 +54,7 @@ public final class MembersRpc {
         });
     }
 
-    /** Queries the Quoin or etcd member at a URL. */
+    /** Queries the Quoin or etcd member at a URL. A Quoin member of another cluster reports only its cluster ID. */
     public static CompletableFuture<KnownCluster> query(PeerTransport transport, URI peer) {
         CompletableFuture<KnownCluster> result = new CompletableFuture<>();
         new FallbackPeerRpcClient().query(transport, peer, METHOD, new byte[0], new Completion<>() {
@@ -68,7 +74,9 @@ public final class MembersRpc {
 
             @Override
             public void failed(ClusterException cause) {
-                result.completeExceptionally(cause);
+                Matcher other = OTHER_CLUSTER.matcher(String.valueOf(cause.getMessage()));
+if (other.find()) { long id = Long.parseUnsignedLong(other.group(1), 16);
+result.complete(new KnownCluster(id, List.of(), false, false)); } else { result.completeExceptionally(cause); }
             }
         });
         return result;

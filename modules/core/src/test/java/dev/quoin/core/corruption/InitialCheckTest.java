@@ -3,6 +3,9 @@ package dev.quoin.core.corruption;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.quoin.api.peer.MemberIdentity;
+import dev.quoin.core.store.StoreView;
+import dev.quoin.core.admission.Verdict;
 import dev.quoin.api.peer.Completion;
 import dev.quoin.api.peer.PeerHandler;
 import dev.quoin.api.storage.StorageBackendContext;
@@ -32,6 +35,7 @@ import org.junit.jupiter.api.Test;
  */
 class InitialCheckTest {
     private static final long TIMEOUT = Duration.ofSeconds(7).toNanos();
+private static final Verdict REFUSED = new Verdict.Refuse(Verdict.Cause.OTHER_DATA, "1 found data inconsistency with peers");
 
     private final Simulation simulation = new Simulation(1);
     private final SimNetwork network = new SimNetwork(simulation);
@@ -53,7 +57,7 @@ class InitialCheckTest {
         starting.put("next", "one");
         peer.put("next", "other");
         peer.serve();
-        assertThat(check()).contains("1 found data inconsistency with peers");
+        assertThat(check()).contains(REFUSED);
     }
 
     @Test
@@ -87,8 +91,8 @@ class InitialCheckTest {
         all.forEach(each -> each.apply(txn -> ClusterTable.put(txn.tables(), member(3))));
         all.forEach(CheckedMember::serve);
         assertThat(check(starting, true)).isEmpty();
-        assertThat(check(third, true)).contains("3 found data inconsistency with peers" + InitialCheck.OUTVOTED);
-        assertThat(check(starting, false)).contains("1 found data inconsistency with peers");
+        assertThat(check(third, true)).contains(new Verdict.Repair("3 found data inconsistency with peers: a majority of the voters has a different hash"));
+        assertThat(check(starting, false)).contains(REFUSED);
     }
 
     private void bothPut(String key, String value) {
@@ -96,13 +100,13 @@ class InitialCheckTest {
         peer.put(key, value);
     }
 
-    /** Runs the check and returns the reason for a failure. */
-    private Optional<String> check() {
+    /** Runs the check and returns the verdict, unless the member may start. */
+    private Optional<Verdict> check() {
         return check(starting, false);
     }
 
-    private Optional<String> check(CheckedMember member, boolean repairs) {
-        List<Optional<String>> replies = new ArrayList<>();
+    private Optional<Verdict> check(CheckedMember member, boolean repairs) {
+        List<Optional<Verdict>> replies = new ArrayList<>();
         member.check(repairs, replies::add);
         simulation.runUntil("checked", () -> !replies.isEmpty(), Duration.ofMinutes(1));
         return replies.getFirst();
@@ -133,18 +137,11 @@ class InitialCheckTest {
             peers.start(new Silent());
         }
 
-        void check(boolean repairs, Consumer<Optional<String>> done) {
-            new InitialCheck(
-                            host,
-                            store,
-                            peers,
-                            hashes,
-                            id,
-                            TIMEOUT,
-                            repairs,
-                            failure -> done.accept(Optional.ofNullable(failure)))
-                    .begin();
-        }
+        void check(boolean repairs, Consumer<Optional<Verdict>> done) {
+try (StoreView view = store.openView()) {
+new InitialCheck(host, peers, new MemberIdentity(1, id), view.backend(), TIMEOUT).compareHashes(store, hashes, repairs, verdict -> done.accept(verdict instanceof Verdict.Join ? Optional.empty() : Optional.of(verdict)));
+}
+}
 
         void put(String key, String value) {
             byte[] bytes = value.getBytes(UTF_8);
@@ -168,7 +165,7 @@ class InitialCheckTest {
     }
 
     /** A no-op engine. These tests use only RPCs. */
-    private static final class Silent implements PeerHandler {
+    static final class Silent implements PeerHandler {
         @Override
         public void received(long from, byte[] message) {}
 

@@ -2,12 +2,12 @@ package dev.quoin.core.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.quoin.core.admission.Verdict;
 import dev.quoin.api.consensus.Membership;
 import dev.quoin.core.cluster.ClusterTable;
 import dev.quoin.protocol.rpc.Member;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
@@ -62,7 +62,7 @@ class StoredMembershipTest {
                 NodeFixture.config(),
                 slot.environment(),
                 machine -> new ScriptedLog(slot.host, machine, SELF, List.of()))) {
-            node.check(refusal -> results.add(Objects.requireNonNullElse(refusal, "")));
+            node.check(verdict -> results.add(verdict instanceof Verdict.Refuse refusal ? refusal.reason() : ""));
         }
         assertThat(results).hasSize(1);
         return results.getFirst();

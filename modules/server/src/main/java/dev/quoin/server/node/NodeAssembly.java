@@ -1,5 +1,6 @@
 package dev.quoin.server.node;
 
+import dev.quoin.core.admission.Verdict;
 import dev.quoin.api.auth.AuthContext;
 import dev.quoin.api.auth.Authenticator;
 import dev.quoin.api.config.ConfigException;
@@ -33,7 +34,6 @@ import dev.quoin.core.audit.AuditHook;
 import dev.quoin.core.backup.ObjectStore;
 import dev.quoin.core.backup.upload.BackupOptions;
 import dev.quoin.core.cluster.InitialMembers;
-import dev.quoin.core.corruption.InitialCheck;
 import dev.quoin.core.node.CloseStack;
 import dev.quoin.core.node.Node;
 import dev.quoin.core.node.NodeEnvironment;
@@ -195,16 +195,15 @@ final class NodeAssembly implements AutoCloseable {
      * @throws ConfigException if its data or its membership differs from that of a peer in any other way
      */
     private void requireSound() {
-        CompletableFuture<@Nullable String> checked = new CompletableFuture<>();
+        CompletableFuture<Verdict> checked = new CompletableFuture<>();
         node.check(checked::complete);
-        String wrong = checked.join();
-        if (wrong != null) {
-            // Any other conflict needs an operator, so it must not count as damage.
-            throw wrong.endsWith(InitialCheck.OUTVOTED)
-                    ? new ClusterException(ClusterException.Reason.CORRUPT, wrong)
-                    : new ConfigException(wrong);
-        }
-    }
+switch (checked.join()) {
+case Verdict.Join _ -> {}
+case Verdict.Repair repair -> throw new ClusterException(ClusterException.Reason.CORRUPT, repair.reason());
+case Verdict.Refuse refusal -> throw new ConfigException(refusal.reason());
+case Verdict verdict -> throw new IllegalStateException("not a verdict on stored data: " + verdict);
+}
+}
 
     private AuditHook audit() {
         AuditOptions wanted = AuditOptions.of(settings.node());

@@ -1,7 +1,10 @@
-package dev.quoin.core.peer;
+package dev.quoin.core.corruption;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.quoin.api.peer.ClusterException;
+import dev.quoin.core.peer.PeerHub;
+import dev.quoin.core.admission.Verdict;
 import dev.quoin.api.peer.MemberIdentity;
 import dev.quoin.api.storage.ReadView;
 import dev.quoin.api.storage.StorageBackend;
@@ -23,7 +26,6 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -92,6 +94,27 @@ class MembershipCheckTest {
         assertThat(check()).contains("members [2, 3] belong to another cluster");
     }
 
+@Test
+void decodesRefusalByAnotherCluster() {
+refuseAll("cluster ID mismatch: this is c2, not c1");
+assertThat(check()).contains("members [2, 3] belong to another cluster");
+}
+
+@Test
+void startsIfPeersHaveNoClusterYet() {
+refuseAll("cluster ID mismatch: this is 0, not c1");
+assertThat(check()).isEmpty();
+}
+
+private void refuseAll(String text) {
+for (long peer = 2; peer <= 3; peer++) {
+PeerHub hub = new PeerHub(network.connect(peer));
+hub.respond("members", (_, reply) -> reply.failed(new ClusterException(ClusterException.Reason.REJECTED, text)));
+hub.start(new InitialCheckTest.Silent());
+network.locate(URI.create(url(peer)), peer);
+}
+}
+
     @Test
     void refusesIfHistoriesHaveDiverged() {
         serve(2, CLUSTER, 1, 2, 4, 7);
@@ -131,11 +154,7 @@ class MembershipCheckTest {
     private String check() {
         List<String> results = new ArrayList<>();
         try (ReadView view = backend.openView()) {
-            new MembershipCheck(new SimHost(simulation, "m1"), new MemberIdentity(CLUSTER, 1), view)
-                    .begin(
-                            new PeerHub(network.connect(1)),
-                            Duration.ofSeconds(7).toNanos(),
-                            refusal -> results.add(Objects.requireNonNullElse(refusal, "")));
+            new InitialCheck(new SimHost(simulation, "m1"), new PeerHub(network.connect(1)), new MemberIdentity(CLUSTER, 1), view, Duration.ofSeconds(7).toNanos()).compareMembers(verdict -> results.add(verdict instanceof Verdict.Refuse refusal ? refusal.reason() : ""));
         }
         simulation.runUntil("checked", () -> !results.isEmpty(), Duration.ofMinutes(1));
         return results.getFirst();
