@@ -20,7 +20,7 @@ public final class Admission {
             case Evidence.Empty empty -> new EmptyMemberRules(empty).decide();
             case Evidence.Imported imported -> compareMembers(imported);
             case Evidence.Hashes hashes -> compareHashes(hashes);
-case Evidence.Restored restored -> compareRestored(restored);
+            case Evidence.Restored restored -> compareRestored(restored);
         };
     }
 
@@ -88,27 +88,29 @@ case Evidence.Restored restored -> compareRestored(restored);
                 : new Verdict.Join(hashes.self(), List.of(), false);
     }
 
-/**
- * Joins a peer only if its log starts from exactly the restored state. The hash excludes an empty founder and unrelated data. The member list excludes the snapshot's source, whose log would apply its writes twice. The revision excludes later writes, which this member would lack, or erase as the leader.
- */
-private static Verdict compareRestored(Evidence.Restored own) {
-KnownCluster list = own.list();
-String reason;
-if (!own.hasWrites()) {
-reason = "a snapshot without writes has the same hash as an empty cluster";
-} else if (own.sourceAwaitsMember()) {
-reason = "a member had not started when the snapshot was taken, so it may be the snapshot's source";
-} else if (Boolean.FALSE.equals(own.sameHash())) {
-reason = "it has another hash at the restored revision, or has compacted its history to another revision";
-} else if (own.sameHash() == null || list == null || own.hasLaterRevision() == null) {
-return new Verdict.Wait(Cause.NO_RESPONSE, "it has not reached the restored revision, or is still hashing");
-} else if (list.members().stream().noneMatch(member -> member.id() == own.memberId() && !member.hasStarted())) {
-reason = "this member has already started in its cluster, or is not part of it";
-} else if (own.hasLaterRevision()) {
-reason = "it was restored from a later snapshot, or has taken writes since the restore";
-} else {
-return new Verdict.Join(new MemberIdentity(list.id(), own.memberId()), List.of(), false);
-}
-return new Refuse(Cause.OTHER_DATA, reason);
-}
+    /**
+     * Joins a peer only if its log starts from exactly the restored state. The hash excludes an empty founder and
+     * unrelated data. The member list excludes the snapshot's source, whose log would apply its writes twice. The
+     * revision excludes later writes, which this member would lack, or erase as the leader.
+     */
+    private static Verdict compareRestored(Evidence.Restored own) {
+        KnownCluster list = own.list();
+        String reason;
+        if (!own.hasWrites()) {
+            reason = "a snapshot without writes has the same hash as an empty cluster";
+        } else if (own.sourceAwaitsMember()) {
+            reason = "a member had not started when the snapshot was taken, so it may be the snapshot's source";
+        } else if (Boolean.FALSE.equals(own.sameHash())) {
+            reason = "it has another hash at the restored revision, or has compacted its history to another revision";
+        } else if (own.sameHash() == null || list == null || own.hasLaterRevision() == null) {
+            return new Verdict.Wait(Cause.NO_RESPONSE, "it has not reached the restored revision, or is still hashing");
+        } else if (list.members().stream().noneMatch(member -> member.id() == own.memberId() && !member.hasStarted())) {
+            reason = "this member has already started in its cluster, or is not part of it";
+        } else if (own.hasLaterRevision()) {
+            reason = "it was restored from a later snapshot, or has taken writes since the restore";
+        } else {
+            return new Verdict.Join(new MemberIdentity(list.id(), own.memberId()), List.of(), false);
+        }
+        return new Refuse(Cause.OTHER_DATA, reason);
+    }
 }

@@ -102,14 +102,18 @@ final class EmptyMemberRules {
                 .orElseGet(() -> found(false));
     }
 
-/** Skips the lists that do not match, because their senders may not have applied the addition yet. */
-private Verdict joinAsAdded() {
-List<Verdict> verdicts = lists.values().stream().map(this::joinIfConfigured).toList();
-return verdicts.stream().filter(verdict -> !(verdict instanceof Refuse refuse && refuse.cause() == Cause.OTHER_MEMBERS)).findFirst().orElse(verdicts.getFirst());
-}
+    /** Skips the lists that do not match, because their senders may not have applied the addition yet. */
+    private Verdict joinAsAdded() {
+        List<Verdict> verdicts =
+                lists.values().stream().map(this::joinIfConfigured).toList();
+        return verdicts.stream()
+                .filter(verdict -> !(verdict instanceof Refuse refuse && refuse.cause() == Cause.OTHER_MEMBERS))
+                .findFirst()
+                .orElse(verdicts.getFirst());
+    }
 
-/** Checks {@code --initial-cluster} against a member list. The rules and messages are etcd's. */
-private Verdict joinIfConfigured(KnownCluster cluster) {
+    /** Checks {@code --initial-cluster} against a member list. The rules and messages are etcd's. */
+    private Verdict joinIfConfigured(KnownCluster cluster) {
         List<Member> configured = applicant.initial().members();
         if (cluster.members().size() != configured.size()) {
             return mismatch(cluster, "member count is unequal");

@@ -75,6 +75,13 @@ public sealed interface Evidence {
             boolean differs,
             @Nullable List<Long> outvoted) implements Evidence {}
 
-/** A restored member, and a peer that announces no history. The peer's responses are null until they arrive. */
-record Restored(long memberId, boolean hasWrites, boolean sourceAwaitsMember, @Nullable Boolean sameHash, @Nullable KnownCluster list, @Nullable Boolean hasLaterRevision) implements Evidence {}
+    /** A restored member, and a peer that announces no history. The peer's responses are null until they arrive. */
+    record Restored(
+            long memberId,
+            boolean hasWrites,
+            boolean sourceAwaitsMember,
+            @Nullable Boolean sameHash,
+            @Nullable KnownCluster list,
+            @Nullable Boolean hasLaterRevision)
+            implements Evidence {}
 }

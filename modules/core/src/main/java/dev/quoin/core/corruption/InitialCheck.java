@@ -61,14 +61,18 @@ public final class InitialCheck {
                 .filter(member -> member.id() != self.memberId())
                 .flatMap(member -> PeerDirectory.urls(member).stream())
                 .forEach(url -> calls.put(url.toString(), MembersRpc.query(peers, url)));
-        begin(() -> calls.values().stream().allMatch(CompletableFuture::isDone) || isLate(0) ? lists(calls) : null, done);
+        begin(
+                () -> calls.values().stream().allMatch(CompletableFuture::isDone) || isLate(0) ? lists(calls) : null,
+                done);
     }
 
     private Evidence lists(Map<String, CompletableFuture<KnownCluster>> calls) {
         Map<String, KnownCluster> lists = new TreeMap<>();
         calls.forEach((url, call) -> {
             if (!call.isDone() || call.isCompletedExceptionally()) {
-                LOG.atWarn().addKeyValue("address", url).log("cannot compare membership with remote peer; it does not respond");
+                LOG.atWarn()
+                        .addKeyValue("address", url)
+                        .log("cannot compare membership with remote peer; it does not respond");
             } else if (lists.computeIfAbsent(url, _ -> call.join()).id() != self.clusterId()) {
                 LOG.atWarn().addKeyValue("address", url).log("peer URL belongs to another cluster");
             }
@@ -84,7 +88,9 @@ public final class InitialCheck {
         HashRound round = new HashRound(present, host.clock().nanoTime(), PeerDirectory.others(store, self.memberId()));
         begin(() -> hashes(round, keeper, repairs), verdict -> {
             if (verdict instanceof Verdict.Join) {
-                LOG.atInfo().addKeyValue("local-member-id", name).log("initial corruption checking passed; no corruption");
+                LOG.atInfo()
+                        .addKeyValue("local-member-id", name)
+                        .log("initial corruption checking passed; no corruption");
             }
             done.accept(verdict);
         });
@@ -105,7 +111,8 @@ public final class InitialCheck {
                 LOG.atWarn()
                         .addKeyValue("local-member-id", Long.toHexString(self.memberId()))
                         .addKeyValue("local-member-revision", round.point().revision())
-                        .addKeyValue("local-member-compact-revision", round.point().compacted())
+                        .addKeyValue(
+                                "local-member-compact-revision", round.point().compacted())
                         .addKeyValue("remote-peer-id", Long.toHexString(peer))
                         .log(warning(reply.state()));
             }

@@ -2,9 +2,6 @@ package dev.quoin.core.corruption;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
-import dev.quoin.core.admission.Verdict;
-import dev.quoin.core.admission.Evidence;
-import dev.quoin.core.admission.Admission;
 import dev.quoin.api.host.Agent;
 import dev.quoin.api.host.Clock;
 import dev.quoin.api.peer.ClusterException;
@@ -12,6 +9,9 @@ import dev.quoin.api.peer.Completion;
 import dev.quoin.api.peer.PeerRequest;
 import dev.quoin.api.peer.PeerResponse;
 import dev.quoin.api.peer.PeerTransport;
+import dev.quoin.core.admission.Admission;
+import dev.quoin.core.admission.Evidence;
+import dev.quoin.core.admission.Verdict;
 import dev.quoin.core.cluster.ClusterHistory;
 import dev.quoin.core.cluster.KnownCluster;
 import dev.quoin.core.corruption.HashReply.State;
@@ -33,8 +33,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Gathers the evidence on the peers of a restored member that announce no history: those that etcdutl or a release without history IDs
- * restored. Runs on the given agent until the member is confirmed.
+ * Gathers the evidence on the peers of a restored member that announce no history: those that etcdutl or a release
+ * without history IDs restored. Runs on the given agent until the member is confirmed.
  */
 public final class RestoreCheck {
     private static final Logger LOG = LoggerFactory.getLogger(RestoreCheck.class);
@@ -62,7 +62,11 @@ public final class RestoreCheck {
     private int attemptCount;
 
     /** The requests to one peer. */
-private record Attempt(HashRound round, CompletableFuture<KnownCluster> list, CompletableFuture<Boolean> sameHash, CompletableFuture<Boolean> hasLaterRevision) {}
+    private record Attempt(
+            HashRound round,
+            CompletableFuture<KnownCluster> list,
+            CompletableFuture<Boolean> sameHash,
+            CompletableFuture<Boolean> hasLaterRevision) {}
 
     /** Creates the check. */
     public RestoreCheck(
@@ -114,28 +118,38 @@ private record Attempt(HashRound round, CompletableFuture<KnownCluster> list, Co
         }
         attempt.round.query(peers);
         HashReply reply = attempt.round.replies().getOrDefault(sender.memberId(), HashReply.PENDING);
-if (reply.state() == State.KNOWN || reply.state() == State.GONE) {
-attempt.sameHash.complete(reply.state() == State.KNOWN && reply.hash() == own.hash());
-}
-Verdict verdict = Admission.decide(new Evidence.Restored(ownId, store.revision() > Store.FIRST_REVISION, sourceAwaitsMember(), response(attempt.sameHash), response(attempt.list), response(attempt.hasLaterRevision)));
-if (verdict instanceof Verdict.Join) {
+        if (reply.state() == State.KNOWN || reply.state() == State.GONE) {
+            attempt.sameHash.complete(reply.state() == State.KNOWN && reply.hash() == own.hash());
+        }
+        Verdict verdict = Admission.decide(new Evidence.Restored(
+                ownId,
+                store.revision() > Store.FIRST_REVISION,
+                sourceAwaitsMember(),
+                response(attempt.sameHash),
+                response(attempt.list),
+                response(attempt.hasLaterRevision)));
+        if (verdict instanceof Verdict.Join) {
             LOG.atInfo()
                     .addKeyValue("remote-peer-id", Long.toHexString(sender.memberId()))
                     .log("accepting a member without a history ID, which has the same hash at the restored revision");
             guard.verified(sender);
-} else if (verdict instanceof Verdict.Refuse refusal) {
-refuse(sender, refusal.reason());
-} else if (reply.state() == State.SILENT || attempt.list.isCompletedExceptionally() || attempt.hasLaterRevision.isCompletedExceptionally()) {
-guard.refuse(sender.memberId(), "it does not respond to the comparison of hashes");
-attempts.remove(sender);
-} else if (verdict instanceof Verdict.Wait wait && !attempt.sameHash.isDone() && clock.nanoTime() - attempt.round.begunNanos() > WARN_AFTER + 2 * hashes.lastNanos()) {
-guard.refuse(sender.memberId(), wait.reason());
-}
-}
+        } else if (verdict instanceof Verdict.Refuse refusal) {
+            refuse(sender, refusal.reason());
+        } else if (reply.state() == State.SILENT
+                || attempt.list.isCompletedExceptionally()
+                || attempt.hasLaterRevision.isCompletedExceptionally()) {
+            guard.refuse(sender.memberId(), "it does not respond to the comparison of hashes");
+            attempts.remove(sender);
+        } else if (verdict instanceof Verdict.Wait wait
+                && !attempt.sameHash.isDone()
+                && clock.nanoTime() - attempt.round.begunNanos() > WARN_AFTER + 2 * hashes.lastNanos()) {
+            guard.refuse(sender.memberId(), wait.reason());
+        }
+    }
 
-private static <T> @Nullable T response(CompletableFuture<T> call) {
-return call.isDone() && !call.isCompletedExceptionally() ? call.join() : null;
-}
+    private static <T> @Nullable T response(CompletableFuture<T> call) {
+        return call.isDone() && !call.isCompletedExceptionally() ? call.join() : null;
+    }
 
     private @Nullable Attempt begin(long member, HashPoint point) {
         List<URI> urls = PeerDirectory.others(store, ownId).getOrDefault(member, List.of());
@@ -143,12 +157,12 @@ return call.isDone() && !call.isCompletedExceptionally() ? call.join() : null;
             return null;
         }
         URI url = urls.get(Math.floorMod(attemptCount++, urls.size()));
-CompletableFuture<Boolean> sameHash = new CompletableFuture<>();
-// Ask for the revision after the hash, so that the peer cannot have reached the hashed state in between.
-CompletableFuture<Boolean> later = sameHash.thenCompose(_ -> mayHaveRevision(url, point.revision() + 1));
-HashRound round = new HashRound(point, clock.nanoTime(), Map.of(member, urls));
-return new Attempt(round, MembersRpc.query(peers, url), sameHash, later);
-}
+        CompletableFuture<Boolean> sameHash = new CompletableFuture<>();
+        // Ask for the revision after the hash, so that the peer cannot have reached the hashed state in between.
+        CompletableFuture<Boolean> later = sameHash.thenCompose(_ -> mayHaveRevision(url, point.revision() + 1));
+        HashRound round = new HashRound(point, clock.nanoTime(), Map.of(member, urls));
+        return new Attempt(round, MembersRpc.query(peers, url), sameHash, later);
+    }
 
     private boolean sourceAwaitsMember() {
         try (StoreView view = store.openView()) {

@@ -1,12 +1,12 @@
 package dev.quoin.core.node;
 
-import dev.quoin.core.admission.Verdict;
 import dev.quoin.api.consensus.ConsensusNode;
 import dev.quoin.api.consensus.ConsensusStatus;
 import dev.quoin.api.consensus.StateMachine;
 import dev.quoin.api.storage.Table;
 import dev.quoin.api.transport.ApiHandler;
 import dev.quoin.api.transport.Pages;
+import dev.quoin.core.admission.Verdict;
 import dev.quoin.core.cluster.ImportMark;
 import dev.quoin.core.cluster.StoredMembership;
 import dev.quoin.core.corruption.InitialCheck;
@@ -99,31 +99,34 @@ public final class Node implements AutoCloseable {
      *
      * @param done receives {@code Join}, {@code Repair} or {@code Refuse}; must not block
      */
-public void check(Consumer<Verdict> done) {
-long timeout = config.options().requests().timeout().toNanos();
-String conflict;
-InitialCheck check;
-try (StoreView view = storage.store.openView()) {
-conflict = StoredMembership.conflict(view.backend());
-check = new InitialCheck(environment.host(), environment.peers(), config.member().identity(), view.backend(), timeout);
-}
-if (conflict != null) {
-done.accept(new Verdict.Refuse(Verdict.Cause.OTHER_MEMBERS, conflict));
-} else if (ImportMark.isUnconfirmed(storage.store.backend())) {
-check.compareMembers(verdict -> checkData(check, verdict, done));
-} else {
-checkData(check, new Verdict.Join(config.member().identity(), List.of(), false), done);
-}
-}
+    public void check(Consumer<Verdict> done) {
+        long timeout = config.options().requests().timeout().toNanos();
+        String conflict;
+        InitialCheck check;
+        try (StoreView view = storage.store.openView()) {
+            conflict = StoredMembership.conflict(view.backend());
+            check = new InitialCheck(
+                    environment.host(), environment.peers(), config.member().identity(), view.backend(), timeout);
+        }
+        if (conflict != null) {
+            done.accept(new Verdict.Refuse(Verdict.Cause.OTHER_MEMBERS, conflict));
+        } else if (ImportMark.isUnconfirmed(storage.store.backend())) {
+            check.compareMembers(verdict -> checkData(check, verdict, done));
+        } else {
+            checkData(check, new Verdict.Join(config.member().identity(), List.of(), false), done);
+        }
+    }
 
-private void checkData(InitialCheck check, Verdict soFar, Consumer<Verdict> done) {
-boolean repairs = config.options().cluster().repairs();
-// The peers of a restored member may have another history, and must not get it repaired.
-boolean protectsRestore = repairs && log.history.isUnconfirmed();
-if (soFar instanceof Verdict.Join && config.options().corruption().initial() && !protectsRestore) {
-check.compareHashes(storage.store, storage.hashes, repairs, done);
-} else { done.accept(soFar); }
-}
+    private void checkData(InitialCheck check, Verdict soFar, Consumer<Verdict> done) {
+        boolean repairs = config.options().cluster().repairs();
+        // The peers of a restored member may have another history, and must not get it repaired.
+        boolean protectsRestore = repairs && log.history.isUnconfirmed();
+        if (soFar instanceof Verdict.Join && config.options().corruption().initial() && !protectsRestore) {
+            check.compareHashes(storage.store, storage.hashes, repairs, done);
+        } else {
+            done.accept(soFar);
+        }
+    }
 
     /** Starts to take part in the cluster. */
     public void start() {

@@ -1,8 +1,5 @@
 package dev.quoin.core.peer;
 
-import java.util.regex.Pattern;
-import java.util.regex.Matcher;
-import java.util.List;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.UnknownFieldSet;
 import dev.quoin.api.peer.ClusterException;
@@ -17,7 +14,10 @@ import dev.quoin.core.store.StoreView;
 import dev.quoin.protocol.rpc.MemberListResponse;
 import dev.quoin.protocol.rpc.ResponseHeader;
 import java.net.URI;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /** The peer RPC with which a joining member fetches the cluster ID and the member list. */
 public final class MembersRpc {
@@ -33,8 +33,9 @@ public final class MembersRpc {
                     UnknownFieldSet.Field.newBuilder().addVarint(1).build())
             .build();
 
-/** The refusal of a request from another cluster. It has no status code of its own, so its text is the format. */
-private static final Pattern OTHER_CLUSTER = Pattern.compile("cluster ID mismatch: this is ([1-9a-f][0-9a-f]{0,15})");
+    /** The refusal of a request from another cluster. It has no status code of its own, so its text is the format. */
+    private static final Pattern OTHER_CLUSTER =
+            Pattern.compile("cluster ID mismatch: this is ([1-9a-f][0-9a-f]{0,15})");
 
     private MembersRpc() {}
 
@@ -75,8 +76,12 @@ private static final Pattern OTHER_CLUSTER = Pattern.compile("cluster ID mismatc
             @Override
             public void failed(ClusterException cause) {
                 Matcher other = OTHER_CLUSTER.matcher(String.valueOf(cause.getMessage()));
-if (other.find()) { long id = Long.parseUnsignedLong(other.group(1), 16);
-result.complete(new KnownCluster(id, List.of(), false, false)); } else { result.completeExceptionally(cause); }
+                if (other.find()) {
+                    long id = Long.parseUnsignedLong(other.group(1), 16);
+                    result.complete(new KnownCluster(id, List.of(), false, false));
+                } else {
+                    result.completeExceptionally(cause);
+                }
             }
         });
         return result;

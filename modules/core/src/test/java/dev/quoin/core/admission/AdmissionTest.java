@@ -29,7 +29,17 @@ class AdmissionTest {
     private static final long NEW_ID = 99;
 
     /** The responses of a peer. Most are named after the state in which the peer lists member a. */
-    enum Peer { SILENT, EMPTY, FOUNDING, UNUSED, STARTED, UNLISTED, RESTORED, FOREIGN, TOO_NEW }
+    enum Peer {
+        SILENT,
+        EMPTY,
+        FOUNDING,
+        UNUSED,
+        STARTED,
+        UNLISTED,
+        RESTORED,
+        FOREIGN,
+        TOO_NEW
+    }
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
@@ -93,7 +103,8 @@ class AdmissionTest {
             """)
     void afterEarlierRounds(boolean repairs, State state, Peer peers, Kind response, int seconds, String verdict) {
         Past past = new Past(true, true, Duration.ofSeconds(seconds), Duration.ofSeconds(seconds));
-        assertThat(decide(repairs, state, past, List.of(peers, peers), response)).isEqualTo(verdict);
+        assertThat(decide(repairs, state, past, List.of(peers, peers), response))
+                .isEqualTo(verdict);
     }
 
     @ParameterizedTest
@@ -129,8 +140,10 @@ class AdmissionTest {
             true     | true          | true      | RESTORED | false          | refuse OTHER_DATA
             false    | false         | true      | RESTORED | false          | refuse OTHER_DATA
             """)
-    void restoredMemberAndPeerWithoutHistory(boolean writes, boolean awaits, Boolean sameHash, Peer peer, Boolean later, String verdict) {
-        assertThat(decide(new Evidence.Restored(SELF.memberId(), writes, awaits, sameHash, list(peer), later))).isEqualTo(verdict);
+    void restoredMemberAndPeerWithoutHistory(
+            boolean writes, boolean awaits, Boolean sameHash, Peer peer, Boolean later, String verdict) {
+        assertThat(decide(new Evidence.Restored(SELF.memberId(), writes, awaits, sameHash, list(peer), later)))
+                .isEqualTo(verdict);
     }
 
     @Test
@@ -153,14 +166,17 @@ class AdmissionTest {
         if (response == null || round.lists().isEmpty()) {
             return decide(round);
         }
-        Map<String, RepairResponse> responses = Map.of(round.lists().firstKey(), new RepairResponse(response, NEW_ID, ""));
+        Map<String, RepairResponse> responses =
+                Map.of(round.lists().firstKey(), new RepairResponse(response, NEW_ID, ""));
         return decide(new Evidence.Empty(applicant, past, lists, versions, responses, null));
     }
 
     private static String decide(Evidence evidence) {
         return switch (Admission.decide(evidence)) {
             case Verdict.Found _ -> "found";
-            case Verdict.Join join -> "join" + (join.awaitsRestore() ? " restore" : "") + (join.identity().equals(SELF) ? "" : " with new ID");
+            case Verdict.Join join ->
+                "join" + (join.awaitsRestore() ? " restore" : "")
+                        + (join.identity().equals(SELF) ? "" : " with new ID");
             case Verdict.Wait wait -> "wait " + wait.cause();
             case Verdict.Repair _ -> "repair";
             case Verdict.Refuse refuse -> "refuse " + refuse.cause();
@@ -170,7 +186,8 @@ class AdmissionTest {
     private static KnownCluster list(Peer peer) {
         boolean restored = peer == Peer.RESTORED;
         boolean running = !restored && peer != Peer.FOUNDING;
-        List<KnownMember> members = List.of(member("a", peer == Peer.STARTED), member("b", running), member("c", running));
+        List<KnownMember> members =
+                List.of(member("a", peer == Peer.STARTED), member("b", running), member("c", running));
         return switch (peer) {
             case SILENT -> null;
             case EMPTY -> new KnownCluster(0, List.of(), false, false);

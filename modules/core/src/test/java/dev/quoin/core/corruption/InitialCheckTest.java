@@ -3,16 +3,16 @@ package dev.quoin.core.corruption;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quoin.api.peer.MemberIdentity;
-import dev.quoin.core.store.StoreView;
-import dev.quoin.core.admission.Verdict;
 import dev.quoin.api.peer.Completion;
+import dev.quoin.api.peer.MemberIdentity;
 import dev.quoin.api.peer.PeerHandler;
 import dev.quoin.api.storage.StorageBackendContext;
+import dev.quoin.core.admission.Verdict;
 import dev.quoin.core.cluster.ClusterTable;
 import dev.quoin.core.peer.PeerHub;
 import dev.quoin.core.store.Store;
 import dev.quoin.core.store.StoreTxn;
+import dev.quoin.core.store.StoreView;
 import dev.quoin.core.store.Tables;
 import dev.quoin.protocol.rpc.Member;
 import dev.quoin.testkit.host.SimHost;
@@ -35,7 +35,8 @@ import org.junit.jupiter.api.Test;
  */
 class InitialCheckTest {
     private static final long TIMEOUT = Duration.ofSeconds(7).toNanos();
-private static final Verdict REFUSED = new Verdict.Refuse(Verdict.Cause.OTHER_DATA, "1 found data inconsistency with peers");
+    private static final Verdict REFUSED =
+            new Verdict.Refuse(Verdict.Cause.OTHER_DATA, "1 found data inconsistency with peers");
 
     private final Simulation simulation = new Simulation(1);
     private final SimNetwork network = new SimNetwork(simulation);
@@ -91,7 +92,9 @@ private static final Verdict REFUSED = new Verdict.Refuse(Verdict.Cause.OTHER_DA
         all.forEach(each -> each.apply(txn -> ClusterTable.put(txn.tables(), member(3))));
         all.forEach(CheckedMember::serve);
         assertThat(check(starting, true)).isEmpty();
-        assertThat(check(third, true)).contains(new Verdict.Repair("3 found data inconsistency with peers: a majority of the voters has a different hash"));
+        assertThat(check(third, true))
+                .contains(new Verdict.Repair(
+                        "3 found data inconsistency with peers: a majority of the voters has a different hash"));
         assertThat(check(starting, false)).contains(REFUSED);
     }
 
@@ -138,10 +141,16 @@ private static final Verdict REFUSED = new Verdict.Refuse(Verdict.Cause.OTHER_DA
         }
 
         void check(boolean repairs, Consumer<Optional<Verdict>> done) {
-try (StoreView view = store.openView()) {
-new InitialCheck(host, peers, new MemberIdentity(1, id), view.backend(), TIMEOUT).compareHashes(store, hashes, repairs, verdict -> done.accept(verdict instanceof Verdict.Join ? Optional.empty() : Optional.of(verdict)));
-}
-}
+            try (StoreView view = store.openView()) {
+                new InitialCheck(host, peers, new MemberIdentity(1, id), view.backend(), TIMEOUT)
+                        .compareHashes(
+                                store,
+                                hashes,
+                                repairs,
+                                verdict -> done.accept(
+                                        verdict instanceof Verdict.Join ? Optional.empty() : Optional.of(verdict)));
+            }
+        }
 
         void put(String key, String value) {
             byte[] bytes = value.getBytes(UTF_8);

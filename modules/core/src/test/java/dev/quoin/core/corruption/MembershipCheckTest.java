@@ -3,16 +3,16 @@ package dev.quoin.core.corruption;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quoin.api.peer.ClusterException;
-import dev.quoin.core.peer.PeerHub;
-import dev.quoin.core.admission.Verdict;
 import dev.quoin.api.peer.MemberIdentity;
 import dev.quoin.api.storage.ReadView;
 import dev.quoin.api.storage.StorageBackend;
 import dev.quoin.api.storage.StorageBackendContext;
 import dev.quoin.api.storage.WriteTxn;
 import dev.quoin.api.transport.Page;
+import dev.quoin.core.admission.Verdict;
 import dev.quoin.core.cluster.ClusterTable;
 import dev.quoin.core.cluster.ImportMark;
+import dev.quoin.core.peer.PeerHub;
 import dev.quoin.core.store.Tables;
 import dev.quoin.protocol.rpc.Member;
 import dev.quoin.testkit.host.SimHost;
@@ -94,26 +94,28 @@ class MembershipCheckTest {
         assertThat(check()).contains("members [2, 3] belong to another cluster");
     }
 
-@Test
-void decodesRefusalByAnotherCluster() {
-refuseAll("cluster ID mismatch: this is c2, not c1");
-assertThat(check()).contains("members [2, 3] belong to another cluster");
-}
+    @Test
+    void decodesRefusalByAnotherCluster() {
+        refuseAll("cluster ID mismatch: this is c2, not c1");
+        assertThat(check()).contains("members [2, 3] belong to another cluster");
+    }
 
-@Test
-void startsIfPeersHaveNoClusterYet() {
-refuseAll("cluster ID mismatch: this is 0, not c1");
-assertThat(check()).isEmpty();
-}
+    @Test
+    void startsIfPeersHaveNoClusterYet() {
+        refuseAll("cluster ID mismatch: this is 0, not c1");
+        assertThat(check()).isEmpty();
+    }
 
-private void refuseAll(String text) {
-for (long peer = 2; peer <= 3; peer++) {
-PeerHub hub = new PeerHub(network.connect(peer));
-hub.respond("members", (_, reply) -> reply.failed(new ClusterException(ClusterException.Reason.REJECTED, text)));
-hub.start(new InitialCheckTest.Silent());
-network.locate(URI.create(url(peer)), peer);
-}
-}
+    private void refuseAll(String text) {
+        for (long peer = 2; peer <= 3; peer++) {
+            PeerHub hub = new PeerHub(network.connect(peer));
+            hub.respond(
+                    "members",
+                    (_, reply) -> reply.failed(new ClusterException(ClusterException.Reason.REJECTED, text)));
+            hub.start(new InitialCheckTest.Silent());
+            network.locate(URI.create(url(peer)), peer);
+        }
+    }
 
     @Test
     void refusesIfHistoriesHaveDiverged() {
@@ -154,7 +156,14 @@ network.locate(URI.create(url(peer)), peer);
     private String check() {
         List<String> results = new ArrayList<>();
         try (ReadView view = backend.openView()) {
-            new InitialCheck(new SimHost(simulation, "m1"), new PeerHub(network.connect(1)), new MemberIdentity(CLUSTER, 1), view, Duration.ofSeconds(7).toNanos()).compareMembers(verdict -> results.add(verdict instanceof Verdict.Refuse refusal ? refusal.reason() : ""));
+            new InitialCheck(
+                            new SimHost(simulation, "m1"),
+                            new PeerHub(network.connect(1)),
+                            new MemberIdentity(CLUSTER, 1),
+                            view,
+                            Duration.ofSeconds(7).toNanos())
+                    .compareMembers(
+                            verdict -> results.add(verdict instanceof Verdict.Refuse refusal ? refusal.reason() : ""));
         }
         simulation.runUntil("checked", () -> !results.isEmpty(), Duration.ofMinutes(1));
         return results.getFirst();

@@ -2,8 +2,8 @@ package dev.quoin.core.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quoin.core.admission.Verdict;
 import dev.quoin.api.consensus.Membership;
+import dev.quoin.core.admission.Verdict;
 import dev.quoin.core.cluster.ClusterTable;
 import dev.quoin.protocol.rpc.Member;
 import java.util.ArrayList;

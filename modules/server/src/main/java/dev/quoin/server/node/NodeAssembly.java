@@ -1,6 +1,5 @@
 package dev.quoin.server.node;
 
-import dev.quoin.core.admission.Verdict;
 import dev.quoin.api.auth.AuthContext;
 import dev.quoin.api.auth.Authenticator;
 import dev.quoin.api.config.ConfigException;
@@ -30,6 +29,7 @@ import dev.quoin.api.transport.ListenUrl;
 import dev.quoin.api.transport.PageHandler;
 import dev.quoin.api.transport.Pages;
 import dev.quoin.core.admission.Admission;
+import dev.quoin.core.admission.Verdict;
 import dev.quoin.core.audit.AuditHook;
 import dev.quoin.core.backup.ObjectStore;
 import dev.quoin.core.backup.upload.BackupOptions;
@@ -87,6 +87,9 @@ final class NodeAssembly implements AutoCloseable {
 
     /** Timeout for the leadership transfer. A healthy cluster needs a few milliseconds. */
     private static final long HAND_OVER_MILLIS = 700;
+
+    /** A leader sends batches of 1 MiB, however small the limit for client requests is. */
+    private static final int MIN_PEER_MESSAGE_BYTES = 2 << 20;
 
     private static final int METRICS_INBOX = 16;
 
@@ -197,13 +200,13 @@ final class NodeAssembly implements AutoCloseable {
     private void requireSound() {
         CompletableFuture<Verdict> checked = new CompletableFuture<>();
         node.check(checked::complete);
-switch (checked.join()) {
-case Verdict.Join _ -> {}
-case Verdict.Repair repair -> throw new ClusterException(ClusterException.Reason.CORRUPT, repair.reason());
-case Verdict.Refuse refusal -> throw new ConfigException(refusal.reason());
-case Verdict verdict -> throw new IllegalStateException("not a verdict on stored data: " + verdict);
-}
-}
+        switch (checked.join()) {
+            case Verdict.Join _ -> {}
+            case Verdict.Repair repair -> throw new ClusterException(ClusterException.Reason.CORRUPT, repair.reason());
+            case Verdict.Refuse refusal -> throw new ConfigException(refusal.reason());
+            case Verdict verdict -> throw new IllegalStateException("not a verdict on stored data: " + verdict);
+        }
+    }
 
     private AuditHook audit() {
         AuditOptions wanted = AuditOptions.of(settings.node());
@@ -357,7 +360,7 @@ case Verdict verdict -> throw new IllegalStateException("not a verdict on stored
                 options.urls().listenPeer(),
                 options.urls().advertisePeer(),
                 authenticator,
-                NodeConfigs.transport(options).maxMessageBytes());
+                Math.max(MIN_PEER_MESSAGE_BYTES, NodeConfigs.transport(options).maxMessageBytes()));
         return PluginCalls.in(provider, () -> provider.open(settings.of(provider), context));
     }
 
