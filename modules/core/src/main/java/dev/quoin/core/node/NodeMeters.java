@@ -9,6 +9,7 @@ import dev.quoin.core.cluster.Alarms;
 import dev.quoin.core.cluster.MemberInfo;
 import dev.quoin.core.kv.KvCounts;
 import dev.quoin.core.lease.LeaseCounts;
+import dev.quoin.core.store.DatabaseSize;
 import dev.quoin.core.store.KeyRange;
 import dev.quoin.core.store.Keys;
 import dev.quoin.core.store.Store;
@@ -161,11 +162,19 @@ final class NodeMeters {
         meters.gauge(
                 "etcd_mvcc_db_total_size_in_bytes",
                 "Total size of the underlying database physically allocated in bytes.",
-                () -> store.backend().stats().diskBytes());
+                () -> DatabaseSize.of(store).totalBytes());
         meters.gauge(
                 "etcd_mvcc_db_total_size_in_use_in_bytes",
                 "Total size of the underlying database logically in use in bytes.",
-                store::inUseBytes);
+                () -> DatabaseSize.of(store).inUseBytes());
+        meters.gauge(
+                "quoin_store_disk_bytes",
+                "The size of the store's files.",
+                () -> store.backend().stats().diskBytes());
+        meters.gauge(
+                "quoin_store_disk_in_use_bytes",
+                "The backend's estimate of the live data in the store's files.",
+                () -> store.backend().stats().inUseBytes());
         meters.gauge("etcd_debugging_mvcc_current_revision", "The current revision of store.", store::revision);
         meters.gauge(
                 "etcd_debugging_mvcc_compact_revision",

@@ -64,13 +64,17 @@ public final class MaintenanceService {
         methods.unary(
                 EtcdMethods.MAINTENANCE_DEFRAGMENT,
                 (call, caller, request) -> compactor.whenRemoved(
-                        state.store().compacted(),
-                        () -> defragmenter.defragment(call, DefragmentResponse::getDefaultInstance)));
+                        state.store().compacted(), () -> defragmenter.defragment(call, this::defragmented)));
         methods.unary(
                 EtcdMethods.MAINTENANCE_ALARM, (call, caller, request) -> alarm(call, caller, request, maintenance));
         methods.streaming(EtcdMethods.MAINTENANCE_SNAPSHOT, this::snapshot);
         new Downgrades(state, proposer).register(methods);
         methods.unary(EtcdMethods.MAINTENANCE_MOVE_LEADER, (call, caller, request) -> moveLeader(call, request, moves));
+    }
+
+    private DefragmentResponse defragmented() {
+        state.store().defragmented();
+        return DefragmentResponse.getDefaultInstance();
     }
 
     private CallListener snapshot(Call call) {

@@ -2,7 +2,6 @@ package dev.quoin.core.rpc;
 
 import dev.quoin.api.consensus.ConsensusNode;
 import dev.quoin.api.consensus.ConsensusStatus;
-import dev.quoin.api.storage.StorageStats;
 import dev.quoin.api.transport.Call;
 import dev.quoin.core.caller.Caller;
 import dev.quoin.core.cluster.Alarms;
@@ -13,6 +12,7 @@ import dev.quoin.core.read.LocalState;
 import dev.quoin.core.read.LoopViews;
 import dev.quoin.core.response.CallResponses;
 import dev.quoin.core.response.ResponseHeaders;
+import dev.quoin.core.store.DatabaseSize;
 import dev.quoin.core.store.Store;
 import dev.quoin.core.store.StoreView;
 import dev.quoin.core.wire.PrivateFields;
@@ -28,9 +28,6 @@ import java.util.function.LongSupplier;
 public final class StatusService {
     /** The request header that asks for the data directory ID. Other clients get exactly etcd's response. */
     private static final String DIRECTORY_ID = "quoin-directory-id";
-
-    /** The smallest in-use size that is reported: one page. If the size were 0, the response would omit the field. */
-    private static final long EMPTY_BYTES = 4096;
 
     private final Store store;
     private final LoopViews views;
@@ -59,7 +56,7 @@ public final class StatusService {
         StoreView view = views.current(call.loop());
         ConsensusStatus raft = consensus.status();
         long leader = role.hasLeader(raft) ? raft.leaderId() : 0;
-        StorageStats stats = store.backend().stats();
+        DatabaseSize size = DatabaseSize.of(store);
         String version = ClusterTable.version(view.backend());
         StatusResponse.Builder response = StatusResponse.newBuilder()
                 .setHeader(headers.message(view.revision()))
@@ -68,8 +65,8 @@ public final class StatusService {
                 .setRaftIndex(raft.commitIndex())
                 .setRaftAppliedIndex(raft.appliedIndex())
                 .setRaftTerm(raft.term())
-                .setDbSize(stats.diskBytes())
-                .setDbSizeInUse(Math.min(Math.max(store.inUseBytes(), EMPTY_BYTES), stats.diskBytes()))
+                .setDbSize(size.totalBytes())
+                .setDbSizeInUse(size.inUseBytes())
                 .setDbSizeQuota(quotaBytes.getAsLong())
                 .setIsLearner(raft.learner())
                 .setStorageVersion(version == null ? "" : version)

@@ -50,6 +50,9 @@ public final class Store {
     /** Written only under the writer's lock. */
     private final AtomicLong progress = new AtomicLong();
 
+    /** The largest size before a compaction step, since the last defragmentation. */
+    private final AtomicLong peakBytes = new AtomicLong();
+
     /** The number of times that a snapshot has replaced the backend. */
     private volatile long generation;
 
@@ -83,6 +86,8 @@ public final class Store {
         store.load();
         store.markFormat();
         BlockCounts.verify(backend, () -> {});
+        // The peak is not stored, so the backend estimates the space that was freed before this start.
+        store.peakBytes.set(store.size.bytes() + backend.stats().reclaimableBytes());
         return store;
     }
 
@@ -116,6 +121,7 @@ public final class Store {
         try {
             swap.run();
             generation++;
+            defragmented();
             blocks.clear();
             load();
             BlockCounts.verify(backend, this::progressed);
@@ -195,6 +201,15 @@ public final class Store {
     public long inUseBytes() {
         long known = size.bytes();
         return known < 0 ? backend.stats().inUseBytes() : known;
+    }
+
+    long peakBytes() {
+        return peakBytes.get();
+    }
+
+    /** Records that no freed space is left to reclaim; see {@link DatabaseSize}. Thread-safe. */
+    public void defragmented() {
+        peakBytes.set(0);
     }
 
     /**
@@ -417,6 +432,7 @@ public final class Store {
             prefixes.discard();
             boolean done = step.run(txn);
             long doneUpTo = done ? step.upTo() : compactedDone;
+            peakBytes.accumulateAndGet(size.bytes(), Math::max);
             size.add(-step.removedBytes());
             size.write(txn, revision, doneUpTo);
             if (done) {

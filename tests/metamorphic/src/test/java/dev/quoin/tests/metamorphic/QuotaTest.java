@@ -11,6 +11,7 @@ import dev.quoin.core.maintenance.StoreOptions;
 import dev.quoin.core.node.FeatureOptions;
 import dev.quoin.protocol.method.EtcdMethods;
 import dev.quoin.protocol.rpc.CompactionRequest;
+import dev.quoin.protocol.rpc.DefragmentRequest;
 import dev.quoin.protocol.rpc.DeleteRangeRequest;
 import dev.quoin.protocol.rpc.PutRequest;
 import dev.quoin.protocol.rpc.StatusRequest;
@@ -60,6 +61,35 @@ class QuotaTest {
         stands(backend, folder, i -> "key/");
     }
 
+    @ParameterizedTest
+    @MethodSource("backends")
+    void statusShowsTheCountedSizeAndTheNeedToDefragment(StorageBackendProvider backend, @TempDir Path folder)
+            throws Exception {
+        try (CoreUnderTest node = new CoreUnderTest(backend, folder, 1, OPTIONS)) {
+            byte[] compressible = new byte[VALUE];
+            int taken = 0;
+            while (put(node, "key/" + taken, compressible)) {
+                taken++;
+            }
+            node.pass(SYNC);
+            StatusResponse full = status(node);
+            assertThat(full.getDbSizeInUse()).isGreaterThan(full.getDbSizeQuota());
+            assertThat(full.getDbSize()).isEqualTo(full.getDbSizeInUse());
+
+            empty(node);
+            StatusResponse compacted = status(node);
+            assertThat(compacted.getDbSize()).isBetween(2 * compacted.getDbSizeInUse(), full.getDbSize() + VALUE);
+
+            node.call(EtcdMethods.MAINTENANCE_DEFRAGMENT, DefragmentRequest.getDefaultInstance());
+            assertThat(status(node).getDbSize()).isEqualTo(compacted.getDbSizeInUse());
+        }
+    }
+
+    private static StatusResponse status(CoreUnderTest node) throws Exception {
+        return StatusResponse.parseFrom(node.call(EtcdMethods.MAINTENANCE_STATUS, StatusRequest.getDefaultInstance())
+                .response());
+    }
+
     private void stands(StorageBackendProvider backend, Path folder, IntFunction<String> key) throws Exception {
         try (CoreUnderTest node = new CoreUnderTest(backend, folder, 1, OPTIONS)) {
             int taken = 0;
@@ -72,11 +102,7 @@ class QuotaTest {
             node.restart();
             node.pass(LOOK);
             assertThat(put(node, key.apply(taken))).as("a put after a restart").isFalse();
-            StatusResponse status = StatusResponse.parseFrom(
-                    node.call(EtcdMethods.MAINTENANCE_STATUS, StatusRequest.getDefaultInstance())
-                            .messages()
-                            .getFirst());
-            assertThat(status.getDbSizeInUse()).isBetween((long) QUOTA, (long) QUOTA + 4 * VALUE);
+            assertThat(status(node).getDbSizeInUse()).isBetween((long) QUOTA, (long) QUOTA + 4 * VALUE);
             empty(node);
             assertThat(put(node, key.apply(0))).as("a put after a deletion").isTrue();
         }
@@ -101,6 +127,10 @@ class QuotaTest {
     private boolean put(CoreUnderTest node, String key) {
         byte[] value = new byte[VALUE];
         random.nextBytes(value);
+        return put(node, key, value);
+    }
+
+    private boolean put(CoreUnderTest node, String key, byte[] value) {
         boolean taken = node.call(
                         EtcdMethods.KV_PUT,
                         PutRequest.newBuilder()

@@ -177,7 +177,7 @@ record KeySteps(MeasuredMember member, Scale scale) {
     }
 
     private String size() {
-        return (member.calls().status().getDbSize() >> 20) + " MiB on disk";
+        return (member.calls().status().getDbSizeInUse() >> 20) + " MiB in use";
     }
 
     private long revision() {

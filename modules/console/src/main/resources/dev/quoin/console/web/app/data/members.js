@@ -10,6 +10,7 @@ const NAMES = new Set([
   "etcd_mvcc_db_total_size_in_bytes",
   "etcd_mvcc_db_total_size_in_use_in_bytes",
   "etcd_server_quota_backend_bytes",
+  "quoin_store_disk_bytes",
   "quoin_tls_certificate_not_after_seconds",
   "quoin_election_begun_seconds",
   "quoin_key_prefix_requests_total",
@@ -78,7 +79,8 @@ function told(figures) {
   return {
     version: all("etcd_server_version")[0]?.labels.server_version ?? "",
     applied: value("etcd_server_proposals_applied_total"),
-    size: value("etcd_mvcc_db_total_size_in_bytes"),
+    // etcd and earlier releases report the size of their files under etcd's name.
+    size: all("quoin_store_disk_bytes")[0]?.value ?? value("etcd_mvcc_db_total_size_in_bytes"),
     inUse: value("etcd_mvcc_db_total_size_in_use_in_bytes"),
     quota: value("etcd_server_quota_backend_bytes"),
     certificates: all("quoin_tls_certificate_not_after_seconds").map((one) => ({
