@@ -1,5 +1,6 @@
 package dev.quoin.core.quota;
 
+import com.google.protobuf.ByteString;
 import dev.quoin.core.kv.PutCommand;
 import dev.quoin.core.store.PrefixUsage;
 import dev.quoin.core.store.StoreView;
@@ -7,23 +8,26 @@ import dev.quoin.protocol.rpc.PutRequest;
 import dev.quoin.protocol.rpc.RequestOp;
 import dev.quoin.protocol.rpc.TxnRequest;
 import java.nio.ByteBuffer;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Computes the {@link Demand} of one request on each quota. Comparisons are evaluated only when a transaction is
- * applied, so the larger branch counts. Deletions count for nothing. Used by the request's event loop.
+ * applied, so the larger branch counts. Deletions free no bytes until they are compacted. Used by the request's event
+ * loop.
  */
 final class DemandEstimator {
     /** Bounds the time that one transaction blocks the event loop. Its further keys count as new. */
     private static final int MAX_LOOKUPS = 256;
 
+    private static final int MISSING = -1;
+
     private final List<PrefixQuota> quotas;
     private final Supplier<StoreView> view;
-    private int lookups;
+    private final Map<ByteBuffer, Integer> lookups = new HashMap<>();
 
     DemandEstimator(List<PrefixQuota> quotas, Supplier<StoreView> view) {
         this.quotas = quotas;
@@ -39,6 +43,13 @@ final class DemandEstimator {
     }
 
     Map<PrefixQuota, Demand> of(TxnRequest txn) {
+        Map<PrefixQuota, Demand> demands = ofLargerBranch(txn);
+        demands.replaceAll((quota, demand) ->
+                quota.rule().getMaxBytes() > 0 && KubernetesDeletion.matches(txn) ? demand.asDeletion() : demand);
+        return demands;
+    }
+
+    private Map<PrefixQuota, Demand> ofLargerBranch(TxnRequest txn) {
         Map<PrefixQuota, Demand> demands = of(txn.getSuccessList());
         of(txn.getFailureList()).forEach((quota, demand) -> demands.merge(quota, demand, Demand::max));
         return demands;
@@ -51,26 +62,51 @@ final class DemandEstimator {
                 PutRequest put = op.getRequestPut();
                 add(put.getKey().toByteArray(), put.getValue().size(), put.getIgnoreValue(), demands);
             } else if (op.hasRequestTxn()) {
-                of(op.getRequestTxn()).forEach((quota, demand) -> demands.merge(quota, demand, Demand::plus));
+                ofLargerBranch(op.getRequestTxn())
+                        .forEach((quota, demand) -> demands.merge(quota, demand, Demand::plus));
             }
         }
+        demands.replaceAll(
+                (quota, demand) -> demand.keys() == 0 ? demand : demand.withDeletedKeys(deletedKeys(branch, quota)));
         return demands;
+    }
+
+    /** Counts the existing keys that a branch deletes by name. A range would need a scan on the event loop. */
+    private long deletedKeys(List<RequestOp> branch, PrefixQuota quota) {
+        return branch.stream()
+                .filter(op -> op.hasRequestDeleteRange()
+                        && op.getRequestDeleteRange().getRangeEnd().isEmpty())
+                .map(op -> op.getRequestDeleteRange().getKey())
+                .distinct()
+                .map(ByteString::toByteArray)
+                .filter(key -> quota.usage.contains(key) && recordBytes(key) != MISSING)
+                .count();
     }
 
     private void add(byte[] key, int valueBytes, boolean keepsValue, Map<PrefixQuota, Demand> demands) {
         for (PrefixQuota quota : quotas) {
             if (quota.usage.contains(key)) {
                 boolean countsKeys = quota.rule().getMaxKeys() > 0;
-                ByteBuffer current = countsKeys || keepsValue ? lookUp(key) : null;
+                int current = countsKeys || keepsValue ? recordBytes(key) : MISSING;
                 // A put that keeps the value stores a copy of it.
-                int stored = keepsValue && current != null ? current.remaining() : valueBytes;
-                long newKeys = countsKeys && current == null ? 1 : 0;
-                demands.merge(quota, new Demand(PrefixUsage.maxSizeOf(key.length, stored), newKeys, 1), Demand::plus);
+                int stored = keepsValue && current != MISSING ? current : valueBytes;
+                long newKeys = countsKeys && current == MISSING ? 1 : 0;
+                demands.merge(
+                        quota,
+                        new Demand(PrefixUsage.maxSizeOf(key.length, stored), newKeys, newKeys, 1, false),
+                        Demand::plus);
             }
         }
     }
 
-    private @Nullable ByteBuffer lookUp(byte[] key) {
-        return ++lookups <= MAX_LOOKUPS ? view.get().head(key) : null;
+    /** Returns the size of a key's current version. A key under several quotas is looked up only once. */
+    private int recordBytes(byte[] key) {
+        if (lookups.size() == MAX_LOOKUPS) {
+            return lookups.getOrDefault(ByteBuffer.wrap(key), MISSING);
+        }
+        return lookups.computeIfAbsent(ByteBuffer.wrap(key), _ -> {
+            ByteBuffer current = view.get().head(key);
+            return current == null ? MISSING : current.remaining();
+        });
     }
 }

@@ -21,6 +21,8 @@ final class PrefixQuota {
     private static final Logger LOG = LoggerFactory.getLogger(PrefixQuota.class);
     private static final double NANOS_PER_SECOND = 1e9;
     private static final long LOG_INTERVAL = TimeUnit.MINUTES.toNanos(1);
+    /** Leaves space for one more version of every key, but still bounds a client that only pretends to delete. */
+    private static final int DELETION_FACTOR = 2;
 
     final PrefixUsage usage;
     private volatile QuotaRule rule;
@@ -57,11 +59,13 @@ final class PrefixQuota {
     @Nullable
     EtcdError check(Demand demand, long now) {
         QuotaRule limits = rule;
-        if (exceeds(limits.getMaxBytes(), usage.bytes() + reservedBytes, demand.bytes())) {
+        long maxBytes = limits.getMaxBytes() * (demand.isDeletion() ? DELETION_FACTOR : 1);
+        if (exceeds(maxBytes, usage.bytes() + reservedBytes + demand.bytes())) {
             rejected(spaceRejections, "bytes", now);
             return EtcdError.NO_SPACE;
         }
-        if (exceeds(limits.getMaxKeys(), usage.keys() + reservedKeys, demand.keys())) {
+        // Reservations ignore deletions, because concurrent transactions may delete the same keys.
+        if (demand.keys() > 0 && exceeds(limits.getMaxKeys(), usage.keys() + reservedKeys + demand.netKeys())) {
             rejected(spaceRejections, "keys", now);
             return EtcdError.NO_SPACE;
         }
@@ -73,8 +77,8 @@ final class PrefixQuota {
         return null;
     }
 
-    private static boolean exceeds(long limit, long used, long added) {
-        return limit > 0 && added > 0 && used + added > limit;
+    private static boolean exceeds(long limit, long used) {
+        return limit > 0 && used > limit;
     }
 
     private void refill(double rate, long now) {

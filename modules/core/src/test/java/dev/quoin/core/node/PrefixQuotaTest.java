@@ -22,6 +22,7 @@ import dev.quoin.protocol.quota.QuotaUsage;
 import dev.quoin.protocol.rpc.*;
 import java.nio.ByteBuffer;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
@@ -186,6 +187,74 @@ class PrefixQuotaTest {
                 .isEqualTo(NO_SPACE);
         assertThat(call(EtcdMethods.KV_TXN, txn(puts("/a/1", "/a/2"), puts("/a/3", "/a/4"))))
                 .isEqualTo(OK);
+    }
+
+    @Test
+    void transactionMayReplaceKeysIfItsResultFits() {
+        List.of("/a/1", "/a/2", "/a/3", "/b").forEach(this::put);
+        set(rule("/a/").setMaxKeys(2));
+
+        assertThat(List.of(
+                        txn(replacement("/a/new", "/a/1"), List.of()),
+                        txn(replacement("/a/new", "/a/1", "/a/1", "/a/missing", "/b"), List.of()),
+                        txn(replacement("/a/new", "/a/1", "/a/2"), puts("/a/other")),
+                        txn(puts("/a/other"), replacement("/b", "/a/1", "/a/2"))))
+                .extracting(txn -> call(EtcdMethods.KV_TXN, txn))
+                .containsOnly(NO_SPACE);
+        assertThat(call(EtcdMethods.KV_TXN, txn(replacement("/a/new", "/a/1", "/a/2"), puts("/a/3"))))
+                .isEqualTo(OK);
+        assertThat(usage().getUsedKeys()).isEqualTo(2);
+    }
+
+    @Test
+    void concurrentTransactionsCannotReplaceTheSameKey() {
+        put("/a/old");
+        set(rule("/a/").setMaxKeys(1));
+        fixture.log().applyEvery(Duration.ofMillis(10));
+
+        List<RecordedCall> calls = IntStream.range(0, 3)
+                .mapToObj(i -> fixture.begin(EtcdMethods.KV_TXN, txn(replacement("/a/" + i, "/a/old"), List.of())))
+                .toList();
+        fixture.run("all transactions end", () -> calls.stream().allMatch(RecordedCall::isEnded));
+
+        assertThat(calls).extracting(RecordedCall::text).containsExactly(OK, NO_SPACE, NO_SPACE);
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "k8s\0\n\0\22\11\n\7\n\1pJ\2\10\1",
+                "{\"kind\":\"A\",\"metadata\":{\"annotations\":{},\"deletionTimestamp\":\"2026-01-01T00:00:00Z\"}}",
+                "k8s:enc:aescbc:v1:key:data"
+            })
+    void kubernetesDeletionMayUseTwiceTheByteLimit(String object) {
+        call(EtcdMethods.KV_PUT, putOf("/a/1", 1000));
+        set(rule("/a/").setMaxBytes(1000));
+        assertThat(update("/a/new", 0, object)).isEqualTo(NO_SPACE);
+
+        assertThat(update("/a/1", 2, object)).isEqualTo(OK);
+
+        assertThat(IntStream.range(4, 24).mapToObj(revision -> update("/a/1", revision, object)))
+                .endsWith(NO_SPACE);
+        assertThat(usage().getUsedBytes()).isBetween(1700L, 2000L);
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "",
+                "k8s\0\n\0\22\5\n\3\n\1p",
+                "k8s\0\22\177",
+                "{\"metadata\":{\"labels\":{\"deletionTimestamp\":\"x\"}}}",
+                "{\"metadata\":{\"deletionTimestamp\":null}}",
+                "{\"metadata\":[]}",
+                "{\"metadata"
+            })
+    void otherUpdatesStopAtTheByteLimit(String object) {
+        call(EtcdMethods.KV_PUT, putOf("/a/1", 1000));
+        set(rule("/a/").setMaxBytes(1000));
+
+        assertThat(update("/a/1", 2, object)).isEqualTo(NO_SPACE);
     }
 
     @Test
@@ -430,6 +499,28 @@ class PrefixQuotaTest {
         return List.of(keys).stream()
                 .map(key -> RequestOp.newBuilder().setRequestPut(putOf(key, 1)).build())
                 .toList();
+    }
+
+    private static List<RequestOp> replacement(String created, String... deleted) {
+        List<RequestOp> operations = new ArrayList<>(puts(created));
+        for (String key : deleted) {
+            operations.add(RequestOp.newBuilder()
+                    .setRequestDeleteRange(DeleteRangeRequest.newBuilder().setKey(bytes(key)))
+                    .build());
+        }
+        return operations;
+    }
+
+    /** Writes a key as kube-apiserver does. */
+    private String update(String key, long modRevision, String value) {
+        TxnRequest.Builder txn = TxnRequest.newBuilder();
+        txn.addCompareBuilder()
+                .setKey(bytes(key))
+                .setTarget(Compare.CompareTarget.MOD)
+                .setModRevision(modRevision);
+        txn.addSuccessBuilder().getRequestPutBuilder().setKey(bytes(key)).setValue(bytes(value));
+        txn.addFailureBuilder().getRequestRangeBuilder().setKey(bytes(key));
+        return call(EtcdMethods.KV_TXN, txn.build());
     }
 
     private static TxnRequest txn(List<RequestOp> success, List<RequestOp> failure) {

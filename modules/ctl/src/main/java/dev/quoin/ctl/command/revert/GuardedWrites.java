@@ -13,6 +13,7 @@ import dev.quoin.protocol.rpc.TxnResponse;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Predicate;
@@ -111,8 +112,12 @@ final class GuardedWrites {
             skipped++;
             run.out().println("! " + Bytes.raw(batch.getFirst().getKey()) + ": skipped, " + refusal);
         } else {
-            send(batch.subList(0, batch.size() / 2));
-            send(batch.subList(batch.size() / 2, batch.size()));
+            // The puts may need the quota that the deletions free.
+            List<KeyValue> ordered = batch.stream()
+                    .sorted(Comparator.comparing(write -> write.getVersion() != 0))
+                    .toList();
+            send(ordered.subList(0, batch.size() / 2));
+            send(ordered.subList(batch.size() / 2, batch.size()));
         }
     }
 
