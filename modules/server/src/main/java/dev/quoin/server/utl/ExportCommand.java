@@ -27,6 +27,7 @@ import org.jspecify.annotations.Nullable;
 /** {@code export}: converts a Quoin member's data to etcd's format. The member keeps its identity in the cluster. */
 final class ExportCommand {
     private static final List<String> VERSIONS = List.of("3.5", "3.6", "3.7");
+    private static final long ETCD_DEFAULT_QUOTA = 2L << 30;
 
     private final ToolContext with;
     private final ToolArguments given;
@@ -99,7 +100,14 @@ final class ExportCommand {
             EtcdExport.Owner owner = new EtcdExport.Owner(member.identity(), member.directoryId());
             EtcdExport.run(store, entries, owner, target.path(), version + ".0", progress::show);
         }
+        long bytes = Files.size(target.path().resolve("member/snap/db"));
         target.finish();
+        if (bytes > ETCD_DEFAULT_QUOTA) {
+            with.messages()
+                    .println(
+                            "the database has " + bytes
+                                    + " bytes, which exceeds etcd's default quota: start etcd with a larger --quota-backend-bytes, or it refuses writes");
+        }
         if (elsewhere) {
             with.messages()
                     .println(

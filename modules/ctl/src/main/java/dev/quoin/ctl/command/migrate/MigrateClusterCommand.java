@@ -35,6 +35,10 @@ public final class MigrateClusterCommand {
                                 "etcd-version",
                                 "",
                                 "with --to=etcd, the oldest etcd that will run: 3.5, 3.6 or 3.7; by default the lowest version in the cluster"),
+                        Flag.number(
+                                EtcdSpace.QUOTA_FLAG,
+                                0,
+                                "with --to=etcd, the --quota-backend-bytes that etcd will run with; by default 2 GiB"),
                         Flag.bool("discard-v2-keys", "accept the loss of the keys of etcd's v2 API"),
                         Flag.bool("check", "report blocking problems and the next step, then exit"),
                         Flag.duration("step-timeout", "1h", "how long to wait for one member"))
@@ -54,6 +58,9 @@ public final class MigrateClusterCommand {
         if (discardV2 && wanted != Program.QUOIN) {
             throw ExitException.badArguments("--discard-v2-keys needs --to=quoin");
         }
+        if (run.flags().isGiven(EtcdSpace.QUOTA_FLAG) && wanted != Program.ETCD) {
+            throw ExitException.badArguments("--" + EtcdSpace.QUOTA_FLAG + " needs --to=etcd");
+        }
         while (true) {
             ClusterState survey = ClusterState.of(run);
             run.out().println("The members:");
@@ -62,6 +69,9 @@ public final class MigrateClusterCommand {
             requireReady(survey.certificateFaults());
             if (wanted == Program.QUOIN && !discardV2) {
                 requireReady(survey.v2Faults(run));
+            }
+            if (wanted == Program.ETCD) {
+                requireReady(EtcdSpace.quotaFaults(survey, run.flags().number(EtcdSpace.QUOTA_FLAG)));
             }
             MemberState next = survey.next(wanted);
             if (next == null) {

@@ -14,7 +14,10 @@ final class MigrationStep {
     /** Joins the commands with {@code &&}, so that a shell stops at the first failure even if they are pasted. */
     static void print(Run run, MemberState member, ClusterState survey, Supervisor.Commands commands) {
         List<String> lines = new ArrayList<>();
-        lines.add(freeSpaceCheck(member.status().getDbSize()));
+        long diskBytes = member.runs(Program.QUOIN)
+                ? EtcdSpace.diskBytes(member)
+                : member.status().getDbSize();
+        lines.add(freeSpaceCheck(diskBytes));
         lines.addAll(commands.checks());
         if (member.isLeader() && survey.members().size() > 1) {
             MemberState other = survey.members().stream()
@@ -28,11 +31,10 @@ final class MigrationStep {
         out.println();
         out.println("On the machine of " + member.name() + ", "
                 + Raw.ofText(String.join(",", member.member().getPeerURLsList())) + ", with "
-                + HumanBytes.format(member.status().getDbSize()) + " free in /var/lib:");
-        if (member.runs(Program.QUOIN)) {
-            // The status has only the size on disk.
-            out.println("  # That size is compressed. etcd's files and its --quota-backend-bytes need more than this");
-            out.println("  # member's metric etcd_mvcc_db_total_size_in_use_in_bytes, which can be 10 times as large.");
+                + HumanBytes.format(diskBytes) + " free in /var/lib:");
+        long quota = run.flags().number(EtcdSpace.QUOTA_FLAG);
+        if (quota != 0) {
+            out.println("  # Configure etcd with --quota-backend-bytes=" + quota + " first.");
         }
         out.println("  # " + commands.preparation());
         out.println("  " + String.join(" &&\n  ", lines));

@@ -1,0 +1,62 @@
+package dev.quoin.ctl;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.quoin.cli.command.CommandLine;
+import dev.quoin.protocol.method.EtcdMethods;
+import dev.quoin.protocol.rpc.Member;
+import dev.quoin.protocol.rpc.MemberListResponse;
+import dev.quoin.protocol.rpc.StatusResponse;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.PrintStream;
+import java.util.List;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Tests that {@code migrate-cluster} asks for the disk space and the quota that etcd needs. */
+class RollbackCheckTest {
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "1000000000 | --to=etcd | true | with 1.4 GB free",
+                "2200000000 | --to=etcd | false | to at least 2750000000",
+                "2100000000 | --to=etcd | false | to at least 2625000000",
+                "2200000000 | --to=etcd --etcd-quota-backend-bytes=2300000000 | false | to at least 2750000000",
+                "2200000000 | --to=etcd --etcd-quota-backend-bytes=2750000000 | true | with 2.9 GB free",
+                "2200000000 | --to=etcd --etcd-quota-backend-bytes=-1 | true | with --quota-backend-bytes=-1",
+                "2200000000 | --to=quoin | true | All members are quoin",
+                "2200000000 | --etcd-quota-backend-bytes=1 | false | needs --to=etcd",
+            })
+    void comparesTheDataWithTheQuota(long inUse, String flags, boolean passes, String text) throws IOException {
+        ByteArrayOutputStream output = new ByteArrayOutputStream();
+        PrintStream usual = System.out;
+        try (RecordingMember member = new RecordingMember();
+                PrintStream out = new PrintStream(output, true, ISO_8859_1)) {
+            System.setOut(out);
+            member.answer(
+                    EtcdMethods.MEMBER_LIST,
+                    MemberListResponse.newBuilder()
+                            .addMembers(Member.newBuilder().setName("m1").addClientURLs(member.endpoint()))
+                            .build());
+            member.answer(
+                    EtcdMethods.MAINTENANCE_STATUS,
+                    StatusResponse.newBuilder()
+                            .setVersion("3.7.1")
+                            .setDbSize(2 * inUse)
+                            .setDbSizeInUse(inUse)
+                            .build());
+            String line = "migrate-cluster --check --endpoints=" + member.endpoint() + " " + flags;
+
+            int code =
+                    new CommandLine(Commands.root("quoinctl"), "quoinctl", out, out).execute(List.of(line.split(" ")));
+
+            assertThat(output.toString(ISO_8859_1)).contains(text);
+            assertThat(code == 0).isEqualTo(passes);
+        } finally {
+            System.setOut(usual);
+        }
+    }
+}
