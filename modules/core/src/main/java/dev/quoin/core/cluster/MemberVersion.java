@@ -18,8 +18,9 @@ import org.jspecify.annotations.Nullable;
  * @param rules the highest {@link StateRules} version that the member supports
  * @param formats the highest level of formats and peer RPCs that the member supports
  * @param etcd whether the member runs etcd
+ * @param quota the member's quota, which only the peer RPC reports
  */
-public record MemberVersion(String server, String cluster, int rules, int formats, boolean etcd) {
+public record MemberVersion(String server, String cluster, int rules, int formats, boolean etcd, QuotaReport quota) {
     /** The format level of this release. Level 1 adds log format 3 and the RPC {@code scan-checksum}. */
     public static final int FORMATS = 1;
 
@@ -30,6 +31,18 @@ public record MemberVersion(String server, String cluster, int rules, int format
     private static final String OWN = "quoin";
     private static final String RULES = "rules";
     private static final String FORMAT_LEVEL = "formats";
+    private static final String OWN_QUOTA = "own-quota";
+    private static final String AGREED_QUOTA = "agreed-quota";
+
+    /** Creates a report without a quota. */
+    public MemberVersion(String server, String cluster, int rules, int formats, boolean etcd) {
+        this(server, cluster, rules, formats, etcd, QuotaReport.NONE);
+    }
+
+    /** Returns the same versions with a quota. */
+    public MemberVersion with(QuotaReport report) {
+        return new MemberVersion(server, cluster, rules, formats, etcd, report);
+    }
 
     /** Returns this member's versions for the given state. */
     public static MemberVersion own(ReadView state, String apiVersion) {
@@ -84,6 +97,10 @@ public record MemberVersion(String server, String cluster, int rules, int format
             JsonObject own = new JsonObject();
             own.addProperty(RULES, rules);
             own.addProperty(FORMAT_LEVEL, formats);
+            if (!quota.equals(QuotaReport.NONE)) {
+                own.addProperty(OWN_QUOTA, quota.ownBytes());
+                own.addProperty(AGREED_QUOTA, quota.agreedBytes());
+            }
             json.add(OWN, own);
         }
         return json.toString();
@@ -102,9 +119,10 @@ public record MemberVersion(String server, String cluster, int rules, int format
             return new MemberVersion(
                     server.getAsString(),
                     cluster == null ? NOT_DECIDED : cluster.getAsString(),
-                    ownNumber(reported, RULES),
-                    ownNumber(reported, FORMAT_LEVEL),
-                    !reported.has(OWN));
+                    (int) ownNumber(reported, RULES),
+                    (int) ownNumber(reported, FORMAT_LEVEL),
+                    !reported.has(OWN),
+                    new QuotaReport(ownNumber(reported, OWN_QUOTA), ownNumber(reported, AGREED_QUOTA)));
         } catch (JsonParseException
                 | IllegalStateException
                 | UnsupportedOperationException
@@ -114,8 +132,8 @@ public record MemberVersion(String server, String cluster, int rules, int format
         }
     }
 
-    private static int ownNumber(JsonObject reported, String name) {
+    private static long ownNumber(JsonObject reported, String name) {
         JsonObject own = reported.getAsJsonObject(OWN);
-        return own != null && own.has(name) ? own.get(name).getAsInt() : 0;
+        return own != null && own.has(name) ? own.get(name).getAsLong() : 0;
     }
 }

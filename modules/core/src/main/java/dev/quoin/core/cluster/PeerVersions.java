@@ -50,6 +50,13 @@ public final class PeerVersions {
         return commonFormats;
     }
 
+    /** Returns a new map of the reported quotas by member ID. Called by the updating agent. */
+    public Map<Long, QuotaReport> quotas() {
+        Map<Long, QuotaReport> quotas = new HashMap<>();
+        reports.forEach((id, report) -> quotas.put(id, report.quota()));
+        return quotas;
+    }
+
     /** Returns true if some member is known to run etcd. */
     public boolean hasEtcd() {
         return hasEtcd;

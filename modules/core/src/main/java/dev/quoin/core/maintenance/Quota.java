@@ -6,7 +6,6 @@ import dev.quoin.core.response.RequestException;
 import dev.quoin.core.store.Store;
 import dev.quoin.protocol.error.EtcdError;
 import dev.quoin.protocol.rpc.AlarmType;
-import java.util.function.BooleanSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -27,32 +26,22 @@ public final class Quota {
     private final ConsensusNode consensus;
     private final AlarmRaiser alarms;
     private final long memberId;
-    private final StoreOptions options;
-    private final BooleanSupplier hasEtcd;
+    private final QuotaSize size;
     private final Volumes volumes;
     private final DeletionSpace deletions;
     private volatile boolean exceeded;
-    private volatile boolean isLimitedByEtcd;
-    private boolean hadEtcd;
     private volatile boolean proposed;
 
     /** Creates the quota. {@code syncs} reports whether the last sync ran out of disk space. */
     public Quota(
-            Store store,
-            ConsensusNode consensus,
-            LogTrimmer syncs,
-            AlarmRaiser alarms,
-            long memberId,
-            StoreOptions options,
-            BooleanSupplier hasEtcd) {
+            Store store, ConsensusNode consensus, LogTrimmer syncs, AlarmRaiser alarms, long memberId, QuotaSize size) {
         this.volumes = new Volumes(store, consensus, syncs);
         this.deletions = new DeletionSpace(store);
         this.store = store;
         this.consensus = consensus;
         this.alarms = alarms;
         this.memberId = memberId;
-        this.options = options;
-        this.hasEtcd = hasEtcd;
+        this.size = size;
     }
 
     /** Refuses a request that adds data while this member is out of space. Thread-safe. */
@@ -64,7 +53,7 @@ public final class Quota {
 
     /** Returns the size above which writes are refused; 0 or less for no limit. Thread-safe. */
     public long bytes() {
-        return options.quotaBytes(isLimitedByEtcd);
+        return size.bytes();
     }
 
     /** Returns the check for requests that delete data. */
@@ -106,13 +95,8 @@ public final class Quota {
         deletions.poll();
         boolean full = volumes.areFull();
         long used = store.inUseBytes();
-        if (hasEtcd.getAsBoolean() != hadEtcd) {
-            hadEtcd = !hadEtcd;
-            // If the store is already larger, the etcd member must have a larger quota, which it enforces itself.
-            isLimitedByEtcd = hadEtcd && used <= options.quotaWithEtcdBytes();
-        }
-        long quotaBytes = bytes();
-        boolean large = quotaBytes > 0 && used > quotaBytes;
+        size.update(used);
+        boolean large = size.isExceededBy(used);
         boolean over = large || full;
         boolean raised = isRaised();
         // Start refusing requests only after the alarm is raised, so that the alarm explains the refusals. Stop

@@ -6,7 +6,8 @@ import java.time.Duration;
  * The quota and sync policy of the store.
  *
  * @param quotaBytes the logical size above which writes are refused; 0 or less for no limit
- * @param quotaWithEtcdBytes the quota while some member runs etcd
+ * @param quotaWithEtcdBytes etcd's default quota, if {@code quotaBytes} is only this member's default, which
+ *     {@link QuotaSize} adjusts to the cluster; 0 if {@code quotaBytes} applies as given
  * @param syncEntries the number of applied entries that triggers a sync
  * @param syncBytes the size of applied requests that triggers a sync
  * @param syncInterval the time after which a sync is triggered if anything was applied and the volume is nearly full.
@@ -27,11 +28,11 @@ public record StoreOptions(
 
     /** Creates options with a quota that does not depend on the other members. */
     public StoreOptions(long quotaBytes, long syncEntries, long syncBytes, Duration syncInterval, Duration syncPause) {
-        this(quotaBytes, quotaBytes, syncEntries, syncBytes, syncInterval, syncPause);
+        this(quotaBytes, 0, syncEntries, syncBytes, syncInterval, syncPause);
     }
 
-    /** Returns the quota that applies to a cluster with or without etcd members. */
-    public long quotaBytes(boolean hasEtcd) {
-        return hasEtcd ? quotaWithEtcdBytes : quotaBytes;
+    /** Returns true if the quota depends on the other members. */
+    boolean isDefaultQuota() {
+        return quotaBytes > 0 && quotaWithEtcdBytes > 0;
     }
 }

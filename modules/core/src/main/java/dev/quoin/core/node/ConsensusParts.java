@@ -26,6 +26,7 @@ import dev.quoin.core.maintenance.AutoCompactor;
 import dev.quoin.core.maintenance.LogTrimmer;
 import dev.quoin.core.maintenance.PeriodicMaintenance;
 import dev.quoin.core.maintenance.Quota;
+import dev.quoin.core.maintenance.QuotaSize;
 import dev.quoin.core.membership.ChangeQueue;
 import dev.quoin.core.membership.ClusterOptions;
 import dev.quoin.core.membership.LeaderPriority;
@@ -81,6 +82,7 @@ final class ConsensusParts {
     final HistoryGuard history;
     final DivergentMembers divergent;
     final MemberRole role;
+    private final QuotaSize quotaSize;
     private final LeaderPriority priority;
     private final RepairCoordinator repairs;
     private final RestoreCheck restoreCheck;
@@ -156,8 +158,8 @@ final class ConsensusParts {
         changes = new ChangeQueue(context, timeout);
         moves = new LeadershipTransfers(consensus, peers, ownId);
         AlarmRaiser alarms = new AlarmRaiser(storage.store, proposer);
-        quota = new Quota(
-                storage.store, consensus, trimmer, alarms, ownId, options.store(), storage.peerVersions::hasEtcd);
+        quotaSize = new QuotaSize(context, options.store(), storage.peerVersions);
+        quota = new Quota(storage.store, consensus, trimmer, alarms, ownId, quotaSize);
         maintenance = new PeriodicMaintenance(
                 context,
                 proposer,
@@ -194,7 +196,7 @@ final class ConsensusParts {
         peers.guard(directoryIdGuard);
         peers.whenRemoved(removal::happened);
         MembersRpc.respond(peers, storage.store, storage.headers.message(0));
-        VersionRpc.respond(peers, storage.store, config.member().apiVersion());
+        VersionRpc.respond(peers, storage.store, config.member().apiVersion(), quotaSize::report);
         storage.hashes.respond(peers);
         backup = archive == null || commands == null
                 ? null
@@ -228,6 +230,7 @@ final class ConsensusParts {
         autoCompactor.start();
         repairs.start();
         maintenance.whenReady(() -> {
+            quotaSize.caughtUp();
             priority.start();
             role.start();
         });

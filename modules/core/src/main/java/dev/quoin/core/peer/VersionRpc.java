@@ -7,10 +7,12 @@ import dev.quoin.api.peer.ClusterException.Reason;
 import dev.quoin.api.peer.Completion;
 import dev.quoin.api.peer.PeerTransport;
 import dev.quoin.core.cluster.MemberVersion;
+import dev.quoin.core.cluster.QuotaReport;
 import dev.quoin.core.store.Store;
 import dev.quoin.core.store.StoreView;
 import java.net.URI;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 
 /** The peer RPC with which the leader fetches each member's versions. */
 public final class VersionRpc {
@@ -20,11 +22,13 @@ public final class VersionRpc {
     private VersionRpc() {}
 
     /** Registers the handler, which responds from the local state. */
-    public static void respond(PeerHub hub, Store store, String apiVersion) {
+    public static void respond(PeerHub hub, Store store, String apiVersion, Supplier<QuotaReport> quota) {
         hub.respond(METHOD, (request, respond) -> {
             try (StoreView view = store.openView()) {
-                respond.done(
-                        MemberVersion.own(view.backend(), apiVersion).json().getBytes(UTF_8));
+                respond.done(MemberVersion.own(view.backend(), apiVersion)
+                        .with(quota.get())
+                        .json()
+                        .getBytes(UTF_8));
             }
         });
     }

@@ -9,6 +9,7 @@ import dev.quoin.api.peer.Completion;
 import dev.quoin.api.peer.PeerHandler;
 import dev.quoin.api.storage.StorageBackendContext;
 import dev.quoin.core.cluster.MemberVersion;
+import dev.quoin.core.cluster.QuotaReport;
 import dev.quoin.core.cluster.StateRules;
 import dev.quoin.core.peer.PeerHub;
 import dev.quoin.core.peer.VersionRpc;
@@ -85,7 +86,7 @@ class VersionRoundTest {
         PeerHub hub = new PeerHub(network.connect(id));
         network.locate(url(id), id);
         if (knowsTheQuestion) {
-            VersionRpc.respond(hub, store, VERSION);
+            VersionRpc.respond(hub, store, VERSION, () -> QuotaReport.NONE);
         }
         hub.start(new Engine());
         return hub;

@@ -44,8 +44,8 @@ public record NodeLimits(
         return quotaBytes != 0 ? quotaBytes : Math.max(ETCD_QUOTA, Math.min(volumeBytes / VOLUME_DIVISOR, testedBytes));
     }
 
-    /** Returns the quota while some member runs etcd, which could not hold more with the same flags. */
+    /** Returns the default quota while some member runs etcd, or 0 if the operator has set a quota. */
     public long quotaWithEtcd() {
-        return quotaBytes != 0 ? quotaBytes : ETCD_QUOTA;
+        return quotaBytes != 0 ? 0 : ETCD_QUOTA;
     }
 }
