@@ -9,7 +9,7 @@ import java.util.Set;
  * agent; read by any thread.
  */
 public final class PeerVersions {
-    private Map<Long, MemberVersion> reports = Map.of();
+    private volatile Map<Long, MemberVersion> reports = Map.of();
     private volatile boolean hasEtcd;
     private volatile boolean mayScan = true;
     private int commonFormats;
@@ -60,6 +60,12 @@ public final class PeerVersions {
     /** Returns true if some member is known to run etcd. */
     public boolean hasEtcd() {
         return hasEtcd;
+    }
+
+    /** Returns true if some member is known to run an etcd whose minor version is below that of {@code version}. */
+    public boolean hasEtcdBefore(String version) {
+        return reports.values().stream()
+                .anyMatch(peer -> peer.etcd() && ClusterVersion.isAbove(version, peer.server()));
     }
 
     /**
