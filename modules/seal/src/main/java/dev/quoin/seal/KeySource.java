@@ -1,6 +1,7 @@
 package dev.quoin.seal;
 
 import dev.quoin.api.config.ConfigException;
+import dev.quoin.api.internal.CallerEnvironment;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -48,7 +49,7 @@ public final class KeySource {
     public static MasterKeys command(String command) {
         String name = "--encryption-key-command";
         try {
-            Process process = new ProcessBuilder("/bin/sh", "-c", command).start();
+            Process process = CallerEnvironment.restore(new ProcessBuilder("/bin/sh", "-c", command)).start();
             process.getOutputStream().close();
             CompletableFuture<String> errors = read(process.getErrorStream());
             CompletableFuture<String> printed = read(process.getInputStream());

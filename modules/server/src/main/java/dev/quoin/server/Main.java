@@ -7,6 +7,7 @@ import dev.quoin.server.assemble.Assembly;
 import dev.quoin.server.config.FlagTable;
 import dev.quoin.server.config.Help;
 import dev.quoin.server.config.HelpWanted;
+import dev.quoin.server.config.NativeText;
 import dev.quoin.server.config.Settings;
 import dev.quoin.server.config.UsageException;
 import dev.quoin.server.node.ConfigCommand;
@@ -20,6 +21,7 @@ import java.io.FileDescriptor;
 import java.io.FileOutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -39,10 +41,13 @@ public final class Main {
             end(e.getMessage(), USAGE);
         } catch (ConfigException | StorageException | ClusterException e) {
             end(e.getMessage(), FAILED);
+        } catch (InvalidPathException e) {
+            end(NativeText.describe(e), FAILED);
         }
     }
 
     private static void run(List<String> arguments) {
+        NativeText.check(arguments, System.getenv());
         Path home = Path.of(System.getProperty("quoin.home", "."));
         PluginCatalog plugins = PluginCatalog.open(home, PluginCatalog.names(System.getProperty("quoin.boot", "")));
         if (!arguments.isEmpty()

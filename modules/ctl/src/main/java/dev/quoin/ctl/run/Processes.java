@@ -1,5 +1,6 @@
 package dev.quoin.ctl.run;
 
+import dev.quoin.api.internal.CallerEnvironment;
 import dev.quoin.cli.text.GoQuote;
 import dev.quoin.cli.text.Raw;
 import java.io.IOException;
@@ -25,7 +26,7 @@ public final class Processes {
     public static Ended run(List<String> command, Map<String, String> variables) {
         System.out.flush();
         ProcessBuilder builder =
-                new ProcessBuilder(command.stream().map(Raw::text).toList());
+                CallerEnvironment.restore(new ProcessBuilder(command.stream().map(Raw::text).toList()));
         variables.forEach((name, value) -> builder.environment().put(name, Raw.text(value)));
         builder.redirectInput(ProcessBuilder.Redirect.from(new java.io.File("/dev/null")))
                 .redirectOutput(ProcessBuilder.Redirect.INHERIT)

@@ -16,6 +16,9 @@ public final class TlsFailure {
     private static final Pattern ALERT =
             Pattern.compile("(?:(?:SSLV3|TLSV1)_ALERT_|TLSV1_(?=CERTIFICATE|UNRECOGNIZED)|fatal alert: )([A-Za-z_]+)");
 
+    /** Matches an error of Netty's native transport, which names a method before the operating system's message. */
+    private static final Pattern SYSTEM_CALL = Pattern.compile("\\w+\\(\\.\\.\\) failed[^:]*: (.+)");
+
     private TlsFailure() {}
 
     /**
@@ -30,7 +33,8 @@ public final class TlsFailure {
         }
         String reported = innermost(failure);
         if (reported != null) {
-            return reported;
+            Matcher call = SYSTEM_CALL.matcher(reported);
+            return call.matches() ? call.group(1).toLowerCase(Locale.ROOT) : reported;
         }
         return failure instanceof ClosedChannelException
                 ? "the connection was lost"

@@ -38,4 +38,13 @@ class TlsFailureTest {
         assertThat(TlsFailure.text(new IOException("connection reset"))).isEqualTo("connection reset");
         assertThat(TlsFailure.text(new ClosedChannelException())).isEqualTo("the connection was lost");
     }
+
+    @ParameterizedTest
+    @CsvSource({
+        "finishConnect(..) failed with error(-111): Connection refused, connection refused",
+        "recvAddress(..) failed: Connection reset by peer, connection reset by peer",
+    })
+    void omitsNamesOfNativeMethods(String message, String text) {
+        assertThat(TlsFailure.text(new IOException(message))).isEqualTo(text);
+    }
 }

@@ -278,6 +278,7 @@ public final class NodeKeys {
                         ConfigType.LIST,
                         defaults.getOrDefault("transport", "grpc,http"),
                         "The client transports.")
+                .key("enable-v2", ConfigType.FLAG, "false", "Serve the etcd v2 API: adds v2 to the client transports.")
                 .key(
                         "peer-transport",
                         ConfigType.TEXT,

@@ -11,13 +11,12 @@ import org.jspecify.annotations.Nullable;
  */
 final class RemovedFlags {
     private static final String NO_PROXY = "the etcd v2 proxy is not supported";
-    private static final String V2 = "select the v2 plugin to serve the etcd v2 API (docs/compatibility.md)";
+    private static final String V2 = "use --enable-v2 to serve the etcd v2 API (docs/compatibility.md)";
 
     private static final Map<String, RemovedFlag> FLAGS = new HashMap<>();
 
     static {
         accepted("debug", true, "use --log-level");
-        accepted("enable-v2", true, V2);
         accepted("experimental-enable-v2v3", false, V2);
         accepted("log-output", false, "use --log-outputs");
         accepted("log-package-levels", false, "--log-level applies to all packages");

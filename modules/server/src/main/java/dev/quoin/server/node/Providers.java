@@ -38,6 +38,8 @@ record Providers(
         @Nullable ArchiveChoice archive,
         PluginCatalog catalog) {
     private static final String NO_AUTH = "none";
+    private static final String V2 = "v2";
+    private static final String ENABLE_V2 = "enable-v2";
 
     /**
      * Selects providers by name. Some providers can also be selected by setting one of their bare flags, which are
@@ -49,7 +51,11 @@ record Providers(
     static Providers choose(NodeOptions.Chosen names, Settings settings, PluginCatalog plugins) {
         ConfigValues values = settings.node();
         String tracing = TracingKeys.provider(values);
-        Set<String> byFlag = settings.chosenByFlag();
+        Set<String> byFlag = new TreeSet<>(settings.chosenByFlag());
+        if (values.flag(ENABLE_V2) && names.transports().contains("http")) {
+            plugins.load(V2);
+            byFlag.add(V2);
+        }
         return new Providers(
                 plugins.choose(Kind.BACKEND, StorageBackendProvider.class, names.backend()),
                 plugins.choose(Kind.CONSENSUS, ConsensusProvider.class, names.consensus()),
@@ -111,6 +117,13 @@ record Providers(
         ClusterFeatures.requireSupport(settings.node(), consensus);
         for (String key : List.of("snapshot-catchup-entries", "max-wals", "initial-election-tick-advance")) {
             settings.requireTaken(key, consensus);
+        }
+    }
+
+    /** Warns instead of failing, because etcd's sample configuration files set {@code enable-v2}. */
+    void warnIfV2IsMissing(ConfigValues values) {
+        if (values.flag(ENABLE_V2) && transports.stream().noneMatch(each -> each.name().equals(V2))) {
+            StartLog.withoutEffect(ENABLE_V2, "the v2 API needs the v2 plugin, and http in --transport");
         }
     }
 

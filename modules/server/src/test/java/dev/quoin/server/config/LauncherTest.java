@@ -89,6 +89,10 @@ class LauncherTest {
                 "\uFEFFmemory: 512MiB\r\nbackend: lmdb\r\n",
                 "memory: 512Mi\nbackend: lmdb\n",
                 "backend:    lmdb\nmemory:    256 MiB\n",
+                "# a comment\rbackend: lmdb\rmemory: 512MiB\r",
+                "# *\r\nbackend: lmdb\rmemory: 512MiB\t# a comment\n",
+                "{\n  \"memory\": \"512MiB\",\n  \"backend\": \"lmdb\"\n}\n",
+                "{\"name\":\"m1\",\"memory\":\"512MiB\"}",
                 "{}\n",
             })
     void scriptAndNodeParseFileIdentically(String text) throws Exception {
@@ -150,6 +154,9 @@ class LauncherTest {
         ",,, 256, unlimited, 84",
         "1GiB,,, max, unlimited, 256",
         ", -XX:+UseG1GC,, max, unlimited, 256",
+        ", -XX:+UseContainerSupport -XX:+PrintGC,, max, unlimited, 13568",
+        ", -Xms512m,, max, unlimited, 512",
+        ", -XX:InitialHeapSize=1g, utl, max, unlimited, 1024",
         ",, utl, max, unlimited, 256",
         ",,, max, 8000000000, 256",
     })
@@ -168,8 +175,24 @@ class LauncherTest {
                 "QUOIN_MEMORY", Objects.toString(memory, ""),
                 "QUOIN_JAVA_OPTS", Objects.toString(options, ""),
                 "command", Objects.toString(command, ""));
-        assertThat(run("choose memory jars module-path java-options", "\"$*\"", variables))
+        assertThat(run("choose memory jars given-options module-path java-options", "\"$*\"", variables))
                 .contains("-Xmx" + maximum * MEBI + " ");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS", "_JAVA_OPTIONS", "JAVA_OPTS", "QUOIN_JAVA_OPTS"})
+    void findsCollectorOptionsInEveryVariable(String variable) throws Exception {
+        write("lib/jvm.options", "");
+        write("lib/shipped-plugins", "raft\n");
+        write("options", "# -XX:+DisableExplicitGC\r\n\"-XX:+UseZGC\"\r\n");
+        assertThat(javaOptions(variable, "-Da=b")).contains("UseSerialGC", "soft-limit");
+        assertThat(javaOptions(variable, "-XX:+DisableExplicitGC")).contains("UseSerialGC").doesNotContain("soft-limit");
+        assertThat(javaOptions(variable, "-XX:+UseG1GC")).doesNotContain("UseSerialGC", "soft-limit");
+        assertThat(javaOptions(variable, "-XX:VMOptionsFile=" + dir + "/options")).doesNotContain("UseSerialGC");
+    }
+
+    private String javaOptions(String variable, String value) throws Exception {
+        return run("choose memory jars given-options module-path java-options", "\"$*\"", Map.of(variable, value, "command", ""));
     }
 
     private static String bytes(String mebibytes) {
@@ -191,7 +214,7 @@ class LauncherTest {
         write("lib/shipped-plugins", "raft\nrocksdb\n");
         Map<String, String> variables =
                 Map.of("QUOIN_JAVA_OPTS", options == null ? "" : options, "QUOIN_MEMORY", memory, "command", "");
-        String java = run("choose memory jars module-path java-options", "\"$*\"", variables, "--name=m1");
+        String java = run("choose memory jars given-options module-path java-options", "\"$*\"", variables, "--name=m1");
         assertThat(java).contains("-Dshipped=true", told).endsWith("dev.quoin.server.Main --name=m1");
         String kind = last.substring(0, last.startsWith("-Xmx") ? 4 : last.length());
         assertThat(java.substring(java.lastIndexOf(kind))).startsWith(last);
@@ -206,7 +229,7 @@ class LauncherTest {
         write("lib/aot/raft.aot", "");
         write("jdk/release", "IMPLEMENTOR=\"x\"\nJAVA_VERSION=\"" + version + "\"\n");
         Map<String, String> variables = Map.of("java", dir + "/jdk/bin/java", "command", "");
-        String java = run("choose memory jars module-path java-options", "\"$*\"", variables);
+        String java = run("choose memory jars given-options module-path java-options", "\"$*\"", variables);
         assertThat(java).contains("-XX:AOTCache=");
         assertThat(java.contains("Tier0ProfileDelayFactor")).isEqualTo(given);
     }
@@ -222,7 +245,7 @@ class LauncherTest {
         write("plugins/rocksdb/jvm.options", "");
         write("plugins/lmdb/lmdb.jar", "");
         String printed =
-                run("choose jars module-path", "\"$path ${LC_ALL-none}\"", Map.of(variable, "C.UTF-8", "command", ""));
+                run("choose jars given-options module-path", "\"$path ${LC_ALL-none}\"", Map.of(variable, "C.UTF-8", "command", ""));
         assertThat(printed.replace("/proc/self/fd/9/", "").replace(dir + "/", ""))
                 .isEqualTo("lib/Z.jar:lib/a-c.jar:lib/ab.jar:plugins/raft/raft.jar "
                         + (variable.equals("LC_ALL") ? "C.UTF-8" : "none"));

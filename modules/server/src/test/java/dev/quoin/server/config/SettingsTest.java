@@ -250,7 +250,8 @@ class SettingsTest {
                         socket-options: {reuse-port: true}
                         discovery-config:
                         """));
-        assertThat(settings.gone()).containsOnlyKeys("proxy", "proxy-dial-timeout", "enable-v2", "debug");
+        assertThat(settings.gone()).containsOnlyKeys("proxy", "proxy-dial-timeout", "debug");
+        assertThat(settings.node().flag("enable-v2")).isTrue();
         assertThat(settings.gone()).containsEntry("proxy", "the etcd v2 proxy is not supported");
         assertThat(settings.node().number("max-learners")).isEqualTo(3);
         assertThat(settings.node().number("snapshot-catchup-entries")).isEqualTo(7);
@@ -261,7 +262,7 @@ class SettingsTest {
                 List.of("--enable-v2", "--proxy", "off", "--proxy-read-timeout=0", "--name=a"),
                 Map.of("ETCD_DEBUG", "true", "ETCD_PROXY", "on", "ETCD_LOG_PACKAGE_LEVELS", ""));
         assertThat(others.gone())
-                .containsOnlyKeys("--enable-v2", "--proxy", "--proxy-read-timeout", "ETCD_DEBUG", "ETCD_PROXY");
+                .containsOnlyKeys("--proxy", "--proxy-read-timeout", "ETCD_DEBUG", "ETCD_PROXY");
         assertThat(others.unknownVariables()).isEmpty();
         assertThat(others.node().text("name")).isEqualTo("a");
     }

@@ -133,7 +133,7 @@ final class ConfigDraft {
     private Progress require(long id) {
         Progress found = progress.get(id);
         if (found == null) {
-            throw new ConfChangeException("missing replication state of member " + Long.toUnsignedString(id));
+            throw new ConfChangeException("missing replication state of member " + Long.toHexString(id));
         }
         return found;
     }

@@ -47,7 +47,7 @@ final class Invariants {
     }
 
     private static String name(long id) {
-        return Long.toUnsignedString(id);
+        return Long.toHexString(id);
     }
 
     private static void require(boolean holds, String otherwise) {
