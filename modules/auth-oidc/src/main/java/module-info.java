@@ -3,7 +3,6 @@ module dev.quoin.auth.oidc {
     requires static org.jspecify;
     requires com.nimbusds.jose.jwt;
     requires dev.quoin.api;
-    requires java.net.http;
     requires org.slf4j;
 
     provides dev.quoin.api.auth.AuthProvider with

@@ -4,7 +4,6 @@ module dev.quoin.console {
     requires com.google.protobuf;
     requires dev.quoin.api;
     requires dev.quoin.protocol;
-    requires java.net.http;
 
     provides dev.quoin.api.transport.ClientTransportProvider with
             dev.quoin.console.ConsoleProvider;

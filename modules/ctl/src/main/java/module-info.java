@@ -15,7 +15,6 @@ module dev.quoin.ctl {
     requires io.netty.transport;
     requires java.logging;
     requires java.naming;
-    requires java.net.http;
     requires jdk.unsupported;
     requires org.jline;
 

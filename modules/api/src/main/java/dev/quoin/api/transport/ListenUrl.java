@@ -1,5 +1,6 @@
 package dev.quoin.api.transport;
 
+import dev.quoin.api.internal.UrlAuthority;
 import java.net.URI;
 import org.jspecify.annotations.Nullable;
 
@@ -88,13 +89,12 @@ public record ListenUrl(URI url, Scheme scheme) {
 
     /** Returns the host, without brackets for an IPv6 address. Valid only for URLs with a host. */
     public String host() {
-        String host = String.valueOf(url.getHost());
-        return host.startsWith("[") ? host.substring(1, host.length() - 1) : host;
+        return UrlAuthority.host(url);
     }
 
     /** Returns the port, or 0 if the URL has none. */
     public int port() {
-        return Math.max(url.getPort(), 0);
+        return Math.max(UrlAuthority.port(url), 0);
     }
 
     /**

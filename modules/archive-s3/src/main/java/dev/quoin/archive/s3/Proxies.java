@@ -1,5 +1,6 @@
 package dev.quoin.archive.s3;
 
+import dev.quoin.api.internal.UrlAuthority;
 import java.math.BigInteger;
 import java.net.InetAddress;
 import java.net.URI;
@@ -16,6 +17,9 @@ import software.amazon.awssdk.http.urlconnection.ProxyConfiguration;
  * variable by the server's scheme, and does not match the domains and networks that are usual in {@code NO_PROXY}.
  */
 final class Proxies {
+    static final String UNSUPPORTED_HOST = "the AWS SDK cannot use a host name that has an underscore, or whose last"
+            + " label starts with a digit: use an alias or the IP address";
+
     private final Map<String, String> variables;
 
     Proxies(Map<String, String> variables) {
@@ -54,6 +58,9 @@ final class Proxies {
             URI url = new URI(text.contains("://") ? text : "http://" + text);
             if ("http".equalsIgnoreCase(url.getScheme()) && url.getHost() != null) {
                 return url;
+            }
+            if (url.getHost() == null && !UrlAuthority.host(url).isEmpty()) {
+                throw SdkClientException.create("invalid value for " + name + ": " + UNSUPPORTED_HOST);
             }
         } catch (URISyntaxException e) {
             // Reported below.

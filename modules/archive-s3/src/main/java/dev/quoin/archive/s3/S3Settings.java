@@ -3,6 +3,7 @@ package dev.quoin.archive.s3;
 import dev.quoin.api.config.ConfigException;
 import dev.quoin.api.config.ConfigValues;
 import dev.quoin.api.internal.ByteOrderMark;
+import dev.quoin.api.internal.UrlAuthority;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -74,6 +75,9 @@ final class S3Settings {
             URI url = new URI(text);
             if (url.getHost() != null && url.getUserInfo() == null && text.matches("https?://.*")) {
                 return url;
+            }
+            if (url.getHost() == null && !UrlAuthority.host(url).isEmpty()) {
+                throw new ConfigException("invalid value for --s3-endpoint: " + Proxies.UNSUPPORTED_HOST);
             }
         } catch (URISyntaxException e) {
             // Reported below.

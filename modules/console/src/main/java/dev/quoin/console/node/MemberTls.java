@@ -4,26 +4,25 @@ import dev.quoin.api.auth.Authenticator;
 import dev.quoin.api.auth.CertifiedKey;
 import dev.quoin.api.auth.TlsMaterial;
 import java.io.IOException;
-import java.net.http.HttpClient;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
 import java.security.cert.X509Certificate;
-import java.time.Duration;
+import javax.net.ssl.HttpsURLConnection;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLSocketFactory;
 import javax.net.ssl.TrustManager;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Builds the HTTP client for requests to other members, using the certificates of this member's client port. The HTTP
- * client is rebuilt when the certificates change. Thread-safe.
+ * Builds the socket factory for requests to other members, using the certificates of this member's client port. The
+ * factory is rebuilt when the certificates change. Thread-safe.
  */
 final class MemberTls {
-    private static final Duration CONNECT = Duration.ofSeconds(2);
     private static final long CLEAR_TEXT = -1;
 
     private final Authenticator authenticator;
-    private @Nullable HttpClient client;
+    private @Nullable SSLSocketFactory sockets;
     private long version;
     private long peerVersion;
 
@@ -31,13 +30,13 @@ final class MemberTls {
         this.authenticator = authenticator;
     }
 
-    synchronized HttpClient client() {
+    synchronized SSLSocketFactory sockets() {
         TlsMaterial material = authenticator.tls(Authenticator.Listener.CLIENT).orElse(null);
         TlsMaterial peers = authenticator.tls(Authenticator.Listener.PEER).orElse(null);
-        HttpClient known = client;
+        SSLSocketFactory known = sockets;
         if (known == null || version != versionOf(material) || peerVersion != versionOf(peers)) {
             known = make(material, peers);
-            client = known;
+            sockets = known;
             version = versionOf(material);
             peerVersion = versionOf(peers);
         }
@@ -48,13 +47,10 @@ final class MemberTls {
         return material == null ? CLEAR_TEXT : material.version();
     }
 
-    private static HttpClient make(@Nullable TlsMaterial material, @Nullable TlsMaterial peers) {
-        HttpClient.Builder builder =
-                HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).connectTimeout(CONNECT);
-        if (material == null) {
-            return builder.build();
-        }
-        return builder.sslContext(context(material, trust(material, peers))).build();
+    private static SSLSocketFactory make(@Nullable TlsMaterial material, @Nullable TlsMaterial peers) {
+        return material == null
+                ? HttpsURLConnection.getDefaultSSLSocketFactory()
+                : context(material, trust(material, peers)).getSocketFactory();
     }
 
     /**

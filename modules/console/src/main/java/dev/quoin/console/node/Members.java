@@ -10,17 +10,21 @@ import dev.quoin.protocol.method.EtcdMethods;
 import dev.quoin.protocol.rpc.Member;
 import dev.quoin.protocol.rpc.MemberListResponse;
 import java.io.IOException;
-import java.net.ConnectException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.net.HttpURLConnection;
+import java.net.SocketException;
+import java.net.SocketTimeoutException;
 import java.net.URI;
-import java.net.http.HttpConnectTimeoutException;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
-import java.net.http.HttpTimeoutException;
+import java.net.UnknownHostException;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import javax.net.ssl.HttpsURLConnection;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -36,6 +40,7 @@ public final class Members {
      */
     private static final Duration TRANSFER_TIMEOUT = Duration.ofSeconds(15);
 
+    private static final int CONNECT_MILLIS = 2000;
     private static final int MAX_BYTES = 64 << 10;
     private static final String JSON = "application/json";
     private static final String MESSAGE = "application/x-protobuf";
@@ -132,28 +137,54 @@ public final class Members {
         }
 
         private Page forward(URI url, PageRequest request) {
-            HttpRequest.Builder query =
-                    HttpRequest.newBuilder(url).timeout(route.timeout).headers(Guard.HEADER, "1", Guard.FORWARDED, "1");
-            String token = request.headers().apply("authorization");
-            if (token != null) {
-                query.header("Authorization", token);
-            }
-            if (!route.type.isEmpty()) {
-                query.header("Content-Type", route.type).POST(HttpRequest.BodyPublishers.ofByteArray(request.body()));
-            }
             try {
-                return passedOn(tls.client().send(query.build(), HttpResponse.BodyHandlers.ofByteArray()));
+                HttpURLConnection query = open(url, request);
+                try {
+                    query.connect();
+                } catch (SocketTimeoutException e) {
+                    return failure(502, "connection timed out");
+                }
+                if (query.getDoOutput()) {
+                    try (OutputStream body = query.getOutputStream()) {
+                        body.write(request.body());
+                    }
+                }
+                return passedOn(query);
             } catch (IOException | RuntimeException e) {
                 return failure(502, reason(e, route.timeout));
-            } catch (InterruptedException e) {
-                return failure(502, "interrupted");
             }
+        }
+
+        /** Prepares the request. The JDK's newer HTTP client would reject a host name with an underscore. */
+        private HttpURLConnection open(URI url, PageRequest request) throws IOException {
+            HttpURLConnection query = (HttpURLConnection) url.toURL().openConnection();
+            if (query instanceof HttpsURLConnection https) {
+                https.setSSLSocketFactory(tls.sockets());
+            }
+            query.setInstanceFollowRedirects(false);
+            query.setConnectTimeout(CONNECT_MILLIS);
+            query.setReadTimeout((int) route.timeout.toMillis());
+            query.setRequestMethod(route.method);
+            query.setRequestProperty(Guard.HEADER, "1");
+            query.setRequestProperty(Guard.FORWARDED, "1");
+            String token = request.headers().apply("authorization");
+            if (token != null) {
+                query.setRequestProperty("Authorization", token);
+            }
+            if (!route.type.isEmpty()) {
+                query.setRequestProperty("Content-Type", route.type);
+                query.setDoOutput(true);
+            }
+            return query;
         }
     }
 
-    private static Page passedOn(HttpResponse<byte[]> response) {
-        String type = response.headers().firstValue("content-type").orElse("text/plain; charset=utf-8");
-        return new Page(response.statusCode(), type, Guard.DATA, response.body());
+    private static Page passedOn(HttpURLConnection response) throws IOException {
+        int status = response.getResponseCode();
+        String type = Objects.requireNonNullElse(response.getContentType(), "text/plain; charset=utf-8");
+        try (InputStream body = status < 400 ? response.getInputStream() : response.getErrorStream()) {
+            return new Page(status, type, Guard.DATA, body == null ? new byte[0] : body.readAllBytes());
+        }
     }
 
     private static Page failure(int status, String text) {
@@ -161,16 +192,13 @@ public final class Members {
     }
 
     private static String reason(Exception error, Duration timeout) {
-        if (error instanceof HttpConnectTimeoutException) {
-            return "connection timed out";
-        }
-        if (error instanceof HttpTimeoutException) {
+        if (error instanceof SocketTimeoutException) {
             return "no response within " + timeout.toSeconds() + " s";
         }
         String message = String.valueOf(error.getMessage());
         if (message.contains("unknown authority")) {
             return message + "; add its CA to this member's --peer-trusted-ca-file or --trusted-ca-file";
         }
-        return error instanceof ConnectException ? "connection failed" : message;
+        return error instanceof SocketException || error instanceof UnknownHostException ? "connection failed" : message;
     }
 }

@@ -1,5 +1,6 @@
 package dev.quoin.core.membership;
 
+import dev.quoin.api.internal.UrlAuthority;
 import dev.quoin.api.transport.ListenUrl;
 import dev.quoin.core.response.RequestException;
 import dev.quoin.protocol.error.EtcdError;
@@ -36,7 +37,7 @@ public final class PeerUrls {
             URI url = new URI(text);
             boolean rooted = url.getRawPath() == null || url.getRawPath().isEmpty();
             return ListenUrl.isUnix(url)
-                    || ListenUrl.isOne(url) && url.getHost() != null && url.getPort() >= 0 && rooted;
+                    || ListenUrl.isOne(url) && UrlAuthority.port(url) >= 0 && rooted;
         } catch (URISyntaxException e) {
             return false;
         }

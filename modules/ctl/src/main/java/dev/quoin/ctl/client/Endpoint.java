@@ -1,5 +1,6 @@
 package dev.quoin.ctl.client;
 
+import dev.quoin.ctl.text.NativeText;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.nio.file.Path;
@@ -29,7 +30,7 @@ public record Endpoint(String text, String address, String authority, boolean so
         String scheme = text.substring(0, Math.max(0, text.indexOf(':'))).toLowerCase(Locale.ROOT);
         if (scheme.equals("unix") || scheme.equals("unixs")) {
             String rest = text.substring(scheme.length() + 1);
-            String path = rest.startsWith("//") ? rest.substring(2) : rest;
+            String path = NativeText.of(rest.startsWith("//") ? rest.substring(2) : rest);
             Path file = Path.of(path).getFileName();
             Security security = scheme.equals("unixs") ? Security.REQUIRED : Security.OPTIONAL;
             return new Endpoint(text, path, file == null ? path : file.toString(), true, security);

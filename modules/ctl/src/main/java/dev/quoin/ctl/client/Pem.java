@@ -2,6 +2,7 @@ package dev.quoin.ctl.client;
 
 import dev.quoin.api.internal.PemBlock;
 import dev.quoin.api.internal.Pkcs8;
+import dev.quoin.ctl.text.NativeText;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
@@ -21,13 +22,13 @@ final class Pem {
 
     private static List<PemBlock> blocks(String file) throws TlsException {
         try {
-            return PemBlock.parse(Files.readAllBytes(Path.of(file)));
+            return PemBlock.parse(Files.readAllBytes(Path.of(NativeText.of(file))));
         } catch (NoSuchFileException e) {
             throw new TlsException("open " + file + ": no such file or directory");
         } catch (AccessDeniedException e) {
             throw new TlsException("open " + file + ": permission denied");
         } catch (IOException e) {
-            throw new TlsException("read " + file + ": " + (Files.isDirectory(Path.of(file)) ? "is a directory" : e));
+            throw new TlsException("read " + file + ": " + (Files.isDirectory(Path.of(NativeText.of(file))) ? "is a directory" : e));
         }
     }
 

@@ -1,6 +1,6 @@
 package dev.quoin.ctl.client;
 
-import dev.quoin.cli.text.Raw;
+import dev.quoin.api.internal.HostNameTrust;
 import dev.quoin.ctl.text.Reason;
 import io.grpc.netty.GrpcSslContexts;
 import io.netty.handler.ssl.SslContext;
@@ -15,7 +15,7 @@ import java.security.cert.X509Certificate;
 import java.util.List;
 import javax.crypto.spec.PBEParameterSpec;
 import javax.net.ssl.KeyManagerFactory;
-import javax.net.ssl.TrustManagerFactory;
+import javax.net.ssl.TrustManager;
 
 /** Builds the TLS context for gRPC connections to members. */
 final class Tls {
@@ -25,12 +25,7 @@ final class Tls {
         try {
             SslContextBuilder builder = GrpcSslContexts.configure(SslContextBuilder.forClient(), SslProvider.JDK);
             identity(config, builder);
-            if (config.skipVerify()) {
-                builder.trustManager(new InsecureTrustManager());
-            } else if (!config.caFile().isEmpty()) {
-                builder.trustManager(trust(Raw.text(config.caFile())));
-            }
-            return builder.build();
+            return builder.trustManager(trust(config)).build();
         } catch (IOException | GeneralSecurityException e) {
             throw new TlsException("tls: " + Reason.of(e));
         }
@@ -45,11 +40,11 @@ final class Tls {
             throw new TlsException("KeyFile and CertFile must both be present[key: " + config.keyFile() + ", cert: "
                     + config.certFile() + "]");
         }
-        List<X509Certificate> chain = Pem.certificates(Raw.text(config.certFile()));
+        List<X509Certificate> chain = Pem.certificates(config.certFile());
         if (chain.isEmpty()) {
             throw new TlsException("tls: failed to find any PEM data in certificate input");
         }
-        PrivateKey key = Pem.privateKey(Raw.text(config.keyFile()));
+        PrivateKey key = Pem.privateKey(config.keyFile());
         if (!key.getAlgorithm().equals(chain.getFirst().getPublicKey().getAlgorithm())) {
             throw new TlsException("tls: private key type does not match public key type");
         }
@@ -80,15 +75,19 @@ final class Tls {
         return factory;
     }
 
-    static TrustManagerFactory trust(String file) throws TlsException, IOException, GeneralSecurityException {
+    static TrustManager trust(TlsConfig config) throws TlsException, IOException, GeneralSecurityException {
+        if (config.skipVerify()) {
+            return new InsecureTrustManager();
+        }
+        if (config.caFile().isEmpty()) {
+            return HostNameTrust.of(null);
+        }
         KeyStore store = KeyStore.getInstance(KeyStore.getDefaultType());
         store.load(null, null);
         int number = 0;
-        for (X509Certificate certificate : Pem.certificates(file)) {
+        for (X509Certificate certificate : Pem.certificates(config.caFile())) {
             store.setCertificateEntry("ca" + number++, certificate);
         }
-        TrustManagerFactory factory = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
-        factory.init(store);
-        return factory;
+        return HostNameTrust.of(store);
     }
 }

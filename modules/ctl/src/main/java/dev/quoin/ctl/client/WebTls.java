@@ -1,9 +1,13 @@
 package dev.quoin.ctl.client;
 
-import dev.quoin.cli.text.Raw;
 import dev.quoin.ctl.text.Reason;
 import java.io.IOException;
+import java.net.HttpURLConnection;
+import java.net.Proxy;
+import java.net.URI;
 import java.security.GeneralSecurityException;
+import java.time.Duration;
+import javax.net.ssl.HttpsURLConnection;
 import javax.net.ssl.KeyManager;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManager;
@@ -12,11 +16,23 @@ import javax.net.ssl.TrustManager;
 public final class WebTls {
     private WebTls() {}
 
-    /** Returns a TLS context with the configured certificates. */
-    public static SSLContext context(TlsConfig config) throws TlsException {
+    /** Prepares a GET request. The JDK's newer HTTP client would reject a host name with an underscore. */
+    public static HttpURLConnection open(URI url, TlsConfig config, Duration timeout) throws IOException, TlsException {
+        HttpURLConnection connection = (HttpURLConnection) url.toURL().openConnection(Proxy.NO_PROXY);
+        if (connection instanceof HttpsURLConnection https) {
+            https.setSSLSocketFactory(context(config).getSocketFactory());
+        }
+        int millis = Math.clamp(timeout.toMillis(), 1, Integer.MAX_VALUE);
+        connection.setConnectTimeout(millis);
+        connection.setReadTimeout(millis);
+        connection.setInstanceFollowRedirects(false);
+        return connection;
+    }
+
+    private static SSLContext context(TlsConfig config) throws TlsException {
         try {
             SSLContext context = SSLContext.getInstance("TLS");
-            context.init(keys(config), trust(config), null);
+            context.init(keys(config), new TrustManager[] {Tls.trust(config)}, null);
             return context;
         } catch (GeneralSecurityException | IOException e) {
             throw new TlsException("tls: " + Reason.of(e));
@@ -27,17 +43,7 @@ public final class WebTls {
         if (config.certFile().isEmpty() || config.keyFile().isEmpty()) {
             return new KeyManager[0];
         }
-        return Tls.keys(Pem.privateKey(Raw.text(config.keyFile())), Pem.certificates(Raw.text(config.certFile())))
+        return Tls.keys(Pem.privateKey(config.keyFile()), Pem.certificates(config.certFile()))
                 .getKeyManagers();
-    }
-
-    private static TrustManager @org.jspecify.annotations.Nullable [] trust(TlsConfig config)
-            throws GeneralSecurityException, IOException, TlsException {
-        if (config.skipVerify()) {
-            return new TrustManager[] {new InsecureTrustManager()};
-        }
-        return config.caFile().isEmpty()
-                ? null
-                : Tls.trust(Raw.text(config.caFile())).getTrustManagers();
     }
 }

@@ -5,11 +5,16 @@ import dev.quoin.cli.command.ExitCode;
 import dev.quoin.cli.command.ExitException;
 import dev.quoin.cli.command.Flag;
 import dev.quoin.cli.text.Raw;
+import java.io.IOException;
 import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** Applies {@code ETCDCTL_*} environment variables to the flags that the command line does not set. */
 public final class Environment {
@@ -25,7 +30,21 @@ public final class Environment {
 
     /** Returns the value of a variable as a byte string, or an empty string if it is not set. */
     public static String value(String variable) {
-        return Raw.ofText(System.getenv().getOrDefault(variable, ""));
+        String decoded = System.getenv().getOrDefault(variable, "");
+        String raw = Raw.ofText(decoded);
+        if (raw.equals(decoded)) {
+            return raw;
+        }
+        // The JVM has decoded the value with the locale's charset, which can lose bytes.
+        try {
+            return Stream.of(Files.readString(Path.of("/proc/self/environ"), StandardCharsets.ISO_8859_1).split("\0", -1))
+                    .filter(entry -> entry.startsWith(variable + "="))
+                    .map(entry -> entry.substring(variable.length() + 1))
+                    .findFirst()
+                    .orElse(raw);
+        } catch (IOException e) {
+            return raw;
+        }
     }
 
     /**

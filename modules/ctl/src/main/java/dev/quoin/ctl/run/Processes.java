@@ -2,10 +2,15 @@ package dev.quoin.ctl.run;
 
 import dev.quoin.api.internal.CallerEnvironment;
 import dev.quoin.cli.text.GoQuote;
-import dev.quoin.cli.text.Raw;
+import dev.quoin.ctl.text.NativeText;
+import java.io.File;
 import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Runs subprocesses, which inherit standard output and standard error. */
 public final class Processes {
@@ -25,14 +30,8 @@ public final class Processes {
      */
     public static Ended run(List<String> command, Map<String, String> variables) {
         System.out.flush();
-        ProcessBuilder builder =
-                CallerEnvironment.restore(new ProcessBuilder(command.stream().map(Raw::text).toList()));
-        variables.forEach((name, value) -> builder.environment().put(name, Raw.text(value)));
-        builder.redirectInput(ProcessBuilder.Redirect.from(new java.io.File("/dev/null")))
-                .redirectOutput(ProcessBuilder.Redirect.INHERIT)
-                .redirectError(ProcessBuilder.Redirect.INHERIT);
         try {
-            int code = builder.start().waitFor();
+            int code = start(command, variables).waitFor();
             return new Ended(code, code == 0 ? "" : code > 128 ? "signal: " + (code - 128) : "exit status " + code);
         } catch (IOException e) {
             String name = GoQuote.quote(command.getFirst());
@@ -46,5 +45,28 @@ public final class Processes {
             Thread.currentThread().interrupt();
             return new Ended(-1, "interrupted");
         }
+    }
+
+    private static Process start(List<String> command, Map<String, String> variables) throws IOException {
+        ProcessBuilder builder = CallerEnvironment.restore(new ProcessBuilder())
+                .redirectOutput(ProcessBuilder.Redirect.INHERIT)
+                .redirectError(ProcessBuilder.Redirect.INHERIT);
+        if (Stream.concat(command.stream(), variables.values().stream()).allMatch(NativeText::isValid)) {
+            variables.forEach((name, value) -> builder.environment().put(name, NativeText.of(value)));
+            return builder.command(command.stream().map(NativeText::of).toList()).redirectInput(new File("/dev/null")).start();
+        }
+        // The JVM would replace some bytes, so a shell reads them from a pipe and then becomes the command.
+        StringBuilder script = new StringBuilder();
+        variables.forEach((name, value) -> script.append("export ").append(quoted(name + "=" + value)).append('\n'));
+        script.append(command.stream().map(Processes::quoted).collect(Collectors.joining(" ", "exec ", " </dev/null\n")));
+        Process shell = builder.command("/bin/sh").start();
+        try (OutputStream input = shell.getOutputStream()) {
+            input.write(script.toString().getBytes(StandardCharsets.ISO_8859_1));
+        }
+        return shell;
+    }
+
+    private static String quoted(String word) {
+        return "'" + word.replace("'", "'\\''") + "'";
     }
 }

@@ -2,6 +2,7 @@ package dev.quoin.net.tls;
 
 import dev.quoin.api.auth.Authenticator;
 import dev.quoin.api.auth.TlsMaterial;
+import dev.quoin.api.internal.UrlAuthority;
 import dev.quoin.api.transport.ListenUrl;
 import io.netty.channel.Channel;
 import io.netty.handler.ssl.SslContext;
@@ -100,7 +101,7 @@ public final class TlsContexts {
         return watched(
                 ListenUrl.isUnix(url)
                         ? context.newHandler(channel.alloc())
-                        : context.newHandler(channel.alloc(), url.getHost(), url.getPort()),
+                        : context.newHandler(channel.alloc(), UrlAuthority.host(url), UrlAuthority.port(url)),
                 url,
                 java);
     }
@@ -158,7 +159,7 @@ public final class TlsContexts {
         try {
             CertificateHosts hosts = CertificateHosts.of(own);
             return ownUrls.stream()
-                    .filter(url -> ListenUrl.isTls(url) && !ListenUrl.isUnix(url) && !hosts.covers(url.getHost()))
+                    .filter(url -> ListenUrl.isTls(url) && !ListenUrl.isUnix(url) && !hosts.covers(UrlAuthority.host(url)))
                     .findFirst()
                     .map(url -> failure + "; this member's " + sideName() + " certificate is valid for " + hosts
                             + ", not for its URL " + url)

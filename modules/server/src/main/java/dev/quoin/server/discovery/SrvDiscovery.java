@@ -1,6 +1,7 @@
 package dev.quoin.server.discovery;
 
 import dev.quoin.api.config.ConfigException;
+import dev.quoin.api.internal.UrlAuthority;
 import dev.quoin.server.config.ClusterSource;
 import dev.quoin.server.config.InitialCluster;
 import dev.quoin.server.config.NodeOptions;
@@ -107,7 +108,7 @@ public final class SrvDiscovery {
     private Map<InetSocketAddress, URI> own() throws UnknownHostException {
         Map<InetSocketAddress, URI> own = new HashMap<>();
         for (URI url : options.urls().advertisePeer()) {
-            resolve(url.getHost(), url.getPort()).forEach(address -> own.putIfAbsent(address, url));
+            resolve(UrlAuthority.host(url), UrlAuthority.port(url)).forEach(address -> own.putIfAbsent(address, url));
         }
         return own;
     }

@@ -58,6 +58,9 @@ class EnvironmentIT {
                             etcdctl snapshot save données/é.db
                             LANG=xx_XX.UTF-8 etcdutl snapshot status données/é.db
                             LC_ALL=POSIX quoinctl lock clé -- sh -c 'echo "$0 ${ETCD_LOCK_KEY%/*} $LC_ALL"' ü
+                            x=$(printf "it's caf\\351")
+                            test "$(quoinctl lock "$x" -- sh -c 'echo "$0${ETCD_LOCK_KEY%/*}"' "$x")" = "$x$x"
+                            ETCDCTL_CACERT=$x quoinctl get a 2>&1 | grep -q 'caf.xe9" is not valid UTF-8'
                             echo donn*/*
                             """))
                     .endsWith("ü clé POSIX\ndonnées/zürich.quoin données/é.db\n");

@@ -1,19 +1,23 @@
 package dev.quoin.auth.oidc.keys;
 
+import dev.quoin.api.internal.HostNameTrust;
+import java.io.IOException;
 import java.net.ConnectException;
+import java.net.HttpURLConnection;
 import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
-import java.net.http.HttpResponse.BodyHandlers;
-import java.nio.channels.UnresolvedAddressException;
+import java.net.UnknownHostException;
 import java.nio.charset.StandardCharsets;
+import java.security.GeneralSecurityException;
 import java.time.Duration;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import javax.net.ssl.HttpsURLConnection;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.TrustManager;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -62,31 +66,51 @@ final class KeyUrl implements KeyFetcher {
 
     @Override
     public String text() throws KeysException {
-        HttpClient client = HttpClient.newHttpClient();
+        FutureTask<String> fetch = new FutureTask<>(this::read);
+        // Interrupting a virtual thread closes the socket on which it waits.
+        Thread.ofVirtual().name("oidc-fetch").start(fetch);
         try {
-            Future<HttpResponse<String>> fetch = client.sendAsync(
-                    HttpRequest.newBuilder(url).build(),
-                    BodyHandlers.limiting(BodyHandlers.ofString(StandardCharsets.UTF_8), MAX_BYTES));
             pending = fetch;
             // A concurrent abort may have missed this fetch.
             if (aborted) {
                 fetch.cancel(true);
             }
-            HttpResponse<String> response = fetch.get(timeout.toNanos(), TimeUnit.NANOSECONDS);
-            if (response.statusCode() != OK) {
-                throw new KeysException(location(), "responded with status " + response.statusCode());
-            }
-            return response.body();
+            return fetch.get(timeout.toNanos(), TimeUnit.NANOSECONDS);
         } catch (TimeoutException e) {
             throw new KeysException(location(), "no complete response within " + timeout.toMillis() + " ms");
-        } catch (ExecutionException | CancellationException | IllegalArgumentException e) {
+        } catch (ExecutionException | CancellationException e) {
             Throwable cause = e instanceof ExecutionException && e.getCause() != null ? e.getCause() : e;
-            throw new KeysException(location(), "cannot be read: " + reason(cause));
+            throw cause instanceof KeysException known ? known : new KeysException(location(), "cannot be read: " + reason(cause));
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new KeysException(location(), "not read because the member is stopping");
         } finally {
-            client.shutdownNow();
+            fetch.cancel(true);
+        }
+    }
+
+    /** Sends the request. The JDK's newer HTTP client would reject a host name with an underscore. */
+    private String read() throws IOException, GeneralSecurityException, KeysException {
+        HttpURLConnection connection = (HttpURLConnection) url.toURL().openConnection();
+        // Other names keep the JVM's default context, which may have a client certificate.
+        if (url.getHost() == null && connection instanceof HttpsURLConnection https) {
+            SSLContext context = SSLContext.getInstance("TLS");
+            context.init(null, new TrustManager[] {HostNameTrust.of(null)}, null);
+            https.setSSLSocketFactory(context.getSocketFactory());
+        }
+        connection.setInstanceFollowRedirects(false);
+        connection.setRequestProperty("Connection", "close");
+        try {
+            if (connection.getResponseCode() != OK) {
+                throw new KeysException(location(), "responded with status " + connection.getResponseCode());
+            }
+            byte[] body = connection.getInputStream().readNBytes(MAX_BYTES + 1);
+            if (body.length > MAX_BYTES) {
+                throw new IOException("the response exceeds " + MAX_BYTES + " bytes");
+            }
+            return new String(body, StandardCharsets.UTF_8);
+        } finally {
+            connection.disconnect();
         }
     }
 
@@ -100,7 +124,7 @@ final class KeyUrl implements KeyFetcher {
                 : failure.getClass().getSimpleName();
         Throwable cause = failure;
         for (int depth = 0; cause != null && depth < MAX_CAUSES; depth++) {
-            if (cause instanceof UnresolvedAddressException) {
+            if (cause instanceof UnknownHostException) {
                 return "no such host";
             }
             message = cause.getMessage() == null ? message : cause.getMessage();

@@ -1,5 +1,6 @@
 package dev.quoin.auth.tls.check;
 
+import dev.quoin.api.internal.HostNameTrust;
 import java.net.Socket;
 import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
@@ -12,7 +13,7 @@ public final class CheckedTrust extends X509ExtendedTrustManager {
     private final CertificateRules rules;
 
     public CheckedTrust(X509ExtendedTrustManager authorities, CertificateRules rules) {
-        this.authorities = authorities;
+        this.authorities = new HostNameTrust(authorities);
         this.rules = rules;
     }
 

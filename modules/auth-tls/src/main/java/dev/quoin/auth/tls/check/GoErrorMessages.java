@@ -1,5 +1,6 @@
 package dev.quoin.auth.tls.check;
 
+import dev.quoin.api.internal.HostNames;
 import java.net.InetAddress;
 import java.security.cert.CertPathBuilderException;
 import java.security.cert.CertificateException;

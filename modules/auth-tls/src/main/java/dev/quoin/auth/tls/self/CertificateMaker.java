@@ -1,5 +1,6 @@
 package dev.quoin.auth.tls.self;
 
+import dev.quoin.api.internal.UrlAuthority;
 import java.io.IOException;
 import java.io.StringWriter;
 import java.math.BigInteger;
@@ -102,8 +103,8 @@ final class CertificateMaker {
         Set<String> hosts = new LinkedHashSet<>();
         for (URI url : urls) {
             // The URL of a Unix domain socket has a path instead of a host.
-            if (url.getHost() != null && url.getPort() >= 0) {
-                hosts.add(url.getHost().replaceAll("[\\[\\]]", ""));
+            if (UrlAuthority.port(url) >= 0) {
+                hosts.add(UrlAuthority.host(url));
             }
         }
         return hosts.stream().map(CertificateMaker::name).toArray(GeneralName[]::new);

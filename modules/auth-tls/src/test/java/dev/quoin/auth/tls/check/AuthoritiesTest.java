@@ -10,7 +10,11 @@ import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
 import java.util.List;
 import java.util.Set;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLEngine;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests that the extended key usage is enforced along the whole chain. */
 final class AuthoritiesTest {
@@ -73,5 +77,21 @@ final class AuthoritiesTest {
         X509Certificate[] late = top.certificate("alice").expired().issue().chain();
         assertThatThrownBy(() -> in(top.certificate()).checkClientTrusted(late, "EC"))
                 .hasMessageContaining("x509: certificate has expired or is not yet valid");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"app_etcd", "APP_etcd.", "app_etcd:2379", "etcd.1:2379", "m_1.app_net"})
+    void verifiesChainAndNameOfHostsThatJdkRejects(String host) throws Exception {
+        String[] names = {"app_etcd", "etcd.1", "*.app_net"};
+        SSLEngine engine = SSLContext.getDefault().createSSLEngine(host, 2379);
+        CheckedTrust trust = in(top.certificate());
+        X509Certificate[] otherName = top.certificate("app_etcd").hosts("app-etcd", "app_net").issue().chain();
+        X509Certificate[] otherCa = Authority.named("other").certificate("m").hosts(names).issue().chain();
+
+        trust.checkServerTrusted(top.certificate("m").hosts(names).issue().chain(), "UNKNOWN", engine);
+        assertThatThrownBy(() -> trust.checkServerTrusted(otherName, "UNKNOWN", engine))
+                .hasMessageContaining("valid for app-etcd, app_net, not ");
+        assertThatThrownBy(() -> trust.checkServerTrusted(otherCa, "UNKNOWN", engine))
+                .hasMessageContaining("unknown authority");
     }
 }

@@ -10,6 +10,7 @@ import dev.quoin.ctl.client.Deadline;
 import dev.quoin.ctl.client.RpcException;
 import dev.quoin.ctl.run.Groups;
 import dev.quoin.ctl.run.Run;
+import dev.quoin.ctl.text.NativeText;
 import dev.quoin.ctl.text.Reason;
 import java.io.IOException;
 
@@ -44,7 +45,7 @@ public final class SnapshotCommand {
         String path = run.arguments().word(0);
         try (Client client = run.open()) {
             String version =
-                    SnapshotFile.save(client, Raw.text(path), run.flags().text("encrypt-with"), limit);
+                    SnapshotFile.save(client, NativeText.of(path), NativeText.of(run.flags().text("encrypt-with")), limit);
             run.out().println("Snapshot saved at " + path);
             if (!version.isEmpty()) {
                 run.out().println("Server version " + version);

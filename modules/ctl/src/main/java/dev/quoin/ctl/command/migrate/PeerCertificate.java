@@ -1,5 +1,6 @@
 package dev.quoin.ctl.command.migrate;
 
+import dev.quoin.api.internal.UrlAuthority;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.URI;
@@ -58,7 +59,7 @@ final class PeerCertificate implements X509TrustManager {
         SSLContext context = SSLContext.getInstance("TLS");
         context.init(null, new TrustManager[] {this}, null);
         try (SSLSocket socket = (SSLSocket) context.getSocketFactory().createSocket()) {
-            socket.connect(new InetSocketAddress(url.getHost(), url.getPort()), TIMEOUT_MILLIS);
+            socket.connect(new InetSocketAddress(UrlAuthority.host(url), UrlAuthority.port(url)), TIMEOUT_MILLIS);
             socket.setSoTimeout(TIMEOUT_MILLIS);
             socket.startHandshake();
         }

@@ -9,9 +9,7 @@ import dev.quoin.ctl.run.Run;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.HttpURLConnection;
-import java.net.Proxy;
 import java.net.URI;
-import javax.net.ssl.HttpsURLConnection;
 
 /**
  * Detects v2 keys on a running etcd member, so that the operator learns of them before stopping it. This works only if
@@ -39,14 +37,7 @@ final class V2Data {
     }
 
     private static boolean listsKeys(Run run, URI root) throws IOException, TlsException {
-        HttpURLConnection connection = (HttpURLConnection) root.toURL().openConnection(Proxy.NO_PROXY);
-        if (connection instanceof HttpsURLConnection https) {
-            https.setSSLSocketFactory(WebTls.context(run.config().tls()).getSocketFactory());
-        }
-        int timeout = Math.clamp(run.flags().duration("command-timeout").toMillis(), 1, Integer.MAX_VALUE);
-        connection.setConnectTimeout(timeout);
-        connection.setReadTimeout(timeout);
-        connection.setInstanceFollowRedirects(false);
+        HttpURLConnection connection = WebTls.open(root, run.config().tls(), run.flags().duration("command-timeout"));
         try (InputStream body = connection.getInputStream()) {
             return new String(body.readNBytes(PREFIX_BYTES), ISO_8859_1).contains("\"nodes\":[");
         } finally {

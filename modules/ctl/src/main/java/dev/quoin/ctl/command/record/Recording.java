@@ -5,6 +5,7 @@ import com.google.gson.JsonParseException;
 import com.google.gson.JsonParser;
 import dev.quoin.cli.command.ExitCode;
 import dev.quoin.cli.command.ExitException;
+import dev.quoin.ctl.text.NativeText;
 import dev.quoin.ctl.text.Reason;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -43,7 +44,7 @@ final class Recording implements AutoCloseable {
                     file,
                     file.equals("-")
                             ? new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8))
-                            : Files.newBufferedReader(Path.of(file)));
+                            : Files.newBufferedReader(Path.of(NativeText.of(file))));
         } catch (IOException e) {
             throw ExitException.badArguments("open " + file + ": " + Reason.of(e));
         }

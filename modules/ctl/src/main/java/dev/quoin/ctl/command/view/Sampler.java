@@ -1,6 +1,7 @@
 package dev.quoin.ctl.command.view;
 
 import com.google.protobuf.ByteString;
+import dev.quoin.cli.text.Raw;
 import dev.quoin.ctl.client.Client;
 import dev.quoin.ctl.client.ClientConfig;
 import dev.quoin.ctl.client.Deadline;
@@ -93,7 +94,7 @@ final class Sampler implements AutoCloseable {
 
     private Probe probes(Member member) {
         return probes.computeIfAbsent(member, fresh -> {
-            Client client = run.open(config.at(List.of(member.getClientURLs(0))));
+            Client client = run.open(config.at(List.of(Raw.ofText(member.getClientURLs(0)))));
             return new Probe(client, new PolledQuery<>(() -> queryStatus(member, client)));
         });
     }

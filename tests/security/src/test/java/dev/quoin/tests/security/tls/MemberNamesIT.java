@@ -1,28 +1,38 @@
 package dev.quoin.tests.security.tls;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.quoin.testkit.auth.Authority;
 import dev.quoin.tests.harness.Command;
+import dev.quoin.tests.harness.CommandResult;
 import dev.quoin.tests.harness.Node;
 import dev.quoin.tests.harness.NodeSpec;
 import dev.quoin.tests.harness.Ports;
 import dev.quoin.tests.harness.ServerProgram;
+import java.io.InputStream;
+import java.net.URI;
+import java.net.URLConnection;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Tests two members that address each other by host name. Each name resolves to two addresses, and only the second
  * address accepts connections. A reverse lookup of that address returns several names. The certificates cover only the
- * last two of those names.
+ * names in cluster.test. One name has an underscore, as those of Docker Compose do, which the JDK rejects in URLs and
+ * in TLS.
  */
 class MemberNamesIT {
     private static final Duration START = Duration.ofMinutes(2);
     private static final String HOSTS = """
             127.0.0.1 localhost
-            127.0.0.9 m0.cluster.test m1.cluster.test
-            127.0.0.1 other.test m0.cluster.test m1.cluster.test
+            127.0.0.9 m0.cluster.test m_1.cluster.test
+            127.0.0.1 other.test m0.cluster.test m_1.cluster.test app_etcd.cluster.test
             """;
 
     @TempDir
@@ -36,12 +46,36 @@ class MemberNamesIT {
         Files.writeString(directory.resolve("hosts"), HOSTS);
         Ports first = Ports.free();
         Ports second = Ports.free();
-        String cluster = "m0=" + url("m0", first) + ",m1=" + url("m1", second);
-        try (Node one = spec("m0", first, cluster).launch();
-                Node other = spec("m1", second, cluster).launch()) {
+        Ports secure = Ports.free();
+        String endpoint = "https://app_etcd.cluster.test:" + secure.client();
+        String cluster = "m0=" + url("m0", first) + ",m_1=" + url("m_1", second);
+        try (Node one = spec("m0", first, cluster).flag("--transport", "grpc,http,console").launch();
+                Node other = spec("m_1", second, cluster).flag("--listen-client-urls", second.clientUrl() + "," + SecureMembers.secure(secure.clientUrl())).flag("--advertise-client-urls", endpoint).launch()) {
             one.awaitReady(START);
             other.awaitReady(START);
+            String members = ctl(endpoint, "member", "list").expectSuccess().text();
+            String id = members.lines().filter(line -> line.contains("m_1")).findFirst().orElseThrow().split(",", 2)[0];
+            URLConnection console = URI.create(first.clientUrl() + "/console/member/" + id + "/metrics").toURL().openConnection();
+            console.setRequestProperty("x-quoin-console", "1");
+            try (InputStream metrics = console.getInputStream()) {
+                assertThat(metrics).asString(UTF_8).contains("etcd_server_has_leader");
+            }
+            ctl(endpoint, "member", "update", id, "--peer-urls=" + url("m_1", second)).expectSuccess();
         }
+    }
+
+    private CommandResult ctl(String endpoint, String... arguments) {
+        List<String> words = new ArrayList<>(List.of(
+                ServerProgram.underTest().executable().resolveSibling("quoinctl").toString(),
+                "--endpoints=" + endpoint,
+                "--command-timeout=30s",
+                "--cacert=" + directory.resolve("ca.crt")));
+        words.addAll(List.of(arguments));
+        return new Command(words).with("QUOIN_JAVA_OPTS", hostsOption()).run("", START);
+    }
+
+    private String hostsOption() {
+        return Command.javaOptionsWith("-Djdk.net.hosts.file=" + directory.resolve("hosts"));
     }
 
     private static String url(String name, Ports ports) {
@@ -50,9 +84,9 @@ class MemberNamesIT {
 
     private NodeSpec spec(String name, Ports ports, String cluster) {
         return NodeSpec.on(ports, ServerProgram.underTest(), directory.resolve("data-" + name))
-                .environment(
-                        "QUOIN_JAVA_OPTS",
-                        Command.javaOptionsWith("-Djdk.net.hosts.file=" + directory.resolve("hosts")))
+                .environment("QUOIN_JAVA_OPTS", hostsOption())
+                .flag("--cert-file", directory.resolve("member.crt").toString())
+                .flag("--key-file", directory.resolve("member.key").toString())
                 .flag("--name", name)
                 .flag("--initial-cluster", cluster)
                 .flag("--listen-peer-urls", SecureMembers.secure(ports.peerUrl()))

@@ -1,5 +1,6 @@
 package dev.quoin.transport.grpc.peer.dial;
 
+import dev.quoin.api.internal.UrlAuthority;
 import dev.quoin.api.transport.ListenUrl;
 import dev.quoin.net.loop.EventLoops;
 import dev.quoin.net.tls.TlsContexts;
@@ -111,7 +112,7 @@ public final class Dialler implements AutoCloseable {
     }
 
     private void resolve(Setup setup, EventLoop loop, Promise<Channel> done) {
-        String host = setup.url.getHost();
+        String host = UrlAuthority.host(setup.url);
         Runnable next;
         try {
             InetAddress[] addresses = InetAddress.getAllByName(host);
@@ -134,7 +135,7 @@ public final class Dialler implements AutoCloseable {
         int millis = (int) Math.max(settings.dialTimeout().toMillis() / addresses.length, 1);
         bootstrap(setup, loop)
                 .option(ChannelOption.CONNECT_TIMEOUT_MILLIS, millis)
-                .connect(new InetSocketAddress(addresses[next], setup.url.getPort()))
+                .connect(new InetSocketAddress(addresses[next], UrlAuthority.port(setup.url)))
                 .addListener((ChannelFutureListener) result -> {
                     if (result.isSuccess() || next + 1 == addresses.length || done.isDone()) {
                         finish(result, done);

@@ -1,4 +1,4 @@
-package dev.quoin.auth.tls.check;
+package dev.quoin.api.internal;
 
 import java.net.InetAddress;
 import java.security.cert.CertificateParsingException;
@@ -15,11 +15,12 @@ import java.util.Locale;
  * @param addresses the IP addresses
  * @param names the DNS names, in lower case, which may start with {@code *.}
  */
-record HostNames(List<InetAddress> addresses, List<String> names) {
+public record HostNames(List<InetAddress> addresses, List<String> names) {
     private static final int DNS = 2;
     private static final int IP = 7;
 
-    static HostNames of(X509Certificate certificate) {
+    /** Returns the hosts of a certificate. */
+    public static HostNames of(X509Certificate certificate) {
         List<InetAddress> addresses = new ArrayList<>();
         List<String> names = new ArrayList<>();
         for (List<?> name : alternatives(certificate)) {
@@ -43,7 +44,8 @@ record HostNames(List<InetAddress> addresses, List<String> names) {
         }
     }
 
-    boolean isEmpty() {
+    /** Returns true if the certificate names no host. */
+    public boolean isEmpty() {
         return addresses.isEmpty() && names.isEmpty();
     }
 
@@ -52,7 +54,7 @@ record HostNames(List<InetAddress> addresses, List<String> names) {
      *
      * @param host a DNS name or an IP address, optionally in brackets
      */
-    boolean cover(String host) {
+    public boolean cover(String host) {
         String bare = host.startsWith("[") && host.endsWith("]") ? host.substring(1, host.length() - 1) : host;
         try {
             return addresses.contains(InetAddress.ofLiteral(bare));
