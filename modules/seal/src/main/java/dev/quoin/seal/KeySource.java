@@ -49,7 +49,8 @@ public final class KeySource {
     public static MasterKeys command(String command) {
         String name = "--encryption-key-command";
         try {
-            Process process = CallerEnvironment.restore(new ProcessBuilder("/bin/sh", "-c", command)).start();
+            Process process = CallerEnvironment.restore(new ProcessBuilder("/bin/sh", "-c", command))
+                    .start();
             process.getOutputStream().close();
             CompletableFuture<String> errors = read(process.getErrorStream());
             CompletableFuture<String> printed = read(process.getInputStream());

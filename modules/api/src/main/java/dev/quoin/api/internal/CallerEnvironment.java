@@ -16,7 +16,8 @@ public final class CallerEnvironment {
         new HashMap<>(variables).forEach((name, saved) -> {
             if (name.startsWith(SAVED)) {
                 variables.remove(name);
-                variables.compute(name.substring(SAVED.length()), (key, ours) -> saved.isEmpty() ? null : saved.substring(1));
+                variables.compute(
+                        name.substring(SAVED.length()), (key, ours) -> saved.isEmpty() ? null : saved.substring(1));
             }
         });
         return command;

@@ -38,7 +38,8 @@ public final class HostNameTrust extends X509ExtendedTrustManager {
     }
 
     @Override
-    public void checkServerTrusted(X509Certificate[] chain, String type, @Nullable SSLEngine engine) throws CertificateException {
+    public void checkServerTrusted(X509Certificate[] chain, String type, @Nullable SSLEngine engine)
+            throws CertificateException {
         String name = engine == null ? null : rejectedName(engine.getPeerHost());
         if (name == null) {
             authorities.checkServerTrusted(chain, type, engine);
@@ -48,7 +49,8 @@ public final class HostNameTrust extends X509ExtendedTrustManager {
     }
 
     @Override
-    public void checkServerTrusted(X509Certificate[] chain, String type, @Nullable Socket socket) throws CertificateException {
+    public void checkServerTrusted(X509Certificate[] chain, String type, @Nullable Socket socket)
+            throws CertificateException {
         SSLSession session = socket instanceof SSLSocket secure ? secure.getHandshakeSession() : null;
         String name = session == null ? null : rejectedName(session.getPeerHost());
         if (name == null) {

@@ -18,7 +18,6 @@ import java.net.SocketTimeoutException;
 import java.net.URI;
 import java.net.UnknownHostException;
 import java.time.Duration;
-import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -199,6 +198,8 @@ public final class Members {
         if (message.contains("unknown authority")) {
             return message + "; add its CA to this member's --peer-trusted-ca-file or --trusted-ca-file";
         }
-        return error instanceof SocketException || error instanceof UnknownHostException ? "connection failed" : message;
+        return error instanceof SocketException || error instanceof UnknownHostException
+                ? "connection failed"
+                : message;
     }
 }

@@ -36,8 +36,7 @@ public final class PeerUrls {
         try {
             URI url = new URI(text);
             boolean rooted = url.getRawPath() == null || url.getRawPath().isEmpty();
-            return ListenUrl.isUnix(url)
-                    || ListenUrl.isOne(url) && UrlAuthority.port(url) >= 0 && rooted;
+            return ListenUrl.isUnix(url) || ListenUrl.isOne(url) && UrlAuthority.port(url) >= 0 && rooted;
         } catch (URISyntaxException e) {
             return false;
         }

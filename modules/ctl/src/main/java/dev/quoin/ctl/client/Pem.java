@@ -28,7 +28,8 @@ final class Pem {
         } catch (AccessDeniedException e) {
             throw new TlsException("open " + file + ": permission denied");
         } catch (IOException e) {
-            throw new TlsException("read " + file + ": " + (Files.isDirectory(Path.of(NativeText.of(file))) ? "is a directory" : e));
+            throw new TlsException(
+                    "read " + file + ": " + (Files.isDirectory(Path.of(NativeText.of(file))) ? "is a directory" : e));
         }
     }
 

@@ -37,7 +37,8 @@ public final class Environment {
         }
         // The JVM has decoded the value with the locale's charset, which can lose bytes.
         try {
-            return Stream.of(Files.readString(Path.of("/proc/self/environ"), StandardCharsets.ISO_8859_1).split("\0", -1))
+            return Stream.of(Files.readString(Path.of("/proc/self/environ"), StandardCharsets.ISO_8859_1)
+                            .split("\0", -1))
                     .filter(entry -> entry.startsWith(variable + "="))
                     .map(entry -> entry.substring(variable.length() + 1))
                     .findFirst()

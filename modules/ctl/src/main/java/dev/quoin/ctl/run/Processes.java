@@ -53,12 +53,16 @@ public final class Processes {
                 .redirectError(ProcessBuilder.Redirect.INHERIT);
         if (Stream.concat(command.stream(), variables.values().stream()).allMatch(NativeText::isValid)) {
             variables.forEach((name, value) -> builder.environment().put(name, NativeText.of(value)));
-            return builder.command(command.stream().map(NativeText::of).toList()).redirectInput(new File("/dev/null")).start();
+            return builder.command(command.stream().map(NativeText::of).toList())
+                    .redirectInput(new File("/dev/null"))
+                    .start();
         }
         // The JVM would replace some bytes, so a shell reads them from a pipe and then becomes the command.
         StringBuilder script = new StringBuilder();
-        variables.forEach((name, value) -> script.append("export ").append(quoted(name + "=" + value)).append('\n'));
-        script.append(command.stream().map(Processes::quoted).collect(Collectors.joining(" ", "exec ", " </dev/null\n")));
+        variables.forEach((name, value) ->
+                script.append("export ").append(quoted(name + "=" + value)).append('\n'));
+        script.append(
+                command.stream().map(Processes::quoted).collect(Collectors.joining(" ", "exec ", " </dev/null\n")));
         Process shell = builder.command("/bin/sh").start();
         try (OutputStream input = shell.getOutputStream()) {
             input.write(script.toString().getBytes(StandardCharsets.ISO_8859_1));

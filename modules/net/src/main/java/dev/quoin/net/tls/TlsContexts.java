@@ -159,7 +159,8 @@ public final class TlsContexts {
         try {
             CertificateHosts hosts = CertificateHosts.of(own);
             return ownUrls.stream()
-                    .filter(url -> ListenUrl.isTls(url) && !ListenUrl.isUnix(url) && !hosts.covers(UrlAuthority.host(url)))
+                    .filter(url ->
+                            ListenUrl.isTls(url) && !ListenUrl.isUnix(url) && !hosts.covers(UrlAuthority.host(url)))
                     .findFirst()
                     .map(url -> failure + "; this member's " + sideName() + " certificate is valid for " + hosts
                             + ", not for its URL " + url)

@@ -122,7 +122,8 @@ record Providers(
 
     /** Warns instead of failing, because etcd's sample configuration files set {@code enable-v2}. */
     void warnIfV2IsMissing(ConfigValues values) {
-        if (values.flag(ENABLE_V2) && transports.stream().noneMatch(each -> each.name().equals(V2))) {
+        if (values.flag(ENABLE_V2)
+                && transports.stream().noneMatch(each -> each.name().equals(V2))) {
             StartLog.withoutEffect(ENABLE_V2, "the v2 API needs the v2 plugin, and http in --transport");
         }
     }

@@ -186,13 +186,19 @@ class LauncherTest {
         write("lib/shipped-plugins", "raft\n");
         write("options", "# -XX:+DisableExplicitGC\r\n\"-XX:+UseZGC\"\r\n");
         assertThat(javaOptions(variable, "-Da=b")).contains("UseSerialGC", "soft-limit");
-        assertThat(javaOptions(variable, "-XX:+DisableExplicitGC")).contains("UseSerialGC").doesNotContain("soft-limit");
+        assertThat(javaOptions(variable, "-XX:+DisableExplicitGC"))
+                .contains("UseSerialGC")
+                .doesNotContain("soft-limit");
         assertThat(javaOptions(variable, "-XX:+UseG1GC")).doesNotContain("UseSerialGC", "soft-limit");
-        assertThat(javaOptions(variable, "-XX:VMOptionsFile=" + dir + "/options")).doesNotContain("UseSerialGC");
+        assertThat(javaOptions(variable, "-XX:VMOptionsFile=" + dir + "/options"))
+                .doesNotContain("UseSerialGC");
     }
 
     private String javaOptions(String variable, String value) throws Exception {
-        return run("choose memory jars given-options module-path java-options", "\"$*\"", Map.of(variable, value, "command", ""));
+        return run(
+                "choose memory jars given-options module-path java-options",
+                "\"$*\"",
+                Map.of(variable, value, "command", ""));
     }
 
     private static String bytes(String mebibytes) {
@@ -214,7 +220,8 @@ class LauncherTest {
         write("lib/shipped-plugins", "raft\nrocksdb\n");
         Map<String, String> variables =
                 Map.of("QUOIN_JAVA_OPTS", options == null ? "" : options, "QUOIN_MEMORY", memory, "command", "");
-        String java = run("choose memory jars given-options module-path java-options", "\"$*\"", variables, "--name=m1");
+        String java =
+                run("choose memory jars given-options module-path java-options", "\"$*\"", variables, "--name=m1");
         assertThat(java).contains("-Dshipped=true", told).endsWith("dev.quoin.server.Main --name=m1");
         String kind = last.substring(0, last.startsWith("-Xmx") ? 4 : last.length());
         assertThat(java.substring(java.lastIndexOf(kind))).startsWith(last);
@@ -244,8 +251,10 @@ class LauncherTest {
         write("plugins/raft/raft.jar", "");
         write("plugins/rocksdb/jvm.options", "");
         write("plugins/lmdb/lmdb.jar", "");
-        String printed =
-                run("choose jars given-options module-path", "\"$path ${LC_ALL-none}\"", Map.of(variable, "C.UTF-8", "command", ""));
+        String printed = run(
+                "choose jars given-options module-path",
+                "\"$path ${LC_ALL-none}\"",
+                Map.of(variable, "C.UTF-8", "command", ""));
         assertThat(printed.replace("/proc/self/fd/9/", "").replace(dir + "/", ""))
                 .isEqualTo("lib/Z.jar:lib/a-c.jar:lib/ab.jar:plugins/raft/raft.jar "
                         + (variable.equals("LC_ALL") ? "C.UTF-8" : "none"));

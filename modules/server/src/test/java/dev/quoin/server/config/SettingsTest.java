@@ -261,8 +261,7 @@ class SettingsTest {
         Settings others = read(
                 List.of("--enable-v2", "--proxy", "off", "--proxy-read-timeout=0", "--name=a"),
                 Map.of("ETCD_DEBUG", "true", "ETCD_PROXY", "on", "ETCD_LOG_PACKAGE_LEVELS", ""));
-        assertThat(others.gone())
-                .containsOnlyKeys("--proxy", "--proxy-read-timeout", "ETCD_DEBUG", "ETCD_PROXY");
+        assertThat(others.gone()).containsOnlyKeys("--proxy", "--proxy-read-timeout", "ETCD_DEBUG", "ETCD_PROXY");
         assertThat(others.unknownVariables()).isEmpty();
         assertThat(others.node().text("name")).isEqualTo("a");
     }

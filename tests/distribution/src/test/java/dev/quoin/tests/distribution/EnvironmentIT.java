@@ -77,8 +77,8 @@ class EnvironmentIT {
 
     @Test
     void doesNotStartEmptyBesideMisplacedData() throws Exception {
-        Outcome outcome = Outcome.of(shell("mkdir -p é '??/a.quoin/member'; cd é; "
-                + MEMBER.replace("exec", "timeout 20") + "--name=a"));
+        Outcome outcome = Outcome.of(
+                shell("mkdir -p é '??/a.quoin/member'; cd é; " + MEMBER.replace("exec", "timeout 20") + "--name=a"));
         assertThat(outcome.messages()).singleElement().asString().contains("??/a.quoin", "move it to", "é/a.quoin");
     }
 
@@ -103,7 +103,9 @@ class EnvironmentIT {
     @Test
     void enableV2ServesV2Api() throws Exception {
         try (RunningNode node = RunningNode.start(shell(MEMBER + "--name=a --enable-v2=true"));
-                InputStream keys = URI.create("http://" + node.address() + "/v2/keys/").toURL().openStream()) {
+                InputStream keys = URI.create("http://" + node.address() + "/v2/keys/")
+                        .toURL()
+                        .openStream()) {
             assertThat(keys).asString(UTF_8).contains("\"action\":\"get\"");
             assertThat(node.log()).noneMatch(line -> line.contains("has no effect"));
         }
@@ -118,8 +120,11 @@ class EnvironmentIT {
 
     @Test
     void firstStartWithOnlyLoopbackLogsNoLibraryWarningOrDecimalId() throws Exception {
-        assumeTrue(Outcome.of(shell("unshare -rn /sbin/ip link set lo up")).exitCode() == 0, "requires network namespaces");
-        try (RunningNode node = RunningNode.start(shell("exec unshare -rn sh -c '/sbin/ip link set lo up; " + MEMBER + "--name=a'"))) {
+        assumeTrue(
+                Outcome.of(shell("unshare -rn /sbin/ip link set lo up")).exitCode() == 0,
+                "requires network namespaces");
+        try (RunningNode node =
+                RunningNode.start(shell("exec unshare -rn sh -c '/sbin/ip link set lo up; " + MEMBER + "--name=a'"))) {
             assertThat(node.log()).noneMatch(line -> line.contains("hardware address") || line.matches(".*\\d{18}.*"));
         }
     }
@@ -128,8 +133,9 @@ class EnvironmentIT {
     @ParameterizedTest
     @ValueSource(strings = {"etcd plugins", "quoinctl version"})
     void namesMemoryDenyWriteExecute(String command) throws Exception {
-        String denied = "INVOCATION_ID=1 python3 -c 'import ctypes, os, sys; assert ctypes.CDLL(None).prctl(65, 1, 0, 0, 0) == 0;"
-                + " os.execvp(sys.argv[1], sys.argv[1:])' ";
+        String denied =
+                "INVOCATION_ID=1 python3 -c 'import ctypes, os, sys; assert ctypes.CDLL(None).prctl(65, 1, 0, 0, 0) == 0;"
+                        + " os.execvp(sys.argv[1], sys.argv[1:])' ";
         assumeTrue(Outcome.of(shell(denied + "true")).exitCode() == 0, "requires Python and Linux 6.3");
         Outcome outcome = Outcome.of(shell(denied + command));
         assertThat(outcome.exitCode()).isEqualTo(1);

@@ -80,7 +80,9 @@ final class KeyUrl implements KeyFetcher {
             throw new KeysException(location(), "no complete response within " + timeout.toMillis() + " ms");
         } catch (ExecutionException | CancellationException e) {
             Throwable cause = e instanceof ExecutionException && e.getCause() != null ? e.getCause() : e;
-            throw cause instanceof KeysException known ? known : new KeysException(location(), "cannot be read: " + reason(cause));
+            throw cause instanceof KeysException known
+                    ? known
+                    : new KeysException(location(), "cannot be read: " + reason(cause));
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new KeysException(location(), "not read because the member is stopping");

@@ -85,8 +85,10 @@ final class AuthoritiesTest {
         String[] names = {"app_etcd", "etcd.1", "*.app_net"};
         SSLEngine engine = SSLContext.getDefault().createSSLEngine(host, 2379);
         CheckedTrust trust = in(top.certificate());
-        X509Certificate[] otherName = top.certificate("app_etcd").hosts("app-etcd", "app_net").issue().chain();
-        X509Certificate[] otherCa = Authority.named("other").certificate("m").hosts(names).issue().chain();
+        X509Certificate[] otherName =
+                top.certificate("app_etcd").hosts("app-etcd", "app_net").issue().chain();
+        X509Certificate[] otherCa =
+                Authority.named("other").certificate("m").hosts(names).issue().chain();
 
         trust.checkServerTrusted(top.certificate("m").hosts(names).issue().chain(), "UNKNOWN", engine);
         assertThatThrownBy(() -> trust.checkServerTrusted(otherName, "UNKNOWN", engine))

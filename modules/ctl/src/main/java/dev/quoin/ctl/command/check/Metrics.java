@@ -23,7 +23,9 @@ final class Metrics {
         boolean secure = Endpoint.of(endpoint).security() == Endpoint.Security.REQUIRED;
         String base = (secure ? "https://" : "http://") + Endpoint.of(endpoint).address();
         Duration timeout = run.flags().duration("command-timeout");
-        try (InputStream page = WebTls.open(URI.create(base + "/metrics"), run.config().tls(), timeout).getInputStream()) {
+        try (InputStream page = WebTls.open(
+                        URI.create(base + "/metrics"), run.config().tls(), timeout)
+                .getInputStream()) {
             String body = new String(page.readAllBytes(), StandardCharsets.UTF_8);
             return body.lines()
                     .filter(line -> line.startsWith(name + " "))

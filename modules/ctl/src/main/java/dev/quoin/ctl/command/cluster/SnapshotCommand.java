@@ -44,8 +44,8 @@ public final class SnapshotCommand {
         Deadline limit = run.flags().isGiven("command-timeout") ? run.limit() : Deadline.none();
         String path = run.arguments().word(0);
         try (Client client = run.open()) {
-            String version =
-                    SnapshotFile.save(client, NativeText.of(path), NativeText.of(run.flags().text("encrypt-with")), limit);
+            String version = SnapshotFile.save(
+                    client, NativeText.of(path), NativeText.of(run.flags().text("encrypt-with")), limit);
             run.out().println("Snapshot saved at " + path);
             if (!version.isEmpty()) {
                 run.out().println("Server version " + version);

@@ -37,7 +37,8 @@ final class V2Data {
     }
 
     private static boolean listsKeys(Run run, URI root) throws IOException, TlsException {
-        HttpURLConnection connection = WebTls.open(root, run.config().tls(), run.flags().duration("command-timeout"));
+        HttpURLConnection connection =
+                WebTls.open(root, run.config().tls(), run.flags().duration("command-timeout"));
         try (InputStream body = connection.getInputStream()) {
             return new String(body.readNBytes(PREFIX_BYTES), ISO_8859_1).contains("\"nodes\":[");
         } finally {

@@ -49,24 +49,41 @@ class MemberNamesIT {
         Ports secure = Ports.free();
         String endpoint = "https://app_etcd.cluster.test:" + secure.client();
         String cluster = "m0=" + url("m0", first) + ",m_1=" + url("m_1", second);
-        try (Node one = spec("m0", first, cluster).flag("--transport", "grpc,http,console").launch();
-                Node other = spec("m_1", second, cluster).flag("--listen-client-urls", second.clientUrl() + "," + SecureMembers.secure(secure.clientUrl())).flag("--advertise-client-urls", endpoint).launch()) {
+        try (Node one = spec("m0", first, cluster)
+                        .flag("--transport", "grpc,http,console")
+                        .launch();
+                Node other = spec("m_1", second, cluster)
+                        .flag(
+                                "--listen-client-urls",
+                                second.clientUrl() + "," + SecureMembers.secure(secure.clientUrl()))
+                        .flag("--advertise-client-urls", endpoint)
+                        .launch()) {
             one.awaitReady(START);
             other.awaitReady(START);
             String members = ctl(endpoint, "member", "list").expectSuccess().text();
-            String id = members.lines().filter(line -> line.contains("m_1")).findFirst().orElseThrow().split(",", 2)[0];
-            URLConnection console = URI.create(first.clientUrl() + "/console/member/" + id + "/metrics").toURL().openConnection();
+            String id = members.lines()
+                    .filter(line -> line.contains("m_1"))
+                    .findFirst()
+                    .orElseThrow()
+                    .split(",", 2)[0];
+            URLConnection console = URI.create(first.clientUrl() + "/console/member/" + id + "/metrics")
+                    .toURL()
+                    .openConnection();
             console.setRequestProperty("x-quoin-console", "1");
             try (InputStream metrics = console.getInputStream()) {
                 assertThat(metrics).asString(UTF_8).contains("etcd_server_has_leader");
             }
-            ctl(endpoint, "member", "update", id, "--peer-urls=" + url("m_1", second)).expectSuccess();
+            ctl(endpoint, "member", "update", id, "--peer-urls=" + url("m_1", second))
+                    .expectSuccess();
         }
     }
 
     private CommandResult ctl(String endpoint, String... arguments) {
         List<String> words = new ArrayList<>(List.of(
-                ServerProgram.underTest().executable().resolveSibling("quoinctl").toString(),
+                ServerProgram.underTest()
+                        .executable()
+                        .resolveSibling("quoinctl")
+                        .toString(),
                 "--endpoints=" + endpoint,
                 "--command-timeout=30s",
                 "--cacert=" + directory.resolve("ca.crt")));

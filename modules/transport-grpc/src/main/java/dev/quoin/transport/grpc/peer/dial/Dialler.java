@@ -107,6 +107,9 @@ public final class Dialler implements AutoCloseable {
             resolvers.execute(() -> resolve(setup, loop, done));
         } catch (RejectedExecutionException e) {
             done.tryFailure(new IOException("too many pending DNS lookups", e));
+        } catch (OutOfMemoryError e) {
+            // The process has reached its limit on threads.
+            done.tryFailure(new IOException(e.getMessage(), e));
         }
         return done;
     }
