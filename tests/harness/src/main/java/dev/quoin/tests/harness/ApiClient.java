@@ -90,16 +90,24 @@ public final class ApiClient implements AutoCloseable {
                 .maxInboundMessageSize(LARGEST_MESSAGE);
     }
 
-    private ApiClient(ApiClient other, Metadata metadata) {
-        this.timeout = other.timeout;
+    private ApiClient(ApiClient other, Channel channel, Duration timeout) {
+        this.timeout = timeout;
         this.ownLoop = null;
         this.connection = other.connection;
-        this.channel = ClientInterceptors.intercept(connection, MetadataUtils.newAttachHeadersInterceptor(metadata));
+        this.channel = channel;
     }
 
     /** Returns a client that shares this connection and adds metadata to every call. */
     public ApiClient with(Metadata metadata) {
-        return new ApiClient(this, metadata);
+        return new ApiClient(
+                this,
+                ClientInterceptors.intercept(connection, MetadataUtils.newAttachHeadersInterceptor(metadata)),
+                timeout);
+    }
+
+    /** Returns a client that shares this connection and has another deadline for each call. */
+    public ApiClient within(Duration deadline) {
+        return new ApiClient(this, channel, deadline);
     }
 
     /**

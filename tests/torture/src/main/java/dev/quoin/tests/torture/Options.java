@@ -73,6 +73,22 @@ final class Options {
     int members = 3;
 
     @Option(
+            names = "--replicas",
+            paramLabel = "N",
+            description = "Number of additional read replicas: 0 to 3" + DEFAULT)
+    int replicas;
+
+    @Option(
+            names = "--etcd-members",
+            paramLabel = "N",
+            description =
+                    "Number of members that run etcd, from QUOIN_PEER_NEWEST_BIN, QUOIN_PEER_BIN or PATH" + DEFAULT)
+    int etcdMembers;
+
+    @Option(names = "--auth", description = "Enables authentication with passwords, and the traffic users.")
+    boolean auth;
+
+    @Option(
             names = "--backend",
             paramLabel = "NAME",
             split = ",",
@@ -231,6 +247,7 @@ final class Options {
         require(!noFaults || faults.isEmpty(), "--faults and --no-faults exclude each other");
         require(!allDrills || drills.isEmpty(), "--drills and --all-drills exclude each other");
         require(!tls || hasDrills(), "--tls needs --drills or --all-drills");
+        validateFeatures(given);
         if (hasDrills()) {
             require(log == Setup.Log.RAFT, "drills need --log raft");
             require(previous == null, "drills and --upgrade-from exclude each other");
@@ -253,6 +270,32 @@ final class Options {
         Stream.concat(Stream.of(distribution), Stream.ofNullable(previous))
                 .forEach(home -> require(
                         Files.isExecutable(home.resolve("bin/quoin")), "no bin/quoin in " + home.toAbsolutePath()));
+    }
+
+    private void validateFeatures(ParseResult given) {
+        require(replicas >= 0 && replicas <= 3, "--replicas must be 0 to 3, not " + replicas);
+        require(
+                etcdMembers >= 0 && etcdMembers < members,
+                "--etcd-members must be 0 to " + (members - 1) + ", not " + etcdMembers);
+        require(etcdMembers == 0 || previous == null, "--etcd-members and --upgrade-from exclude each other");
+        require(
+                auth || !given.hasMatchedOption("--traffic") || !traffic.contains(Workload.USERS),
+                "the traffic users needs --auth");
+        for (String option : List.of("--auth", "--replicas", "--etcd-members")) {
+            if (given.hasMatchedOption(option)) {
+                require(log == Setup.Log.RAFT, option + " needs --log raft");
+                require(!hasDrills() && !etcdValidator, option + " excludes drills and --etcd-validator");
+            }
+        }
+    }
+
+    /** Returns the selected kinds of traffic that the cluster can serve. */
+    Set<Workload> workloads() {
+        Set<Workload> workloads = EnumSet.copyOf(traffic);
+        if (!auth) {
+            workloads.remove(Workload.USERS);
+        }
+        return workloads;
     }
 
     boolean hasDrills() {

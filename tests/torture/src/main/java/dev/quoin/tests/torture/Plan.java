@@ -1,5 +1,6 @@
 package dev.quoin.tests.torture;
 
+import dev.quoin.tests.harness.Peer;
 import dev.quoin.tests.harness.postgres.PostgresPrograms;
 import dev.quoin.tests.torture.cluster.Setup;
 import dev.quoin.tests.torture.drill.Drill;
@@ -17,12 +18,14 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Decides which faults the options and this machine allow, and what the cluster needs for them. */
 final class Plan {
     private final Options options;
     private final boolean network;
     private final boolean volumes;
+    private final @Nullable Peer etcd;
     private final Set<Fault> faults = EnumSet.noneOf(Fault.class);
     private final Map<Fault, String> omitted = new EnumMap<>(Fault.class);
 
@@ -38,6 +41,10 @@ final class Plan {
                 options.log != Setup.Log.POSTGRES || PostgresPrograms.find().isPresent(), PostgresPrograms.missing());
         Options.require(
                 options.skipFsync == null || SkippedFsync.isSupported(), "--skip-fsync needs a C compiler (cc)");
+        etcd = options.etcdMembers == 0
+                ? null
+                : Peer.findNewest().orElseThrow(() -> new IllegalArgumentException(Peer.missing()));
+        Options.require(options.replicas == 0 || !hasOldEtcd(), "--replicas with --etcd-members needs etcd 3.7");
         boolean all = options.faults.isEmpty() && !options.noFaults;
         for (Fault fault : all ? EnumSet.allOf(Fault.class) : options.faults) {
             missing(fault).ifPresentOrElse(what -> omitted.put(fault, what), () -> faults.add(fault));
@@ -75,6 +82,10 @@ final class Plan {
                 options.distribution,
                 options.previous,
                 options.members,
+                options.replicas,
+                etcd,
+                options.etcdMembers,
+                options.auth,
                 options.backends,
                 options.log,
                 encrypted,
@@ -87,6 +98,10 @@ final class Plan {
                 options.skipFsync);
     }
 
+    private boolean hasOldEtcd() {
+        return etcd != null && !etcd.isOfServedVersion();
+    }
+
     private boolean needs(Fault.Need... needs) {
         return Stream.of(needs).anyMatch(need -> faults.stream().anyMatch(fault -> fault.need() == need));
     }
@@ -96,6 +111,14 @@ final class Plan {
         if (options.etcdValidator && fault == Fault.FULL_DISK) {
             // During a NOSPACE alarm, the log has requests that took no effect, which etcd's model does not allow.
             return Optional.of("a run without --etcd-validator");
+        }
+        if (etcd != null && fault == Fault.FULL_DISK) {
+            // etcd exits if its disk is full.
+            return Optional.of("a run without --etcd-members");
+        }
+        if (fault == Fault.MEMBERSHIP && hasOldEtcd()) {
+            // After the last etcd member has left, the cluster's version is too high for an older etcd to join.
+            return Optional.of("etcd 3.7");
         }
         if (options.hasDrills()) {
             return unless(need == Fault.Need.NOTHING, "a run without drills");

@@ -3,6 +3,7 @@ package dev.quoin.tests.torture;
 import dev.quoin.tests.torture.cluster.Cluster;
 import dev.quoin.tests.torture.cluster.Diagnostics;
 import dev.quoin.tests.torture.cluster.Journal;
+import dev.quoin.tests.torture.cluster.Operator;
 import dev.quoin.tests.torture.cluster.Setup;
 import dev.quoin.tests.torture.drill.Archive;
 import dev.quoin.tests.torture.drill.Drill;
@@ -25,6 +26,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.SplittableRandom;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
 /** One run, from the start of the members to the report. */
@@ -104,7 +106,7 @@ final class Run {
     private void runDrill(Drill drill, Path files, SplittableRandom seed) {
         // The reference store keeps every revision of a drill, so the workloads with much data are left out.
         Set<Workload> workloads = EnumSet.of(Workload.KEYS);
-        workloads.addAll(options.traffic);
+        workloads.addAll(options.workloads());
         workloads.removeAll(Set.of(Workload.LARGE, Workload.LEASE_LISTS));
         Workload.Sizes sizes = new Workload.Sizes(options.rate, options.largeMegabytes, options.leases);
         Archive archive = Archive.create(files);
@@ -122,15 +124,23 @@ final class Run {
         cluster.start();
         Traffic traffic = new Traffic(cluster, journal);
         Health health = traffic.health(options.availability);
+        Operator operator = new Operator(cluster, journal);
         try (traffic) {
+            if (options.auth) {
+                // The clients log in, so the cluster counts as started only when this has succeeded.
+                journal.fork("enable authentication", operator::enableAuthentication);
+            }
             health.requireStarted();
             journal.event("the cluster is ready");
             long end = journal.now() + options.duration.toNanos();
             Nemesis nemesis = new Nemesis(cluster, health, journal, plan.faults(), Nemesis.Pace.NORMAL, seed.split());
             traffic.start(
-                    EnumSet.copyOf(options.traffic),
+                    options.workloads(),
                     new Workload.Sizes(options.rate, options.largeMegabytes, options.leases),
                     seed.split());
+            // Replicas join under traffic, so they usually need a snapshot.
+            CompletableFuture<Void> added = journal.fork("add replicas", operator::addReplicas);
+            health.require(added::isDone, 1 + options.replicas, () -> "the operator cannot " + operator.progress());
             do {
                 journal.sleep(options.pause);
                 nemesis.runRound();

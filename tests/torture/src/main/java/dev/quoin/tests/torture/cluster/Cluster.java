@@ -24,17 +24,29 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The machines of a run. All but one run a member. The spare machine takes part in membership changes. */
+/** The machines of a run: those of the voters, a spare one for membership changes, and those of the read replicas. */
 public final class Cluster implements AutoCloseable {
     /** Flags that make store syncs, log trimming and snapshots frequent enough to coincide with faults. */
     private static final Map<String, String> FREQUENT_MAINTENANCE = Map.of(
             "--snapshot-count", "100",
             "--snapshot-catchup-entries", "100",
             "--store-sync-bytes", "1MiB");
+
+    /** The flags that etcd members get too, if they are set. */
+    private static final Set<String> ETCD_FLAGS = Set.of(
+            "--initial-cluster-token",
+            "--snapshot-count",
+            "--heartbeat-interval",
+            "--election-timeout",
+            "--max-learners",
+            "--bcrypt-cost",
+            "--auth-token");
 
     private static final String TOKEN = "torture";
     private static final String KEY_FILE = "keys";
@@ -45,6 +57,7 @@ public final class Cluster implements AutoCloseable {
     private final @Nullable Network network;
     private final List<Member> machines = new CopyOnWriteArrayList<>();
     private final List<Member> members = new CopyOnWriteArrayList<>();
+    private final List<Member> replicas = new CopyOnWriteArrayList<>();
     private @Nullable PostgresServer postgres;
     private volatile boolean closed;
 
@@ -69,13 +82,17 @@ public final class Cluster implements AutoCloseable {
         if (certificates != null) {
             certificates.write(setup.directory()).forEach(flags::putIfAbsent);
         }
-        for (int i = 0; i <= setup.size(); i++) {
+        for (int i = 0; i <= setup.size() + setup.replicas(); i++) {
             Member member =
                     new Member(i + 1, setup, network, certificates == null ? null : certificates.root(), journal);
             machines.add(member);
-            member.flag("--backend", backend(member));
-            flags.forEach(member.spec()::flag);
-            environment.forEach(member.spec()::environment);
+            if (member.isEtcd()) {
+                etcdFlags(flags).forEach(member::flag);
+            } else {
+                member.flag("--backend", backend(member));
+                flags.forEach(member.spec()::flag);
+                environment.forEach(member.spec()::environment);
+            }
         }
         journal.fork("check processes", () -> {
             while (!closed) {
@@ -109,9 +126,19 @@ public final class Cluster implements AutoCloseable {
         return List.copyOf(machines);
     }
 
-    /** Returns the members. A membership change takes effect here when it is complete. */
+    /** Returns the voters. A membership change takes effect here when it is complete. */
     public List<Member> members() {
         return List.copyOf(members);
+    }
+
+    /** Returns the read replicas that have joined. */
+    public List<Member> replicas() {
+        return List.copyOf(replicas);
+    }
+
+    /** Returns the voters and the read replicas. */
+    public List<Member> servers() {
+        return Stream.concat(members.stream(), replicas.stream()).toList();
     }
 
     /** Returns the number of healthy members that the cluster needs to serve requests. */
@@ -177,13 +204,15 @@ public final class Cluster implements AutoCloseable {
     public List<Member> outdated() {
         ServerProgram current = ServerProgram.quoin(setup.distribution());
         return members.stream()
-                .filter(member -> !member.spec().program().equals(current))
+                .filter(member -> !member.isEtcd() && !member.spec().program().equals(current))
                 .toList();
     }
 
-    /** Makes later processes of a member use the distribution under test. */
+    /** Makes later processes of a Quoin member use the distribution under test. */
     public void upgrade(Member member) {
-        member.spec().program(ServerProgram.quoin(setup.distribution()));
+        if (!member.isEtcd()) {
+            member.spec().program(ServerProgram.quoin(setup.distribution()));
+        }
     }
 
     @Override
@@ -200,6 +229,14 @@ public final class Cluster implements AutoCloseable {
                 .filter(machine -> !members.contains(machine))
                 .findFirst()
                 .orElseThrow();
+    }
+
+    List<Member> replicaMachines() {
+        return machines().subList(setup.size() + 1, machines.size());
+    }
+
+    void addedReplica(Member replica) {
+        replicas.add(replica);
     }
 
     void replaced(Member old, Member replacement) {
@@ -245,7 +282,25 @@ public final class Cluster implements AutoCloseable {
             flags.put("--auto-repair-attempts", "1000000");
             flags.put("--corrupt-check-time", "10s");
         }
+        if (setup.replicas() > 0) {
+            flags.put("--max-learners", Integer.toString(setup.replicas() + 1));
+        }
+        if (setup.auth()) {
+            flags.put("--bcrypt-cost", "4");
+            // Tokens depend on snapshots, so even a member that misses only a few seconds should need one.
+            flags.put("--store-sync-bytes", "64KiB");
+            flags.put("--snapshot-count", "20");
+            flags.put("--snapshot-catchup-entries", "20");
+        }
         flags.putAll(setup.flags());
+        return flags;
+    }
+
+    private Map<String, String> etcdFlags(Map<String, String> common) {
+        Map<String, String> flags = new HashMap<>(common);
+        flags.keySet().retainAll(ETCD_FLAGS);
+        String retention = "--snapshot-catchup-entries";
+        flags.put(Objects.requireNonNull(setup.etcd()).flag(retention), Objects.requireNonNull(common.get(retention)));
         return flags;
     }
 

@@ -12,7 +12,10 @@ public final class Diagnostics {
     public static void save(Cluster cluster, Path directory, Journal journal) {
         for (Member member : cluster.machines()) {
             if (member.process().isPresent() && !member.hasExited()) {
-                member.signal("QUIT");
+                // etcd would exit.
+                if (!member.isEtcd()) {
+                    member.signal("QUIT");
+                }
                 try {
                     Files.writeString(directory.resolve(member + ".metrics"), member.metrics());
                 } catch (IOException e) {

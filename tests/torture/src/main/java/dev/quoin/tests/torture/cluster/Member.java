@@ -1,5 +1,6 @@
 package dev.quoin.tests.torture.cluster;
 
+import dev.quoin.tests.harness.Metrics;
 import dev.quoin.tests.harness.Node;
 import dev.quoin.tests.harness.NodeSpec;
 import dev.quoin.tests.harness.Ports;
@@ -28,6 +29,7 @@ public final class Member {
     private final int host;
     private final String address;
     private final @Nullable SslContext tls;
+    private final boolean auth;
     private final String metricsUrl;
     private final Journal journal;
     private final List<String> enterHost;
@@ -41,6 +43,7 @@ public final class Member {
     Member(int host, Setup setup, @Nullable Network network, @Nullable SslContext tls, Journal journal) {
         this.host = host;
         this.tls = tls;
+        this.auth = setup.auth();
         this.journal = journal;
         String name = "m" + host;
         address = network == null ? "127.0.0.1" : Network.address(host);
@@ -51,7 +54,10 @@ public final class Member {
         Path data = volume == null
                 ? setup.directory().resolve(name + ".data")
                 : volume.directory().resolve("data");
-        spec = NodeSpec.on(Ports.free(), ServerProgram.quoin(setup.distribution()), data);
+        ServerProgram program = host <= setup.etcdMembers()
+                ? Objects.requireNonNull(setup.etcd()).server()
+                : ServerProgram.quoin(setup.distribution());
+        spec = NodeSpec.on(Ports.free(), program, data);
         spec.flag("--name", name)
                 .flag("--listen-client-urls", url(spec.ports().client()))
                 .flag("--advertise-client-urls", url(spec.ports().client()))
@@ -107,6 +113,21 @@ public final class Member {
         }
     }
 
+    /** Returns the number of snapshots that the current process has received. Each counts before it is installed. */
+    public long receivedSnapshots() throws IOException {
+        String series = "etcd_snap_db_save_total_duration_seconds_count";
+        String text = metrics();
+        if (!text.contains(series)) {
+            throw new IOException(this + " does not export " + series + " yet");
+        }
+        return new Metrics(text.lines().toList()).sum(series);
+    }
+
+    /** Returns true if this machine runs etcd. */
+    public boolean isEtcd() {
+        return !spec.program().isQuoin();
+    }
+
     /** Returns the process that was started last, unless the test has stopped it. */
     public Optional<Incarnation> process() {
         return Optional.ofNullable(process);
@@ -141,7 +162,7 @@ public final class Member {
         List<String> wrapper = new ArrayList<>(log.redirectNextProcess());
         wrapper.addAll(enterHost);
         process = new Incarnation(
-                toString(), address, tls, volume, spec.through(wrapper).launch(), mayFail);
+                toString(), address, tls, volume, spec.through(wrapper).launch(), isEtcd(), auth, mayFail);
     }
 
     /** Ends the process with SIGKILL, if there is one. */
@@ -205,7 +226,7 @@ public final class Member {
         return spec;
     }
 
-    String peerUrl() {
+    public String peerUrl() {
         return url(spec.ports().peer());
     }
 

@@ -2,10 +2,14 @@ package dev.quoin.tests.torture.cluster;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Message;
+import dev.quoin.protocol.error.EtcdError;
 import dev.quoin.protocol.method.EtcdMethods;
 import dev.quoin.protocol.rpc.AlarmMember;
 import dev.quoin.protocol.rpc.AlarmRequest;
 import dev.quoin.protocol.rpc.AlarmResponse;
+import dev.quoin.protocol.rpc.AuthEnableRequest;
+import dev.quoin.protocol.rpc.AuthUserAddRequest;
+import dev.quoin.protocol.rpc.AuthUserGrantRoleRequest;
 import dev.quoin.protocol.rpc.HashKVRequest;
 import dev.quoin.protocol.rpc.MemberAddRequest;
 import dev.quoin.protocol.rpc.MemberListRequest;
@@ -39,6 +43,18 @@ public final class Operator {
     private final Journal journal;
     private volatile String progress = "";
 
+    private enum Joining {
+        VOTER(""),
+        LEARNER(" as a learner, and promoted it"),
+        REPLICA(" as a read replica");
+
+        private final String description;
+
+        Joining(String description) {
+            this.description = description;
+        }
+    }
+
     public Operator(Cluster cluster, Journal journal) {
         this.cluster = cluster;
         this.journal = journal;
@@ -47,6 +63,48 @@ public final class Operator {
     /** Describes the current step and its last error. */
     public String progress() {
         return progress;
+    }
+
+    /** Adds the user {@code root} to a new cluster, and enables authentication. */
+    public void enableAuthentication() {
+        String root = RootToken.USER;
+        setUp(
+                EtcdMethods.AUTH_USER_ADD,
+                AuthUserAddRequest.newBuilder()
+                        .setName(root)
+                        .setPassword(RootToken.PASSWORD)
+                        .build());
+        setUp(
+                EtcdMethods.AUTH_USER_GRANT_ROLE,
+                AuthUserGrantRoleRequest.newBuilder()
+                        .setUser(root)
+                        .setRole(root)
+                        .build());
+        setUp(EtcdMethods.AUTH_ENABLE, AuthEnableRequest.getDefaultInstance());
+        journal.event("enabled authentication");
+    }
+
+    private void setUp(EtcdMethods method, Message request) {
+        List<String> alreadyDone = List.of(EtcdError.USER_ALREADY_EXIST.text(), EtcdError.USER_EMPTY.text());
+        retry("call " + method, () -> {
+            try {
+                process(any(cluster.members()))
+                        .call(Incarnation.ANONYMOUS, Incarnation.TIMEOUT, method, request, Message.class);
+            } catch (StatusRuntimeException e) {
+                if (!alreadyDone.contains(String.valueOf(e.getStatus().getDescription()))) {
+                    throw e;
+                }
+            }
+        });
+    }
+
+    /** Adds the read replicas, one at a time. */
+    public void addReplicas() {
+        for (Member replica : cluster.replicaMachines()) {
+            replica.flag("--read-replica", "true");
+            add(replica, cluster.members(), Joining.REPLICA);
+            cluster.addedReplica(replica);
+        }
     }
 
     /**
@@ -75,12 +133,12 @@ public final class Operator {
         damaged.kill();
         List<Member> others = without(cluster.members(), damaged);
         remove(damaged, others);
-        add(damaged, others, false);
+        add(damaged, others, Joining.VOTER);
     }
 
     /** Lists the current members in a member's flags, as the manual recommends for automatic repair. */
     public void updateInitialCluster(Member member) {
-        member.spec().flag("--initial-cluster", Cluster.initialCluster(cluster.members()));
+        member.spec().flag("--initial-cluster", Cluster.initialCluster(cluster.servers()));
     }
 
     /**
@@ -132,7 +190,7 @@ public final class Operator {
     public void addAndRemove(Member leaving, boolean asLearner) {
         Member joining = cluster.spare();
         List<Member> old = cluster.members();
-        add(joining, old, asLearner);
+        add(joining, old, asLearner ? Joining.LEARNER : Joining.VOTER);
         leaving.setMayFail(true);
         List<Member> remaining = without(old, leaving);
         remaining.add(joining);
@@ -145,11 +203,11 @@ public final class Operator {
         cluster.replaced(removed, cluster.spare());
     }
 
-    private void add(Member joining, List<Member> others, boolean asLearner) {
+    private void add(Member joining, List<Member> others, Joining role) {
         joining.wipe();
         MemberAddRequest request = MemberAddRequest.newBuilder()
                 .addPeerURLs(joining.peerUrl())
-                .setIsLearner(asLearner)
+                .setIsLearner(role != Joining.VOTER)
                 .build();
         retry("add " + joining, () -> {
             if (find(joining, others).isEmpty()) {
@@ -157,6 +215,7 @@ public final class Operator {
             }
         });
         List<Member> all = new ArrayList<>(others);
+        all.addAll(cluster.replicas());
         all.add(joining);
         cluster.upgrade(joining);
         joining.spec()
@@ -172,12 +231,12 @@ public final class Operator {
                 joining.start();
             }
             find(joining, others)
-                    .filter(found -> found.getIsLearner())
+                    .filter(found -> found.getIsLearner() && role == Joining.LEARNER)
                     .ifPresent(learner -> promote(learner.getID(), others));
             read(joining);
         });
         joining.setMayFail(false);
-        journal.event("added " + joining + (asLearner ? " as a learner, and promoted it" : ""));
+        journal.event("added " + joining + role.description);
     }
 
     private static void promote(long id, List<Member> others) {
@@ -241,9 +300,12 @@ public final class Operator {
     }
 
     private static Message call(Member member, EtcdMethods method, Message request) {
+        return process(member).call(method, request, Message.class);
+    }
+
+    private static Incarnation process(Member member) {
         return member.process()
-                .orElseThrow(Status.UNAVAILABLE.withDescription(member + " is stopped")::asRuntimeException)
-                .call(method, request, Message.class);
+                .orElseThrow(Status.UNAVAILABLE.withDescription(member + " is stopped")::asRuntimeException);
     }
 
     private void retry(String step, Runnable attempt) {

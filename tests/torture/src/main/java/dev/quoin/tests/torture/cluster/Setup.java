@@ -1,5 +1,6 @@
 package dev.quoin.tests.torture.cluster;
 
+import dev.quoin.tests.harness.Peer;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -10,6 +11,10 @@ import org.jspecify.annotations.Nullable;
  *
  * @param directory the directory for all files of the run
  * @param previous the distribution that the first members start with, or null for {@code distribution}
+ * @param size the number of voters
+ * @param replicas the number of read replicas
+ * @param etcd the etcd installation of the first {@code etcdMembers} machines, or null
+ * @param auth true if the clients log in with passwords
  * @param backends the backends, which are assigned to the machines in turn
  * @param tls true to require certificates from clients and peers. It excludes {@code network}.
  * @param flags member flags, which override all others
@@ -23,6 +28,10 @@ public record Setup(
         Path distribution,
         @Nullable Path previous,
         int size,
+        int replicas,
+        @Nullable Peer etcd,
+        int etcdMembers,
+        boolean auth,
         List<String> backends,
         Log log,
         boolean encrypted,

@@ -1,6 +1,8 @@
 package dev.quoin.tests.torture.fault;
 
+import dev.quoin.tests.torture.cluster.Cluster;
 import dev.quoin.tests.torture.cluster.Member;
+import java.util.List;
 import java.util.Locale;
 import java.util.function.BiFunction;
 
@@ -85,6 +87,14 @@ public enum Fault {
         }
         // The operator runs one procedure at a time, and there is one log service.
         return layer != second.layer || (layer != Layer.MEMBERSHIP && layer != Layer.LOG_SERVICE);
+    }
+
+    /** Returns the members that this fault can hit. */
+    List<Member> victims(Cluster cluster) {
+        // etcd does not detect damage to its store, and libfaketime has no effect on Go programs.
+        boolean sparesEtcd = this == FLIPPED_BYTES || this == CLOCK_JUMP;
+        return (layer == Layer.MEMBERSHIP ? cluster.members() : cluster.servers())
+                .stream().filter(member -> !sparesEtcd || !member.isEtcd()).toList();
     }
 
     Runnable inject(Round round, Member victim) {

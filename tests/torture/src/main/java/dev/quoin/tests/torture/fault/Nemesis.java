@@ -114,13 +114,16 @@ public final class Nemesis {
         if (faults.contains(Fault.UPGRADE) && !cluster.outdated().isEmpty()) {
             injections.add(new Injection(Fault.UPGRADE, round.any(cluster.outdated())));
         } else {
-            draw(round).ifPresent(fault -> injections.add(new Injection(fault, victim(round, leader))));
+            draw(round)
+                    .ifPresent(fault ->
+                            injections.add(new Injection(fault, victim(round, fault.victims(cluster), leader))));
         }
         if (!injections.isEmpty() && round.random.nextInt(5) < 2) {
             Injection first = injections.getFirst();
-            Member victim = victim(round, leader);
+            Member victim = victim(round, cluster.servers(), leader);
             List<Fault> allowed = faults.stream()
                     .filter(second -> first.fault.allows(second, victim == first.victim))
+                    .filter(second -> second.victims(cluster).contains(victim))
                     .toList();
             if (!allowed.isEmpty()) {
                 injections.add(new Injection(round.any(allowed), victim));
@@ -138,9 +141,9 @@ public final class Nemesis {
         return deck.isEmpty() ? Optional.empty() : Optional.of(deck.removeLast());
     }
 
-    /** Chooses the leader half of the time, and otherwise any member. */
-    private Member victim(Round round, Optional<Member> leader) {
-        Member any = round.any(cluster.members());
-        return round.random.nextBoolean() ? leader.orElse(any) : any;
+    /** Chooses the leader half of the time, and otherwise any candidate. */
+    private static Member victim(Round round, List<Member> candidates, Optional<Member> leader) {
+        Member any = round.any(candidates);
+        return round.random.nextBoolean() ? leader.filter(candidates::contains).orElse(any) : any;
     }
 }

@@ -20,7 +20,7 @@ final class PowerFaults {
 
     /** Cuts the power of all members, so that none can restore what another failed to sync. */
     static Runnable cutAll(Round round, Member victim) {
-        return cut(round, victim, round.cluster.members());
+        return cut(round, victim, round.cluster.servers());
     }
 
     /** Half of the cuts are aimed at a flush of the victim's store, and 25% are repeated during the recovery. */
@@ -28,7 +28,9 @@ final class PowerFaults {
         round.impaired.addAll(members);
         long nanosIntoFlush = round.random.nextLong(MAX_NANOS_INTO_FLUSH);
         if (round.random.nextBoolean()
-                && DataFiles.awaitWrite(victim.dataDirectory().resolve("member/store"), FLUSH_TIMEOUT)) {
+                && DataFiles.awaitWrite(
+                        victim.dataDirectory().resolve(victim.isEtcd() ? "member/snap" : "member/store"),
+                        FLUSH_TIMEOUT)) {
             LockSupport.parkNanos(nanosIntoFlush);
             round.journal.count("power losses during a store write", 1);
         }

@@ -43,6 +43,9 @@ final class Round {
         if (healthy.size() < cluster.quorum()) {
             return List.of();
         }
+        cluster.replicas().stream()
+                .filter(replica -> !impaired.contains(replica))
+                .forEach(healthy::add);
         healthy.removeAll(cutOff);
         return healthy;
     }

@@ -27,7 +27,7 @@ final class CallFailed extends RuntimeException {
 
     /**
      * Wraps an error, and reports a violation unless the error is transient or expected, or the process may fail.
-     * Errors with a cause come from the client's own transport.
+     * Errors with a cause come from the client's own transport. The errors of etcd members are not checked.
      */
     static CallFailed checked(
             Incarnation process, EtcdMethods method, Status status, List<String> expected, Journal journal) {
@@ -35,6 +35,8 @@ final class CallFailed extends RuntimeException {
         boolean allowed = TRANSIENT.contains(originalCode(method, status))
                 || status.getCause() != null
                 || process.mayFail()
+                || process.isEtcd()
+                || process.asksForLogin(status.getDescription())
                 || failure.is(EtcdError.NOT_SUPPORTED_FOR_LEARNER)
                 || isRefusedDefragmentation(process, method, status)
                 || expected.contains(String.valueOf(status.getDescription()));
@@ -49,14 +51,19 @@ final class CallFailed extends RuntimeException {
                 && String.valueOf(status.getDescription()).contains("No space left on device");
     }
 
-    /** As in etcd, the Lock service passes on the errors of its inner calls with the code UNKNOWN. */
+    /** As in etcd, the Lock and Election services pass on the errors of their inner calls with the code UNKNOWN. */
     private static Status.Code originalCode(EtcdMethods method, Status status) {
-        boolean wrapped = method == EtcdMethods.LOCK_LOCK || method == EtcdMethods.LOCK_UNLOCK;
+        boolean wrapped = method.name().startsWith("LOCK_") || method.name().startsWith("ELECTION_");
         return Stream.of(EtcdError.values())
                 .filter(error -> wrapped && error.text().equals(status.getDescription()))
                 .map(error -> Status.fromCodeValue(error.code()).getCode())
                 .findFirst()
                 .orElse(status.getCode());
+    }
+
+    /** Returns true if the deadline has passed. A member that notices it first cancels the call. */
+    boolean isTimeout() {
+        return status.getCode() == Status.Code.DEADLINE_EXCEEDED || status.getCode() == Status.Code.CANCELLED;
     }
 
     boolean is(EtcdError error) {

@@ -11,6 +11,7 @@ import io.grpc.StatusRuntimeException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /** A stream to a member. When the stream ends, its status is checked and thrown as {@link CallFailed}. */
 final class CheckedStream implements AutoCloseable {
@@ -20,15 +21,19 @@ final class CheckedStream implements AutoCloseable {
     private final ApiStream stream;
 
     CheckedStream(Incarnation process, EtcdMethods method, Journal journal) {
-        this(process, method, process.open(method), journal);
+        this(process, method, () -> process.open(method), journal);
     }
 
-    /** Wraps a stream that the caller has opened on its own connection to the process. */
-    CheckedStream(Incarnation process, EtcdMethods method, ApiStream stream, Journal journal) {
+    /** Opens a stream on the caller's own connection to the process. */
+    CheckedStream(Incarnation process, EtcdMethods method, Supplier<ApiStream> opener, Journal journal) {
         this.process = process;
         this.method = method;
         this.journal = journal;
-        this.stream = stream;
+        try {
+            this.stream = opener.get();
+        } catch (StatusRuntimeException e) {
+            throw CallFailed.checked(process, EtcdMethods.AUTHENTICATE, e.getStatus(), List.of(), journal);
+        }
     }
 
     void send(Message request) {
@@ -49,12 +54,14 @@ final class CheckedStream implements AutoCloseable {
 
     /**
      * Returns the next response of a watch, or empty after the timeout. A member with a failing disk or damaged files
-     * may cancel a watch whose events it cannot read. That counts as a failed call.
+     * may cancel a watch whose events it cannot read. That counts as a failed call, as does an outdated token.
      */
     Optional<WatchResponse> pollWatch(Duration timeout) {
         Optional<WatchResponse> polled = poll(WatchResponse.class, timeout);
         WatchResponse response = polled.orElse(WatchResponse.getDefaultInstance());
-        if (response.getCanceled() && response.getCompactRevision() == 0 && process.mayFail()) {
+        if (response.getCanceled()
+                && response.getCompactRevision() == 0
+                && (process.mayFail() || process.asksForLogin(response.getCancelReason()))) {
             throw new CallFailed(process.toString(), Status.CANCELLED.withDescription(response.getCancelReason()));
         }
         return polled;

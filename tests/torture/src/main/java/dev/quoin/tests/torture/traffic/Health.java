@@ -4,6 +4,8 @@ import dev.quoin.protocol.error.EtcdError;
 import dev.quoin.protocol.method.EtcdMethods;
 import dev.quoin.protocol.rpc.HashKVRequest;
 import dev.quoin.protocol.rpc.HashKVResponse;
+import dev.quoin.protocol.rpc.MemberListRequest;
+import dev.quoin.protocol.rpc.MemberListResponse;
 import dev.quoin.testkit.history.StateHistory;
 import dev.quoin.tests.torture.cluster.Cluster;
 import dev.quoin.tests.torture.cluster.Journal;
@@ -35,19 +37,22 @@ public final class Health implements Monitor {
 
     private final Cluster cluster;
     private final Judge judge;
+    private final Users users;
     private final Journal journal;
     private final Duration bound;
 
-    Health(Cluster cluster, Judge judge, Journal journal, Duration bound) {
+    Health(Cluster cluster, Judge judge, Users users, Journal journal, Duration bound) {
         this.cluster = cluster;
         this.judge = judge;
+        this.users = users;
         this.journal = journal;
         this.bound = bound;
     }
 
     /** Requires that the new cluster becomes available. All members start at once, so this has its own time bound. */
     public void requireStarted() {
-        new Health(cluster, judge, journal, START_BOUND).probeAll(cluster.members(), false, "after the first start");
+        new Health(cluster, judge, users, journal, START_BOUND)
+                .probeAll(cluster.members(), false, "after the first start");
     }
 
     /** Requires that each of the members serves writes and linearizable reads. */
@@ -61,8 +66,18 @@ public final class Health implements Monitor {
 
     @Override
     public void requireRecovered(String situation) {
-        requireAvailable(cluster.members(), false, situation);
+        requireAvailable(cluster.servers(), false, situation);
         requireConverged();
+        for (Member member : cluster.servers()) {
+            AtomicReference<String> lastError = new AtomicReference<>("none");
+            CompletableFuture<Void> checked =
+                    journal.fork("check " + member, () -> retry(() -> checkMembersAndTokens(member), lastError));
+            require(
+                    checked::isDone,
+                    1,
+                    () -> member + " does not list the members or refuse the revoked tokens " + situation
+                            + "; last error: " + lastError.get());
+        }
     }
 
     /** Requires that all members have the same hash, and that the ledger has every revision acknowledged so far. */
@@ -80,7 +95,7 @@ public final class Health implements Monitor {
 
     /** Requires that all short leases expire, and that no response is left unchecked. The traffic must have ended. */
     public void requireIdle() {
-        for (String prefix : List.of(Lease.PREFIX, Locks.PREFIX)) {
+        for (String prefix : List.of(Lease.PREFIX, Locks.PREFIX, Elections.PREFIX)) {
             BooleanSupplier expired = () -> judge.ask(checkers -> checkers.ledger()
                     .store()
                     .range(Requests.prefix(prefix), judge.observed())
@@ -153,13 +168,31 @@ public final class Health implements Monitor {
         return true;
     }
 
+    /** Checks the state that the hash of the keys does not cover. */
+    private boolean checkMembersAndTokens(Member member) {
+        try (Session session = session(member)) {
+            MemberListResponse list = session.call(
+                    EtcdMethods.MEMBER_LIST,
+                    MemberListRequest.newBuilder().setLinearizable(true).build(),
+                    MemberListResponse.class);
+            new MembershipChecker(peerUrls(cluster.members()), peerUrls(cluster.replicas()), journal)
+                    .listed(member.toString(), list);
+            users.tryRevokedTokens(session, member);
+        }
+        return true;
+    }
+
+    private static List<String> peerUrls(List<Member> members) {
+        return members.stream().map(Member::peerUrl).toList();
+    }
+
     /** Returns false if a compaction came between two members' responses, which makes their hashes incomparable. */
     private boolean compareHashes() {
         StateHistory hashes = new StateHistory(journal);
         HashKVRequest request =
                 HashKVRequest.newBuilder().setRevision(judge.floor()).build();
         Set<Long> compactions = new HashSet<>();
-        for (Member member : cluster.members()) {
+        for (Member member : cluster.servers()) {
             try (Session session = session(member)) {
                 // This read checks the member's keys, and waits until the member has the revision.
                 session.range(Requests.range(Requests.prefix(Keys.PREFIX)).build());

@@ -2,13 +2,16 @@ package dev.quoin.tests.torture.traffic;
 
 import dev.quoin.protocol.internal.InternalRaftRequest;
 import dev.quoin.protocol.mvcc.Event;
+import dev.quoin.protocol.rpc.PutRequest;
 import dev.quoin.testkit.history.LeaseHistory;
 import dev.quoin.testkit.history.Ledger;
 import dev.quoin.testkit.history.Operations;
+import dev.quoin.testkit.history.Violations;
 import dev.quoin.testkit.history.WatchedLog;
 import dev.quoin.tests.torture.cluster.Journal;
 import java.time.Duration;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.PriorityQueue;
 import java.util.Queue;
@@ -39,17 +42,29 @@ final class Judge {
     /** The oldest revision that each open session may need. */
     private final Queue<Long> pins = new PriorityQueue<>();
 
+    /** The puts that the log learns of only when they take effect, because it cannot hold equal ones. */
+    private final List<RepeatablePut> repeatable = new ArrayList<>();
+
     private long floor = 1;
 
     /** The checkers, for use within a callback of the judge. */
     record Checkers(Ledger ledger, Operations operations, LeaseHistory leases) {}
 
+    private record RepeatablePut(PutRequest put, long sentAt, boolean mayCreate) {
+        boolean explains(Event event) {
+            return event.getType() == Event.EventType.PUT
+                    && (mayCreate || event.getKv().getVersion() > 1)
+                    && put.getKey().equals(event.getKv().getKey())
+                    && put.getValue().equals(event.getKv().getValue());
+        }
+    }
+
     private record Check(long revision, Consumer<Checkers> action) {}
 
-    Judge(Journal journal) {
+    Judge(Journal journal, Violations ofLeases) {
         this.journal = journal;
         Ledger ledger = new Ledger(journal);
-        checkers = new Checkers(ledger, new Operations(ledger, journal), new LeaseHistory(journal));
+        checkers = new Checkers(ledger, new Operations(ledger, journal), new LeaseHistory(ofLeases));
         log = new WatchedLog(ledger, checkers.leases, journal);
     }
 
@@ -83,6 +98,16 @@ final class Judge {
     /** Records a request that is about to be sent. */
     synchronized void sending(InternalRaftRequest request) {
         log.sending(request, journal.now());
+    }
+
+    /**
+     * Records a put that may equal an earlier one, as that of a retried lock does. It may create its key once, and
+     * rewrite it any number of times.
+     */
+    synchronized void sendingRepeatable(PutRequest put) {
+        long now = journal.now();
+        repeatable.removeIf(sent -> now - sent.sentAt > REQUEST_LIFETIME.toNanos());
+        repeatable.add(new RepeatablePut(put, now, true));
     }
 
     /** Records the response to a write, and checks it when the ledger has reached its revision. */
@@ -119,6 +144,15 @@ final class Judge {
 
     /** Adds the next revision to the ledger. */
     synchronized void observe(List<Event> events) {
+        repeatable.stream()
+                .filter(sent -> sent.explains(events.getFirst()))
+                .findFirst()
+                .ifPresent(sent -> {
+                    if (events.getFirst().getKv().getVersion() == 1) {
+                        repeatable.set(repeatable.indexOf(sent), new RepeatablePut(sent.put, sent.sentAt, false));
+                    }
+                    sending(InternalRaftRequest.newBuilder().setPut(sent.put).build());
+                });
         log.revision(events, journal.now());
         floor = Math.max(floor, observed());
         runDueChecks();

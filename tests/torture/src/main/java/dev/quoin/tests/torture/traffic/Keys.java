@@ -1,11 +1,15 @@
 package dev.quoin.tests.torture.traffic;
 
+import dev.quoin.protocol.method.EtcdMethods;
 import dev.quoin.protocol.mvcc.KeyValue;
 import dev.quoin.protocol.rpc.Compare;
 import dev.quoin.protocol.rpc.RangeResponse;
 import dev.quoin.protocol.rpc.RequestOp;
 import dev.quoin.protocol.rpc.TxnRequest;
+import dev.quoin.protocol.rpc.TxnResponse;
 import dev.quoin.testkit.history.KeySpan;
+import dev.quoin.testkit.history.ReferenceStore;
+import dev.quoin.testkit.history.Violations;
 import java.util.random.RandomGenerator;
 
 /** Reads, writes and transactions on 100 keys, which are few enough for clients to conflict. */
@@ -60,6 +64,32 @@ final class Keys {
             txn.addSuccess(Requests.operation(Requests.put(group + (2 + more), valueSize(random))));
         }
         session.txn(txn.build());
+    }
+
+    /** Asks whether a key exists, in a transaction that has only a comparison. etcd may answer from stale data. */
+    static void compare(Session session) {
+        String key = key(session.random);
+        TxnRequest request = TxnRequest.newBuilder()
+                .addCompare(Compare.newBuilder()
+                        .setKey(Requests.bytes(key))
+                        .setTarget(Compare.CompareTarget.VERSION)
+                        .setResult(Compare.CompareResult.GREATER)
+                        .setVersion(0))
+                .build();
+        long began = session.judge.floor();
+        TxnResponse response = session.call(session.quoinProcess(), EtcdMethods.KV_TXN, request, TxnResponse.class);
+        session.judge.acknowledged(
+                response.getHeader().getRevision(),
+                checkers -> checkComparison(checkers.ledger().store(), key, began, response, session.journal));
+    }
+
+    static void checkComparison(
+            ReferenceStore store, String key, long began, TxnResponse response, Violations violations) {
+        long revision = response.getHeader().getRevision();
+        violations.require(
+                revision >= began && response.getSucceeded() == (store.at(key, revision) != null),
+                () -> "a comparison of " + key + " that began at revision " + began + " returned "
+                        + Texts.of(response));
     }
 
     /** Returns one key, or a group of 10 keys. */

@@ -72,7 +72,8 @@ final class LeaseLists {
     private void renew(Incarnation process, AtomicBoolean listing) {
         EtcdMethods method = EtcdMethods.LEASE_KEEP_ALIVE;
         try (ApiClient connection = process.connect();
-                CheckedStream stream = new CheckedStream(process, method, connection.open(method), session.journal)) {
+                CheckedStream stream =
+                        new CheckedStream(process, method, () -> process.open(method, connection), session.journal)) {
             for (int sent = 1; listing.get(); sent++) {
                 long id = leases.get(ThreadLocalRandom.current().nextInt(leases.size()));
                 stream.send(LeaseKeepAliveRequest.newBuilder().setID(id).build());

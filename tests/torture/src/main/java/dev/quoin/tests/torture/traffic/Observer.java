@@ -44,7 +44,7 @@ final class Observer implements Runnable {
     @Override
     public void run() {
         while (!stopped) {
-            for (Member member : cluster.members()) {
+            for (Member member : cluster.servers()) {
                 member.process().ifPresent(this::follow);
                 journal.sleep(RETRY_INTERVAL);
             }

@@ -21,13 +21,14 @@ import java.time.Duration;
 import java.util.List;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A short-lived client that submits every response to the judge. The judge retains the history that an open session may
  * need. Methods throw {@link CallFailed} if a call fails. Used by one thread.
  */
 final class Session implements AutoCloseable {
-    private static final Duration RETRY_INTERVAL = Duration.ofMillis(200);
+    static final Duration RETRY_INTERVAL = Duration.ofMillis(200);
 
     final Judge judge;
     final Journal journal;
@@ -37,6 +38,8 @@ final class Session implements AutoCloseable {
     final long oldest;
 
     private final Supplier<Member> target;
+    private final @Nullable String token;
+    private final Duration deadline;
 
     /** @param target chooses the member for each call */
     Session(Judge judge, Journal journal, RandomGenerator random, Supplier<Member> target) {
@@ -45,13 +48,40 @@ final class Session implements AutoCloseable {
         this.random = random;
         this.target = target;
         this.oldest = judge.pin();
+        this.token = null;
+        this.deadline = Incarnation.TIMEOUT;
+    }
+
+    private Session(Session parent, @Nullable String token, Duration deadline) {
+        this.judge = parent.judge;
+        this.journal = parent.journal;
+        this.random = parent.random;
+        this.target = parent.target;
+        this.oldest = parent.oldest;
+        this.token = token;
+        this.deadline = deadline;
+    }
+
+    /** Returns a view whose unary calls carry a user's token. The view must not be closed. */
+    Session as(String userToken) {
+        return new Session(this, userToken, deadline);
+    }
+
+    /** Returns a view whose unary calls have another deadline. The view must not be closed. */
+    Session within(Duration callDeadline) {
+        return new Session(this, token, callDeadline);
     }
 
     void put(PutRequest request) {
+        put(process(), request);
+    }
+
+    void put(Incarnation process, PutRequest request) {
         InternalRaftRequest write =
                 InternalRaftRequest.newBuilder().setPut(request).build();
         long began = begin(write);
-        PutResponse response = call(EtcdMethods.KV_PUT, request, PutResponse.class, leaseErrors(request.getLease()));
+        PutResponse response =
+                call(process, EtcdMethods.KV_PUT, request, PutResponse.class, leaseErrors(request.getLease()));
         judge.completed(
                 write,
                 response.getHeader().getRevision(),
@@ -128,7 +158,7 @@ final class Session implements AutoCloseable {
         String call = process + " call " + Requests.nextId();
         journal.history(call + " " + method + " " + Texts.of(request));
         try {
-            R response = process.call(method, request, type);
+            R response = process.call(token, deadline, method, request, type);
             journal.history(call + " returned " + Texts.of(response));
             journal.count("succeeded " + method, 1);
             return response;
@@ -148,6 +178,16 @@ final class Session implements AutoCloseable {
         Member member = target.get();
         return member.process()
                 .orElseThrow(() -> new CallFailed(member.toString(), Status.UNAVAILABLE.withDescription("stopped")));
+    }
+
+    /** Returns the process for a call that Quoin guarantees more for than etcd does. */
+    Incarnation quoinProcess() {
+        Incarnation process = process();
+        while (process.isEtcd()) {
+            journal.sleep(Duration.ofMillis(10));
+            process = process();
+        }
+        return process;
     }
 
     /** Runs calls, and returns false after a short pause if one of them fails. */

@@ -11,7 +11,10 @@ public enum Workload {
     WATCHES,
     LOCKS,
     COMPACTIONS,
-    LARGE;
+    LARGE,
+    COMPARISONS,
+    ELECTIONS,
+    USERS;
 
     /**
      * The amount of traffic.
