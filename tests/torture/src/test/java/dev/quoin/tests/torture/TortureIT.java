@@ -21,10 +21,12 @@ class TortureIT {
 
     @Test
     void threeBackendsSurviveRandomFaults() {
-        CommandResult result = torture(
-                "--backend rocksdb,lmdb,mapdb --auth --replicas 1 --duration 15s" + " --pause 0s --rate 100 --large-megabytes 4 --leases 200");
+        CommandResult result = torture("--backend rocksdb,lmdb,mapdb --auth --replicas 1 --duration 15s"
+                + " --pause 0s --rate 100 --large-megabytes 4 --leases 200");
 
-        assertThat(result.expectSuccess().text()).contains("succeeded KV_PUT", "rounds with", "no violation").contains("as a read replica", "fresh tokens accepted", "succeeded ELECTION_CAMPAIGN");
+        assertThat(result.expectSuccess().text())
+                .contains("succeeded KV_PUT", "rounds with", "no violation")
+                .contains("as a read replica", "fresh tokens accepted", "succeeded ELECTION_CAMPAIGN");
         assertThat(directory.resolve("report.txt")).content().endsWith("no violation\n");
         assertThat(directory).isDirectoryNotContaining("glob:**.{img,data}");
     }
@@ -33,7 +35,8 @@ class TortureIT {
     void etcdMembersAgreeWithQuoin() {
         assumeTrue(Peer.findOfServedVersion().isPresent(), Peer.tooOld());
 
-        CommandResult result = torture("--etcd-members 2 --auth --faults kill --duration 0s --pause 0s --rate 100" + " --traffic keys,transactions,users --seed 2");
+        CommandResult result = torture("--etcd-members 2 --auth --faults kill --duration 0s --pause 0s --rate 100"
+                + " --traffic keys,transactions,users --seed 2");
 
         assertThat(result.expectSuccess().text()).contains("fault kill", "succeeded MEMBER_LIST", "no violation");
         assertThat(directory.resolve("m1.log")).content().contains("starting an etcd server");

@@ -40,8 +40,9 @@ public final class Traffic implements AutoCloseable {
         this.cluster = cluster;
         this.journal = journal;
         // A former etcd leader answers lease requests from its own state, also those that Quoin members forward.
-boolean mixed = cluster.machines().stream().anyMatch(Member::isEtcd);
-this.judge = new Judge(journal, mixed ? _ -> journal.count("lease promises broken in a mixed cluster", 1) : journal);
+        boolean mixed = cluster.machines().stream().anyMatch(Member::isEtcd);
+        this.judge =
+                new Judge(journal, mixed ? _ -> journal.count("lease promises broken in a mixed cluster", 1) : journal);
         this.users = new Users(cluster, journal);
         this.observer = new Observer(cluster, judge, journal);
         this.observing = journal.fork("observer", observer);
