@@ -5,6 +5,7 @@ import dev.quoin.api.transport.Call;
 import dev.quoin.api.transport.StatusCode;
 import dev.quoin.core.auth.identity.Authentication;
 import dev.quoin.core.auth.password.Passwords;
+import dev.quoin.core.auth.rules.PasswordVersion;
 import dev.quoin.core.auth.state.AuthRows;
 import dev.quoin.core.auth.token.TokenException;
 import dev.quoin.core.auth.token.Tokens;
@@ -81,6 +82,7 @@ public final class LoginHandler {
         private final Call call;
         private final AuthenticateRequest request;
         private long revision;
+        private String passwordId = "";
         private int tries;
 
         Attempt(Call call, AuthenticateRequest request) {
@@ -110,6 +112,7 @@ public final class LoginHandler {
                 call.fail(StatusCode.UNKNOWN, NO_PASSWORD_USER);
                 return;
             }
+            passwordId = user == null ? "" : PasswordVersion.idOf(user);
             byte[] hash = user == null ? null : user.getPassword().toByteArray();
             if (!passwords.check(
                     hash, request.getPassword(), () -> !CallResponses.closeIfCancelled(call), this::checked)) {
@@ -176,7 +179,7 @@ public final class LoginHandler {
 
         private void sign(AuthenticateResponse response) {
             try {
-                String token = tokens.sign(request.getName(), revision);
+                String token = tokens.sign(request.getName(), revision, passwordId);
                 CallResponses.send(call, response.toBuilder().setToken(token).build());
             } catch (TokenException e) {
                 call.fail(StatusCode.UNKNOWN, String.valueOf(e.getMessage()));

@@ -42,6 +42,7 @@ final class NodeFixture implements AutoCloseable {
     /** A simulated machine with an in-memory backend. */
     static final class SimulatedHome implements BackendHome {
         final SimHost host = SimHost.alone(1);
+        final SimNetwork network = new SimNetwork(host.simulation());
         private final Consumer<WriteTxn> content;
         private @Nullable StorageBackend backend;
         private Runnable viewOpened = () -> {};
@@ -64,7 +65,7 @@ final class NodeFixture implements AutoCloseable {
         }
 
         NodeEnvironment environment(AuditHook audit) {
-            PeerHub peers = new PeerHub(new SimNetwork(host.simulation()).connect(IDENTITY.memberId()));
+            PeerHub peers = new PeerHub(network.connect(IDENTITY.memberId()));
             return new NodeEnvironment(host, this, peers, List.of(), audit, null);
         }
 
@@ -148,6 +149,11 @@ final class NodeFixture implements AutoCloseable {
     /** Makes a unary call and waits for its end. */
     RecordedCall call(EtcdMethods method, MessageLite request) {
         return running.call(method, request, Map.of());
+    }
+
+    /** Makes a call with headers and waits for its end. */
+    RecordedCall call(EtcdMethods method, MessageLite request, Map<String, String> headers) {
+        return running.call(method, request, headers);
     }
 
     /** Makes a unary call that must succeed. */

@@ -52,8 +52,8 @@ final class AuthSwitch {
     byte[] disable(StoreTxn txn, ResponseHeader header) {
         if (rules.now().enabled()) {
             AuthRows.enabled(txn.tables(), false);
-            rules.switched(false, Revisions.next(txn));
             tokens.disabled();
+            rules.switched(false, Revisions.next(txn));
             LOG.info("disabled authentication");
         }
         return AuthDisableResponse.newBuilder().setHeader(header).build().toByteArray();

@@ -34,7 +34,12 @@ import java.util.List;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Adds, changes, shows and removes users, and logs them in. Used by the apply thread. */
+/**
+ * Adds, changes, shows and removes users, and logs them in. Used by the apply thread.
+ *
+ * <p>Tokens are invalidated before the new rules are published. Other threads read the rules first, so they never pair
+ * a revoked token with the new auth revision, which would pass the check at apply time.
+ */
 final class Users {
     private static final Logger LOG = LoggerFactory.getLogger(Users.class);
 
@@ -89,8 +94,8 @@ final class Users {
         }
         require(txn, name);
         AuthRows.deleteUser(txn.tables(), name);
-        rules.userChanged(name, null, Revisions.next(txn));
         tokens.invalidate(name);
+        rules.userChanged(name, null, Revisions.next(txn));
         LOG.info("deleted a user: {}", name);
         return AuthUserDeleteResponse.newBuilder().setHeader(header).build().toByteArray();
     }
@@ -98,8 +103,8 @@ final class Users {
     byte[] changePassword(StoreTxn txn, AuthUserChangePasswordRequest request, ResponseHeader header) {
         User user = require(txn, request.getName());
         ByteString hash = user.getOptions().getNoPassword() ? ByteString.EMPTY : hash(request.getHashedPassword());
-        change(txn, user.toBuilder().setPassword(hash).build());
         tokens.invalidate(request.getName());
+        change(txn, user.toBuilder().setPassword(hash).build());
         LOG.info("changed the password of a user: {}", request.getName());
         return AuthUserChangePasswordResponse.newBuilder()
                 .setHeader(header)

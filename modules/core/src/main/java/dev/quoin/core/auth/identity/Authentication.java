@@ -64,6 +64,10 @@ public final class Authentication implements Callers {
         Caller caller = providerTokens.find(call, token, now.revision());
         if (caller == null) {
             caller = tokens.validate(token, now.revision());
+            if (caller != null && tokens.isRevoked(token, now)) {
+                // etcd returns this error if such a token accesses a key. It makes clients log in again.
+                throw new RequestException(EtcdError.AUTH_OLD_REVISION);
+            }
         }
         if (caller == null) {
             caller = providerTokens.query(call, token, now.revision());

@@ -17,19 +17,18 @@ public final class Rules {
     /** The auth revision of a store whose users and roles have never changed. */
     public static final long FIRST_REVISION = 1;
 
-    private static final int USER_BYTES = 112;
+    private static final int USER_BYTES = 216;
     private static final int NAME_BYTES = 48;
 
     private final boolean enabled;
     private final long revision;
-    /** The role names by user name. */
-    private final NameMap<List<String>> users;
-
+    private final NameMap<Account> users;
     private final NameMap<RoleKeys> roles;
     private final long heapBytes;
 
-    private Rules(
-            boolean enabled, long revision, NameMap<List<String>> users, NameMap<RoleKeys> roles, long heapBytes) {
+    private record Account(List<String> roles, PasswordVersion password) {}
+
+    private Rules(boolean enabled, long revision, NameMap<Account> users, NameMap<RoleKeys> roles, long heapBytes) {
         this.enabled = enabled;
         this.revision = revision;
         this.users = users;
@@ -57,8 +56,14 @@ public final class Rules {
 
     /** Returns the grants of a user, or null if the user does not exist. */
     public @Nullable Grants grants(String user) {
-        List<String> names = users.get(user);
-        return names == null ? null : new Grants(names, roles);
+        Account account = users.get(user);
+        return account == null ? null : new Grants(account.roles, roles);
+    }
+
+    /** Returns the version of a user's password, or null if the user does not exist. */
+    public @Nullable PasswordVersion password(String user) {
+        Account account = users.get(user);
+        return account == null ? null : account.password;
     }
 
     /** Returns the estimated heap size of all users and roles. */
@@ -77,12 +82,12 @@ public final class Rules {
         return userBytes(user, users.get(user));
     }
 
-    private static long userBytes(String user, @Nullable List<String> roleNames) {
-        return roleNames == null
+    private static long userBytes(String user, @Nullable Account account) {
+        return account == null
                 ? 0
                 : USER_BYTES
                         + nameBytes(user)
-                        + roleNames.stream().mapToLong(Rules::nameBytes).sum();
+                        + account.roles.stream().mapToLong(Rules::nameBytes).sum();
     }
 
     /** Returns the heap size of a name, including the copies that a list of all names makes. */
@@ -97,9 +102,17 @@ public final class Rules {
 
     /** Returns a copy with a user added or replaced, or removed if {@code user} is null. */
     public Rules withUser(String name, @Nullable User user, long newRevision) {
-        List<String> roleNames = user == null ? null : List.copyOf(user.getRolesList());
-        long bytes = heapBytes - userBytes(name) + userBytes(name, roleNames);
-        return new Rules(enabled, newRevision, users.with(name, roleNames), roles, bytes);
+        Account account = user == null
+                ? null
+                : new Account(List.copyOf(user.getRolesList()), passwordAfter(name, user, newRevision));
+        long bytes = heapBytes - userBytes(name) + userBytes(name, account);
+        return new Rules(enabled, newRevision, users.with(name, account), roles, bytes);
+    }
+
+    private PasswordVersion passwordAfter(String name, User user, long newRevision) {
+        String id = PasswordVersion.idOf(user);
+        PasswordVersion before = password(name);
+        return before != null && before.id().equals(id) ? before : new PasswordVersion(id, newRevision);
     }
 
     /** Returns a copy with a role added or replaced, or removed if {@code role} is null. */

@@ -8,43 +8,48 @@ import com.nimbusds.jose.JWSSigner;
 import com.nimbusds.jose.Payload;
 import dev.quoin.api.host.Clock;
 import dev.quoin.api.host.Host;
+import dev.quoin.core.auth.rules.Rules;
 import dev.quoin.core.caller.Caller;
 import java.text.ParseException;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Signed tokens that carry the user, the auth revision at which the token was issued, and the expiry time. The only
- * state that this class keeps is a cache of recently verified tokens.
+ * Signed tokens that carry the user, the auth revision at which the token was issued, the password's ID and the expiry
+ * time. The only state that this class keeps is a cache of recently verified tokens.
  */
 final class JwtTokens implements Tokens {
     private static final Logger LOG = LoggerFactory.getLogger(JwtTokens.class);
     private static final String USER = "username";
     private static final String REVISION = "revision";
+    private static final String PASSWORD_ID = "quoin_credential";
     private static final String END = "exp";
     private static final String BEGIN = "nbf";
 
     private final Clock clock;
+    private final RandomGenerator random;
     private final JwtOptions options;
     private final VerifiedTokenCache checked = new VerifiedTokenCache();
     private final KeyFiles keys;
 
-    private JwtTokens(Host host, JwtOptions options) {
+    private JwtTokens(Host host, RandomGenerator random, JwtOptions options) {
         this.clock = host.clock();
+        this.random = random;
         this.options = options;
         this.keys = new KeyFiles(host, options);
     }
 
-    static JwtTokens open(Host host, JwtOptions options) {
-        return new JwtTokens(host, options);
+    static JwtTokens open(Host host, RandomGenerator random, JwtOptions options) {
+        return new JwtTokens(host, random, options);
     }
 
     @Override
     public String generateRandomPart() {
-        return "";
+        return RandomParts.next(random);
     }
 
     @Override
@@ -53,7 +58,7 @@ final class JwtTokens implements Tokens {
     }
 
     @Override
-    public String sign(String user, long revision) {
+    public String sign(String user, long revision, String passwordId) {
         JWSSigner signer = keys.now().signer();
         if (signer == null) {
             throw new TokenException("auth: token signing attempted with verify-only key");
@@ -61,6 +66,7 @@ final class JwtTokens implements Tokens {
         Map<String, Object> claims = new LinkedHashMap<>();
         claims.put(USER, user);
         claims.put(REVISION, revision);
+        claims.put(PASSWORD_ID, passwordId);
         claims.put(END, (clock.wallMillis() + options.ttl().toMillis()) / 1000);
         JWSHeader header =
                 new JWSHeader.Builder(keys.method()).type(JOSEObjectType.JWT).build();
@@ -76,6 +82,17 @@ final class JwtTokens implements Tokens {
     @Override
     public @Nullable Caller validate(String token, long revision) {
         long now = clock.wallMillis() / 1000;
+        VerifiedToken known = verified(token);
+        return known != null && known.begin() <= now && now < known.end() ? known.caller() : null;
+    }
+
+    @Override
+    public boolean isRevoked(String token, Rules rules) {
+        VerifiedToken known = verified(token);
+        return known == null || known.isRevoked(rules);
+    }
+
+    private @Nullable VerifiedToken verified(String token) {
         SigningKeys with = keys.now();
         VerifiedToken known = checked.find(token);
         if (known == null || known.keys() != with) {
@@ -85,7 +102,7 @@ final class JwtTokens implements Tokens {
             }
             checked.keep(token, known);
         }
-        return known.begin() <= now && now < known.end() ? known.caller() : null;
+        return known;
     }
 
     private @Nullable VerifiedToken check(String token, SigningKeys with) {
@@ -106,7 +123,9 @@ final class JwtTokens implements Tokens {
     private static @Nullable VerifiedToken fromClaims(Map<String, Object> claims, SigningKeys with) {
         if (claims.get(USER) instanceof String user && claims.get(REVISION) instanceof Number revision) {
             Caller caller = Caller.of(user, revision.longValue());
-            return new VerifiedToken(caller, second(claims, BEGIN, 0), second(claims, END, Long.MAX_VALUE), with);
+            String passwordId = claims.get(PASSWORD_ID) instanceof String id ? id : null;
+            return new VerifiedToken(
+                    caller, passwordId, second(claims, BEGIN, 0), second(claims, END, Long.MAX_VALUE), with);
         }
         return null;
     }
@@ -139,7 +158,7 @@ final class JwtTokens implements Tokens {
 
     @Override
     public void invalidate(String user) {
-        // Changing the user advanced the auth revision, so the token's revision is stale.
+        // isRevoked compares each token with the user's current password.
     }
 
     @Override

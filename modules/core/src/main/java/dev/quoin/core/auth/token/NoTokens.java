@@ -9,7 +9,8 @@ import org.jspecify.annotations.Nullable;
 final class NoTokens implements Tokens {
     @Override
     public String generateRandomPart() {
-        return "";
+        // Fail before the login is proposed, because a member with simple tokens would accept it.
+        throw new RequestException(EtcdError.AUTH_FAILED);
     }
 
     @Override
@@ -18,7 +19,7 @@ final class NoTokens implements Tokens {
     }
 
     @Override
-    public String sign(String user, long revision) {
+    public String sign(String user, long revision, String passwordId) {
         throw new RequestException(EtcdError.AUTH_FAILED);
     }
 

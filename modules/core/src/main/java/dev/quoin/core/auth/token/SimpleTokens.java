@@ -17,8 +17,6 @@ import org.jspecify.annotations.Nullable;
  * if its user is deleted or gets a new password, or if the process exits.
  */
 final class SimpleTokens implements Tokens {
-    private static final String LETTERS = "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ";
-    private static final int LENGTH = 16;
     private static final int MAX_TOKENS = 200_000;
     /** The interval between sweeps. An expired token is rejected immediately; the sweep only frees its memory. */
     private static final long SWEEP_NANOS = 10_000_000_000L;
@@ -51,24 +49,21 @@ final class SimpleTokens implements Tokens {
         if (tokens.size() >= MAX_TOKENS) {
             throw new RequestException(EtcdError.REQUEST_TOO_MANY_REQUESTS);
         }
-        StringBuilder randomPart = new StringBuilder(LENGTH);
-        for (int i = 0; i < LENGTH; i++) {
-            randomPart.append(LETTERS.charAt(random.nextInt(LETTERS.length())));
-        }
-        return randomPart.toString();
+        return RandomParts.next(random);
     }
 
     @Override
     public String assign(String user, String randomPart, long index) {
         String token = randomPart + "." + Long.toUnsignedString(index);
-        if (on) {
+        // etcd and earlier releases log no random part unless they use simple tokens. Anyone could guess that token.
+        if (on && !randomPart.isEmpty()) {
             tokens.put(token, new Held(user, clock.nanoTime() + ttlNanos));
         }
         return token;
     }
 
     @Override
-    public String sign(String user, long revision) {
+    public String sign(String user, long revision, String passwordId) {
         throw new IllegalStateException("simple tokens are not signed");
     }
 

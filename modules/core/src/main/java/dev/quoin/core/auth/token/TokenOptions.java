@@ -64,7 +64,7 @@ public record TokenOptions(
      */
     public Tokens open(Host host, RandomGenerator random, boolean enabled) {
         if (jwt != null) {
-            return JwtTokens.open(host, jwt);
+            return JwtTokens.open(host, random, jwt);
         }
         return simpleTtl == null ? new NoTokens() : new SimpleTokens(host, random, simpleTtl.toNanos(), enabled);
     }

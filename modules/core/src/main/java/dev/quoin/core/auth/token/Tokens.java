@@ -1,5 +1,6 @@
 package dev.quoin.core.auth.token;
 
+import dev.quoin.core.auth.rules.Rules;
 import dev.quoin.core.caller.Caller;
 import org.jspecify.annotations.Nullable;
 
@@ -8,7 +9,7 @@ public interface Tokens extends AutoCloseable {
     /**
      * Generates the random value for a login's log entry.
      *
-     * @return the value from which every member derives the token, or empty if the token type needs none
+     * @return the value from which the members that use simple tokens derive the token
      */
     String generateRandomPart();
 
@@ -25,9 +26,10 @@ public interface Tokens extends AutoCloseable {
     /**
      * Creates the token for a response if {@link #assign} returned none. Can be slow; do not call it on an event loop.
      *
+     * @param passwordId identifies the password that the login was checked against
      * @throws TokenException if this member cannot issue tokens
      */
-    String sign(String user, long revision);
+    String sign(String user, long revision, String passwordId);
 
     /**
      * Validates a token.
@@ -37,6 +39,14 @@ public interface Tokens extends AutoCloseable {
      */
     @Nullable
     Caller validate(String token, long revision);
+
+    /**
+     * Returns true if the user of a valid token has been deleted or has a new password. Only tokens that
+     * {@link #invalidate} cannot remove need this check.
+     */
+    default boolean isRevoked(String token, Rules rules) {
+        return false;
+    }
 
     /** Returns the log index that this member must apply before it can validate a token, or 0 if it can do so now. */
     long requiredIndex(String token);

@@ -46,13 +46,13 @@ class JwtTokensTest {
         write("pub", publicPem(pair));
         Tokens signs = open("sign-method=" + method + ",pub-key=pub,priv-key=priv,ttl=1m");
         Tokens checks = open("sign-method=" + method + ",pub-key=pub");
-        String token = signs.sign("u", 42);
+        String token = signs.sign("u", 42, "id");
         for (Tokens member : List.of(signs, checks, checks)) {
             assertThat(member.validate(token, 99)).isEqualTo(Caller.of("u", 42));
         }
         assertThat(checks.validate(token.substring(0, token.length() - 8) + "AAAAAAAA", 99))
                 .isNull();
-        assertThatThrownBy(() -> checks.sign("u", 1))
+        assertThatThrownBy(() -> checks.sign("u", 1, "id"))
                 .isInstanceOf(TokenException.class)
                 .hasMessage("auth: token signing attempted with verify-only key");
         host.simulation().runFor(Duration.ofSeconds(62));
@@ -63,7 +63,7 @@ class JwtTokensTest {
     void signsAndVerifiesWithSharedSecret() throws Exception {
         write("priv", "0123456789abcdef0123456789abcdef");
         Tokens tokens = open("sign-method=HS256,priv-key=priv");
-        assertThat(tokens.validate(tokens.sign("u", 3), 9)).isEqualTo(Caller.of("u", 3));
+        assertThat(tokens.validate(tokens.sign("u", 3, "id"), 9)).isEqualTo(Caller.of("u", 3));
     }
 
     @ParameterizedTest
@@ -71,7 +71,7 @@ class JwtTokensTest {
     void thePrivateKeyAloneIsEnough(String method) throws Exception {
         write("priv", privatePem(pair(method)));
         Tokens tokens = open("sign-method=" + method + ",priv-key=priv");
-        String token = tokens.sign("u", 3);
+        String token = tokens.sign("u", 3, "id");
         assertThat(tokens.validate(token, 9)).isEqualTo(Caller.of("u", 3));
         assertThat(tokens.validate(token.substring(0, token.length() - 8) + "AAAAAAAA", 9))
                 .isNull();
@@ -81,12 +81,12 @@ class JwtTokensTest {
     void readsLegacyKeyFormats() throws Exception {
         write("priv", SEC1);
         Tokens curve = open("sign-method=ES256,priv-key=priv");
-        assertThat(curve.validate(curve.sign("u", 3), 9)).isEqualTo(Caller.of("u", 3));
+        assertThat(curve.validate(curve.sign("u", 3, "id"), 9)).isEqualTo(Caller.of("u", 3));
         byte[] pkcs8 = pair("RS256").getPrivate().getEncoded();
         // A 2048-bit PKCS #8 key contains its PKCS #1 key from offset 26 on.
         write("rsa", pem("RSA PRIVATE KEY", Arrays.copyOfRange(pkcs8, 26, pkcs8.length)));
         Tokens rsa = open("sign-method=PS256,priv-key=rsa");
-        assertThat(rsa.validate(rsa.sign("u", 3), 9)).isEqualTo(Caller.of("u", 3));
+        assertThat(rsa.validate(rsa.sign("u", 3, "id"), 9)).isEqualTo(Caller.of("u", 3));
     }
 
     @Test
@@ -95,7 +95,7 @@ class JwtTokensTest {
         write("priv", privatePem(first));
         write("pub", publicPem(first));
         Tokens tokens = open("sign-method=ES256,pub-key=pub,priv-key=priv");
-        String old = tokens.sign("u", 1);
+        String old = tokens.sign("u", 1, "id");
         assertThat(tokens.validate(old, 1)).isNotNull();
         KeyPair second = pair("ES256");
         write("priv", privatePem(second));
@@ -106,10 +106,10 @@ class JwtTokensTest {
         write("pub", publicPem(second));
         host.simulation().runFor(LOOK);
         assertThat(tokens.validate(old, 1)).as("signed by the old key").isNull();
-        assertThat(tokens.validate(tokens.sign("u", 1), 1)).isNotNull();
+        assertThat(tokens.validate(tokens.sign("u", 1, "id"), 1)).isNotNull();
         write("pub", "rubbish");
         host.simulation().runFor(LOOK);
-        assertThat(tokens.validate(tokens.sign("u", 1), 1)).isNotNull();
+        assertThat(tokens.validate(tokens.sign("u", 1, "id"), 1)).isNotNull();
     }
 
     @Test
@@ -120,12 +120,12 @@ class JwtTokensTest {
         write("pub", publicPem(first));
         Tokens signs = open("sign-method=ES256,pub-key=pub,priv-key=priv,ttl=1h");
         Tokens checks = open("sign-method=ES256,pub-key=pub");
-        String old = signs.sign("u", 1);
+        String old = signs.sign("u", 1, "id");
         write("pub", publicPem(first) + publicPem(second));
         host.simulation().runFor(LOOK);
         write("priv", privatePem(second));
         host.simulation().runFor(LOOK);
-        String young = signs.sign("u", 2);
+        String young = signs.sign("u", 2, "id");
         for (Tokens member : List.of(signs, checks)) {
             assertThat(member.validate(old, 1)).isEqualTo(Caller.of("u", 1));
             assertThat(member.validate(young, 1)).isEqualTo(Caller.of("u", 2));

@@ -23,6 +23,11 @@ class SimpleTokensTest {
     }
 
     @Test
+    void loginWithoutRandomPartCreatesNoToken() {
+        assertThat(tokens.validate(tokens.assign("root", "", 12), 1)).isNull();
+    }
+
+    @Test
     void useRenewsTokenTtl() {
         String token = tokens.assign("u", tokens.generateRandomPart(), 12);
         for (int i = 0; i < 5; i++) {
