@@ -147,4 +147,27 @@ final class KeyRotationTest {
         assertThat(asked.get()).isGreaterThan(3);
         assertThat(knows(issuer.token("alice"))).isTrue();
     }
+
+    @Test
+    void emptyKeySetWithdrawsAllKeys() {
+        Issuer issuer = new Issuer("old");
+        open(issuer);
+        String token = issuer.token("alice");
+        assertThat(knows(token)).isTrue();
+        published = "{\"keys\":[]}";
+        host.simulation().runFor(Duration.ofMinutes(2));
+        assertThat(knows(token)).isFalse();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"null", "{\"keys\":[null]}"})
+    void keepsRefreshingAfterMalformedKeySet(String malformed) {
+        open(new Issuer("old"));
+        published = malformed;
+        host.simulation().runFor(Duration.ofSeconds(70));
+        Issuer fresh = new Issuer("fresh");
+        published = fresh.keys();
+        host.simulation().runFor(Duration.ofSeconds(70));
+        assertThat(knows(fresh.token("alice"))).isTrue();
+    }
 }

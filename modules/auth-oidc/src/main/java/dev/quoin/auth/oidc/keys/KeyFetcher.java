@@ -63,18 +63,15 @@ public interface KeyFetcher {
     }
 
     /**
-     * Fetches the current public keys.
+     * Fetches the current public keys. The set is empty if the issuer has withdrawn all keys.
      *
-     * @throws KeysException if the key set is unreadable, is invalid or has no public key
+     * @throws KeysException if the key set is unreadable or invalid
      */
     default JWKSet fetch() throws KeysException {
         try {
-            JWKSet keys = JWKSet.parse(text()).toPublicJWKSet();
-            if (keys.isEmpty()) {
-                throw new KeysException(location(), "holds no public key");
-            }
-            return keys;
-        } catch (ParseException | IllegalArgumentException e) {
+            return JWKSet.parse(text()).toPublicJWKSet();
+        } catch (ParseException | RuntimeException e) {
+            // The parser throws NullPointerException for some JSON nulls.
             throw new KeysException(location(), "not a JSON Web Key Set: " + e.getMessage());
         }
     }

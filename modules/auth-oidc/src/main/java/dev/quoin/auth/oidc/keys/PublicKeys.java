@@ -23,7 +23,7 @@ public final class PublicKeys implements AutoCloseable {
      */
     private static final long MIN_REFRESH_NANOS = Duration.ofSeconds(10).toNanos();
 
-    /** The interval between attempts until the first fetch succeeds. */
+    /** The interval between attempts while there are no keys. */
     private static final long RETRY_NANOS = Duration.ofSeconds(1).toNanos();
 
     private final Host host;
@@ -57,6 +57,7 @@ public final class PublicKeys implements AutoCloseable {
             read();
         } else {
             current = new Version(fetcher.fetch(), 1);
+            requireKeys();
         }
         lastRefresh = new AtomicLong(host.clock().nanoTime());
         agent = host.startAgent("oidc-keys", 1, () -> {});
@@ -80,6 +81,12 @@ public final class PublicKeys implements AutoCloseable {
         }
     }
 
+    private void requireKeys() throws KeysException {
+        if (current.keys().isEmpty()) {
+            throw new KeysException(fetcher.location(), "holds no public key");
+        }
+    }
+
     private void scheduleRefresh() {
         agent.schedule(current.keys().isEmpty() ? RETRY_NANOS : intervalNanos, this::again);
     }
@@ -100,6 +107,7 @@ public final class PublicKeys implements AutoCloseable {
                         .addKeyValue("from", fetcher.location())
                         .log("loaded new keys of the OpenID issuer");
             }
+            requireKeys();
             fault = null;
         } catch (KeysException e) {
             if (!closed && !e.getMessage().equals(fault)) {
