@@ -93,6 +93,7 @@ public final class EtcdExport {
         byte[] directoryIds = DirectoryIds.row(view.backend(), owner.identity().memberId(), owner.directoryId());
         try (BboltStream stream = new BboltStream(new EtcdView(view, position, version)
                         .directoryIds(directoryIds)
+                        .withoutCheckpoints()
                         .buckets());
                 FileChannel out = FileChannel.open(file, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE)) {
             long written = 0;

@@ -25,6 +25,7 @@ final class EtcdView {
     private final @Nullable String version;
     private byte[] directoryIds = Keys.EMPTY;
     private @Nullable ClusterHistory history;
+    private boolean withCheckpoints = true;
 
     /**
      * The store's position in the log.
@@ -55,6 +56,12 @@ final class EtcdView {
     /** Adds the history ID, which a restore records as its parent. */
     EtcdView withHistory() {
         history = ClusterHistory.of(view);
+        return this;
+    }
+
+    /** Omits lease checkpoints. By default, etcd never clears one, and limits every renewal to its remaining TTL. */
+    EtcdView withoutCheckpoints() {
+        withCheckpoints = false;
         return this;
     }
 
@@ -136,6 +143,7 @@ final class EtcdView {
     }
 
     private BucketSource leases() {
-        return new TableBucket(EtcdBuckets.LEASE, view, Tables.LEASE, LeaseCodec::toEtcd);
+        return new TableBucket(
+                EtcdBuckets.LEASE, view, Tables.LEASE, (key, row) -> LeaseCodec.toEtcd(key, row, withCheckpoints));
     }
 }

@@ -17,11 +17,11 @@ final class LeaseCodec {
     private LeaseCodec() {}
 
     /** Converts a table row to etcd's lease message. */
-    static ByteBuffer toEtcd(ByteBuffer key, ByteBuffer row) {
+    static ByteBuffer toEtcd(ByteBuffer key, ByteBuffer row, boolean withCheckpoint) {
         ByteBuffer message = ByteBuffer.allocate(MAX_BYTES);
         put(message, ID, key.getLong(key.position()));
         put(message, TTL, row.getLong(row.position()));
-        put(message, REMAINING, row.getLong(row.position() + Long.BYTES));
+        put(message, REMAINING, withCheckpoint ? row.getLong(row.position() + Long.BYTES) : 0);
         return message.flip();
     }
 

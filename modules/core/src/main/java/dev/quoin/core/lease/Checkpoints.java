@@ -74,7 +74,7 @@ final class Checkpoints {
                 continue;
             }
             enqueue(lease, now);
-            long left = lease.beginCheckpoint(now);
+            long left = proposals.mayCheckpoint() ? lease.beginCheckpoint(now) : 0;
             if (left > 0) {
                 leases.add(lease);
                 request.addCheckpoints(

@@ -26,4 +26,9 @@ public interface LeaseProposals {
      *     failed or may have failed
      */
     void checkpoint(LeaseCheckpointRequest request, Consumer<@Nullable EtcdError> done);
+
+    /** Returns false if no new checkpoints may be proposed. Clearing a checkpoint is always allowed. */
+    default boolean mayCheckpoint() {
+        return true;
+    }
 }

@@ -3,12 +3,16 @@ package dev.quoin.core.etcdformat;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.quoin.api.consensus.LogReader;
 import dev.quoin.api.consensus.LogSeed;
 import dev.quoin.api.consensus.LoggedEntry;
+import dev.quoin.api.peer.ClusterException;
+import dev.quoin.api.peer.MemberIdentity;
 import dev.quoin.api.storage.ReadView;
 import dev.quoin.api.storage.StorageBackend;
 import dev.quoin.core.cluster.ClusterTable;
 import dev.quoin.core.cluster.DirectoryIdField;
+import dev.quoin.core.lease.LeaseTable;
 import dev.quoin.core.store.Store;
 import dev.quoin.core.store.StoreView;
 import dev.quoin.etcd.files.bbolt.BboltException;
@@ -29,6 +33,8 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -255,5 +261,33 @@ class EtcdDirectoryTest {
             entries(log, OWN + 3, OWN + 3, 3);
         }
         assertThat(begins()).containsExactly("3:20", "3:21", "3:22", "3:23");
+    }
+
+    @Test
+    void exportOmitsLeaseCheckpoints() throws IOException {
+        RandomStore made = new RandomStore(1);
+        made.environment();
+        EtcdExport.Owner owner = new EtcdExport.Owner(new MemberIdentity(2, MEMBER), 0);
+        EtcdExport.run(made.store().backend(), new EmptyLog(1, 3, 0), owner, directory, "3.6.0", (bytes, of) -> {});
+        StorageBackend imported = RandomStore.backend();
+        try (EtcdDirectory etcd = EtcdDirectory.open(directory, null)) {
+            Restored.takeOver(etcd, imported, bytes -> {});
+        }
+        try (ReadView view = imported.openView()) {
+            assertThat(LeaseTable.find(view, 2)).isEqualTo(new LeaseTable.Row(2, 120, 0));
+        }
+    }
+
+    private record EmptyLog(long commitIndex, long term, long vote) implements LogReader {
+        @Override
+        public void forEach(Consumer<LoggedEntry> visitor) {}
+
+        @Override
+        public Optional<ClusterException> damage() {
+            return Optional.empty();
+        }
+
+        @Override
+        public void close() {}
     }
 }
