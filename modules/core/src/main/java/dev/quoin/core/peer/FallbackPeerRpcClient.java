@@ -4,13 +4,15 @@ import dev.quoin.api.peer.ClusterException;
 import dev.quoin.api.peer.ClusterException.Reason;
 import dev.quoin.api.peer.Completion;
 import dev.quoin.api.peer.PeerTransport;
+import dev.quoin.core.cluster.MemberVersion;
 import java.net.URI;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * Sends an RPC to a peer URL. Tries Quoin's protocol first, and falls back to etcd's protocol. If a URL turns out to
- * belong to an etcd member, the client remembers this until a request to that URL fails with an I/O error. Thread-safe.
+ * belong to an etcd member, the client remembers this until a request to that URL fails with an I/O error, or its
+ * version shows that it has been migrated to Quoin. Thread-safe.
  */
 public final class FallbackPeerRpcClient {
     private static final int MAX_REMEMBERED = 1024;
@@ -26,6 +28,7 @@ public final class FallbackPeerRpcClient {
             EtcdPeerRpcs.query(transport, peer, method, request, new Completion<>() {
                 @Override
                 public void done(byte[] reply) {
+                    responded(peer, method, reply);
                     done.done(reply);
                 }
 
@@ -77,7 +80,7 @@ public final class FallbackPeerRpcClient {
         EtcdPeerRpcs.query(transport, peer, method, request, new Completion<>() {
             @Override
             public void done(byte[] reply) {
-                remember(peer);
+                responded(peer, method, reply);
                 done.done(reply);
             }
 
@@ -90,6 +93,16 @@ public final class FallbackPeerRpcClient {
                 done.failed(unreachable ? first : cause);
             }
         });
+    }
+
+    /** Quoin serves etcd's endpoints too, so only the version distinguishes the two. */
+    private void responded(URI peer, String method, byte[] reply) {
+        MemberVersion version = method.equals(VersionRpc.METHOD) ? MemberVersion.read(reply) : null;
+        if (version != null && !version.etcd()) {
+            etcdPeers.remove(peer);
+        } else {
+            remember(peer);
+        }
     }
 
     private void remember(URI peer) {

@@ -206,4 +206,15 @@ class EtcdPeerRpcsTest {
         servePage(200, "", "<html>");
         assertThat(query("members", new byte[0]).failure()).isEqualTo(Reason.IO);
     }
+
+    @Test
+    void usesOwnProtocolAfterPeerIsMigrated() {
+        servePage(200, "c1", "{\"etcdserver\":\"3.6.5\"}");
+        query(VersionRpc.METHOD, new byte[0]);
+        servePage(200, "c1", "{\"etcdserver\":\"3.7.1\",\"quoin\":{}}");
+        assertThat(query("echo", new byte[0]).failure()).isEqualTo(Reason.UNSUPPORTED);
+        query(VersionRpc.METHOD, new byte[0]);
+        // The RPC now reaches the network, where no member serves it.
+        assertThat(query("echo", new byte[0]).failure()).isEqualTo(Reason.IO);
+    }
 }
