@@ -107,6 +107,9 @@ final class EngineThread implements EngineInbox, Leadership.Steps {
         leadership.progressed(progress, now);
         boolean silent = writer.isSilent(now, appends.waitingSince(now))
                 || feeder.outage().isLongerThan(options.outageNanos(), now);
+        if (silent && memberStatus.ownTerm() > 0) {
+            leadership.resign(memberStatus.ownTerm());
+        }
         memberStatus.report(leadership, initializer.ensureInitialized() && caughtUp && !silent);
         for (Runnable next = pendingTasks.poll(); next != null; next = pendingTasks.poll()) {
             next.run();

@@ -31,6 +31,8 @@ final class Leadership {
     private long claimedAt;
     private long claimedTerm;
     private boolean verifying;
+    /** The last term in which this member gave up its leadership. */
+    private long resignedTerm = -1;
     /** True on a learner that reads no heartbeats. A voter would claim the next term instead. */
     private boolean leaderIsSilent;
 
@@ -62,6 +64,15 @@ final class Leadership {
         membership = progress.membership();
     }
 
+    /**
+     * Gives up a term because of an outage, so that this member can lead again only in a new term. The log may still
+     * store an append that timed out. In the same term, such a late command could revoke a lease that was renewed after
+     * the outage.
+     */
+    void resign(long term) {
+        resignedTerm = term;
+    }
+
     private void resetElectionTimer(long now) {
         heardAt = now;
         leaderIsSilent = false;
@@ -70,12 +81,12 @@ final class Leadership {
 
     /** Returns whether this process is the leader according to the records read so far. */
     boolean isOwn() {
-        return claim.leader().equals(self) && isVoter(self.member());
+        return claim.leader().equals(self) && claim.term() != resignedTerm && isVoter(self.member());
     }
 
     /**
      * Returns the leader's ID. Returns 0 if the leader was removed or is silent. Also returns 0 if this member made the
-     * current claim but has restarted since.
+     * current claim but has restarted or resigned since.
      */
     long leader() {
         long leader = claim.leader().member();

@@ -1,0 +1,130 @@
+package dev.quoin.consensus.sharedlog.runtime;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.quoin.api.config.ConfigSpec;
+import dev.quoin.api.config.ConfigValues;
+import dev.quoin.api.consensus.ConsensusCapability;
+import dev.quoin.api.consensus.ConsensusContext;
+import dev.quoin.api.consensus.ConsensusNode;
+import dev.quoin.api.consensus.ConsensusProvider;
+import dev.quoin.api.consensus.LogReader;
+import dev.quoin.api.consensus.LogSeed;
+import dev.quoin.api.host.Disk;
+import dev.quoin.api.log.LogBatch;
+import dev.quoin.api.log.SharedLog;
+import dev.quoin.api.peer.ClusterException;
+import dev.quoin.api.peer.Completion;
+import dev.quoin.api.peer.MemberIdentity;
+import dev.quoin.testkit.consensus.Answer;
+import dev.quoin.testkit.consensus.SimCluster;
+import dev.quoin.testkit.consensus.SimMember;
+import dev.quoin.testkit.host.Simulation;
+import dev.quoin.testkit.log.SimulatedLog;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+
+/** Tests a log that stores an append long after reporting a timeout, as Kafka can. */
+class LateAppendTest {
+    private final Simulation simulation = new Simulation(1);
+    private final SimulatedLog log = SimulatedLog.apart(simulation, Duration.ZERO);
+    private final List<Runnable> delayed = new ArrayList<>();
+    private boolean isDown;
+
+    /** A leader restarts all lease timers after an outage, so its earlier revocations must have no effect. */
+    @Test
+    void ignoresCommandThatLeaderProposedBeforeOutage() {
+        SimCluster cluster = new SimCluster(simulation, new Engine(), Map.of(), 1);
+        cluster.startAll();
+        SimMember leader = cluster.awaitLeader();
+        simulation.runFor(Duration.ofSeconds(5));
+        isDown = true;
+        cluster.propose(leader, "revoke");
+        simulation.runUntil("there is no leader", () -> !leader.node().status().leader(), SimCluster.PATIENCE);
+        isDown = false;
+        cluster.awaitLeader();
+
+        delayed.forEach(Runnable::run);
+        simulation.runFor(Duration.ofSeconds(5));
+        cluster.proposeAndAwait(leader, "next");
+
+        assertThat(SimCluster.commandsOf(leader)).containsExactly("next");
+    }
+
+    private final class Engine implements ConsensusProvider {
+        private final ConsensusProvider engine = new SharedLogEngineProvider();
+
+        @Override
+        public String name() {
+            return engine.name();
+        }
+
+        @Override
+        public String description() {
+            return engine.description();
+        }
+
+        @Override
+        public ConfigSpec configSpec() {
+            return engine.configSpec();
+        }
+
+        @Override
+        public Set<ConsensusCapability> capabilities() {
+            return engine.capabilities();
+        }
+
+        @Override
+        public ConsensusNode open(ConfigValues config, ConsensusContext context) {
+            return engine.open(config, context, new DelayingLog(log.client(context)));
+        }
+
+        @Override
+        public LogReader openLog(Disk disk, Path directory) {
+            return engine.openLog(disk, directory);
+        }
+
+        @Override
+        public void createLog(Disk disk, Path directory, MemberIdentity identity, LogSeed seed) {
+            engine.createLog(disk, directory, identity, seed);
+        }
+    }
+
+    private final class DelayingLog implements SharedLog {
+        private final SharedLog client;
+
+        DelayingLog(SharedLog client) {
+            this.client = client;
+        }
+
+        @Override
+        public void append(long known, List<byte[]> records, Completion<Long> done) {
+            if (isDown) {
+                delayed.add(() -> client.append(known, records, new Answer<>()));
+                done.failed(new ClusterException(ClusterException.Reason.TIMEOUT, "no response"));
+            } else {
+                client.append(known, records, done);
+            }
+        }
+
+        @Override
+        public void read(long after, int maxBytes, Completion<LogBatch> done) {
+            client.read(after, maxBytes, done);
+        }
+
+        @Override
+        public void trim(long upTo, Completion<Long> done) {
+            client.trim(upTo, done);
+        }
+
+        @Override
+        public void close() {
+            client.close();
+        }
+    }
+}
