@@ -69,4 +69,8 @@ final class Head {
         }
         return identity;
     }
+
+    Identity currentIdentity() {
+        return client.identify(headers);
+    }
 }

@@ -90,6 +90,11 @@ final class JavaCall implements Call {
     }
 
     @Override
+    public Identity currentIdentity() {
+        return head.currentIdentity();
+    }
+
+    @Override
     public long deadlineNanos() {
         return head.deadline();
     }

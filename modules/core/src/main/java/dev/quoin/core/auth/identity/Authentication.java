@@ -139,7 +139,16 @@ public final class Authentication implements Callers {
 
     /** Returns the permissions of a call. Looks up the token's user each time this method is called. */
     public Access access(Call call) {
-        return access(of(call));
+        Caller caller = of(call);
+        if (caller.isFromProvider() && hasManyRequests(call.method()) && !call.currentIdentity().isByToken()) {
+            throw new RequestException(EtcdError.INVALID_AUTH_TOKEN);
+        }
+        return access(caller);
+    }
+
+    /** Returns true for the streams on which a client can still send requests after its token has expired. */
+    private static boolean hasManyRequests(String method) {
+        return method.equals(EtcdMethods.WATCH.path()) || method.equals(EtcdMethods.LEASE_KEEP_ALIVE.path());
     }
 
     /**

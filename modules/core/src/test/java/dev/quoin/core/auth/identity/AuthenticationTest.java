@@ -1,5 +1,7 @@
 package dev.quoin.core.auth.identity;
 
+import dev.quoin.protocol.method.EtcdMethods;
+import java.util.List;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -119,5 +121,15 @@ class AuthenticationTest {
         assertThat(authentication.requiredIndex(call("token", "abc.99", ALICE))).isZero();
         assertThat(authentication.requiredIndex(call("token", "abc.99", Identity.anonymous())))
                 .isEqualTo(99);
+    }
+
+    @Test
+    void refusesRequestOnOpenStreamAfterProviderTokenExpires() {
+        for (EtcdMethods method : List.of(EtcdMethods.WATCH, EtcdMethods.LEASE_KEEP_ALIVE)) {
+            TokenCall stream = new TokenCall(method, Map.of("token", "theirs"), ALICE);
+            authentication.access(stream).requireUser();
+            stream.isExpired = true;
+            assertThatThrownBy(() -> authentication.access(stream)).hasMessage(EtcdError.INVALID_AUTH_TOKEN.text());
+        }
     }
 }

@@ -7,13 +7,18 @@ import dev.quoin.testkit.transport.MemoryCall;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** A put call with given headers and a given provider identity. It never receives a response. */
+/** A call with given headers and a given provider identity. It never receives a response. */
 final class TokenCall extends MemoryCall {
     private final Map<String, String> headers;
     private final Identity identity;
+    boolean isExpired;
 
     TokenCall(Map<String, String> headers, Identity identity) {
-        super(EtcdMethods.KV_PUT.path(), Runnable::run);
+        this(EtcdMethods.KV_PUT, headers, identity);
+    }
+
+    TokenCall(EtcdMethods method, Map<String, String> headers, Identity identity) {
+        super(method.path(), Runnable::run);
         this.headers = headers;
         this.identity = identity;
     }
@@ -26,6 +31,11 @@ final class TokenCall extends MemoryCall {
     @Override
     public Identity identity() {
         return identity;
+    }
+
+    @Override
+    public Identity currentIdentity() {
+        return isExpired ? Identity.anonymous() : identity;
     }
 
     @Override

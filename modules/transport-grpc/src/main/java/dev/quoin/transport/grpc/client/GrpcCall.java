@@ -75,6 +75,11 @@ abstract class GrpcCall extends MessageStream implements Call, MessageReader.Sin
     }
 
     @Override
+    public final Identity currentIdentity() {
+        return client.identify(headers);
+    }
+
+    @Override
     public final long deadlineNanos() {
         return deadline;
     }

@@ -112,6 +112,11 @@ abstract class HttpCall implements Call, Outbox.Owner {
     }
 
     @Override
+    public final Identity currentIdentity() {
+        return head.identity();
+    }
+
+    @Override
     public final long deadlineNanos() {
         return head.deadlineNanos();
     }
