@@ -241,7 +241,7 @@ public interface UnaryCases extends Cases {
         assertThat(call.header("hasleader")).isEqualTo("true");
         assertThat(call.header("nosuchheader")).isNull();
         assertThat(call.identity().name()).isEqualTo("alice");
-assertThat(call.currentIdentity()).isEqualTo(call.identity());
+        assertThat(call.currentIdentity()).isEqualTo(call.identity());
         assertThat(call.remoteAddress()).matches("127\\.0\\.0\\.1:\\d+");
         assertThat(call.deadlineNanos() - before)
                 .isBetween(0L, Duration.ofMinutes(2).toNanos());

@@ -140,7 +140,9 @@ public final class Authentication implements Callers {
     /** Returns the permissions of a call. Looks up the token's user each time this method is called. */
     public Access access(Call call) {
         Caller caller = of(call);
-        if (caller.isFromProvider() && hasManyRequests(call.method()) && !call.currentIdentity().isByToken()) {
+        if (caller.isFromProvider()
+                && hasManyRequests(call.method())
+                && !call.currentIdentity().isByToken()) {
             throw new RequestException(EtcdError.INVALID_AUTH_TOKEN);
         }
         return access(caller);

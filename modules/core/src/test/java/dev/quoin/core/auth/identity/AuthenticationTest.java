@@ -1,7 +1,5 @@
 package dev.quoin.core.auth.identity;
 
-import dev.quoin.protocol.method.EtcdMethods;
-import java.util.List;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -17,9 +15,11 @@ import dev.quoin.core.store.StoreView;
 import dev.quoin.core.store.Tables;
 import dev.quoin.protocol.auth.User;
 import dev.quoin.protocol.error.EtcdError;
+import dev.quoin.protocol.method.EtcdMethods;
 import dev.quoin.testkit.host.SimHost;
 import dev.quoin.testkit.storage.memory.MemoryBackendProvider;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;

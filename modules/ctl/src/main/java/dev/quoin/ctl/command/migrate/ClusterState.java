@@ -145,8 +145,10 @@ record ClusterState(List<MemberState> members) {
                 .filter(seen -> seen.runs(Program.ETCD))
                 .flatMap(seen -> EtcdReleases.upgradeFor(seen.status().getVersion()).stream())
                 .distinct()
-                .forEach(release -> System.err.println("Warning: upgrade etcd to " + release + " or later before it shares"
-                        + " a cluster with Quoin. Earlier releases apply some transactions without permission or"
-                        + " despite a NOSPACE alarm. Quoin refuses those, so the members' data would diverge."));
+                .forEach(
+                        release -> System.err.println(
+                                "Warning: upgrade etcd to " + release + " or later before it shares"
+                                        + " a cluster with Quoin. Earlier releases apply some transactions without permission or"
+                                        + " despite a NOSPACE alarm. Quoin refuses those, so the members' data would diverge."));
     }
 }
