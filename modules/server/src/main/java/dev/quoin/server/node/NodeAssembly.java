@@ -1,5 +1,6 @@
 package dev.quoin.server.node;
 
+import dev.quoin.server.data.DirectoryWatch;
 import dev.quoin.api.auth.AuthContext;
 import dev.quoin.api.auth.Authenticator;
 import dev.quoin.api.config.ConfigException;
@@ -143,6 +144,7 @@ final class NodeAssembly implements AutoCloseable {
             StoreHome store = store(home);
             PeerTransport peers = opened.add(peers(home.plan().identity()));
             node = opened.add(node(home, store, peers));
+opened.add(DirectoryWatch.start(host, home.directory(), home.log()));
             if (home.plan().joinsRestore()) {
                 node.whenReady(home::finishJoiningRestore);
             }
