@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
+import java.nio.file.AccessDeniedException;
+import java.util.List;
 import dev.quoin.api.config.ConfigException;
 import dev.quoin.api.peer.MemberIdentity;
 import dev.quoin.api.storage.StorageException;
@@ -89,6 +91,10 @@ class DamagedFilesTest {
     void tellsDamageFromOtherFailures() throws IOException {
         assertThat(Damage.of(new IllegalStateException(StorageErrors.corrupt(data, "bad page"))))
                 .isEqualTo(data + ": bad page");
+Throwable wrongKey = new ConfigException("another key").initCause(StorageErrors.corrupt(data, "bad tag"));
+for (Throwable cause : List.of(wrongKey, new AccessDeniedException("file"))) {
+assertThat(Damage.of(new StorageException(StorageException.Kind.CORRUPT, "unreadable", cause))).isNull();
+}
         assertThat(Damage.of(StorageErrors.incompatible("another key"))).isNull();
         assertThat(Damage.of(new StorageException(StorageException.Kind.IO, "I/O error")))
                 .isNull();
