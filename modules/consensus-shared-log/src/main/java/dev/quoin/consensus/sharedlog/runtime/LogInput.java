@@ -89,7 +89,7 @@ final class LogInput {
     /** Stops reading for good, because the log's content cannot be applied. */
     void end(ClusterException cause) {
         ended = true;
-        outage.failed(cause, clock.nanoTime());
+        outage.failedPermanently(cause, clock.nanoTime());
     }
 
     /** Starts a read, unless one is in flight. */
@@ -114,7 +114,7 @@ final class LogInput {
 
     private void refused(ClusterException cause) {
         reading = false;
-        if (cause.reason() != Reason.STOPPED) {
+        if (!ended && cause.reason() != Reason.STOPPED) {
             checking = history.at(seen) != 0;
             outage.failed(cause, clock.nanoTime());
             agent.schedule(RETRY_NANOS, this::read);

@@ -1,5 +1,6 @@
 package dev.quoin.consensus.sharedlog.runtime;
 
+import org.slf4j.event.Level;
 import dev.quoin.api.peer.ClusterException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -21,13 +22,22 @@ final class Outage {
         this.what = what;
     }
 
-    void failed(ClusterException cause, long now) {
+void failed(ClusterException cause, long now) {
+record(cause, now, Level.WARN, "retrying");
+}
+
+/** Records a failure that no retry can resolve. */
+void failedPermanently(ClusterException cause, long now) {
+record(cause, now, Level.ERROR, "this member cannot serve until the cause is fixed and it is restarted");
+}
+
+private void record(ClusterException cause, long now, Level level, String outlook) {
         String error = String.valueOf(cause.getMessage());
         if (message.isEmpty()) {
             since = now;
         }
         if (!message.equals(error)) {
-            LOG.atWarn().addKeyValue("error", error).log("cannot {} the shared log; retrying", what);
+            LOG.atLevel(level).addKeyValue("error", error).log("cannot {} the shared log; {}", what, outlook);
         }
         message = error;
     }

@@ -20,6 +20,9 @@ public final class PeerGate {
     /** The maximum number of refused callers to remember. Further callers are refused without a log message. */
     private static final int MAX_REMEMBERED = 1024;
 
+/** The refusal by a process that has no cluster ID yet. It is normal during a first start, and is not logged. */
+private static final Grpc.Ending STARTING = refused("the member is starting");
+
     private final MemberIdentity identity;
     private final Set<Long> removed = ConcurrentHashMap.newKeySet();
     private final ConcurrentHashMap<String, String> refused = new ConcurrentHashMap<>();
@@ -84,6 +87,7 @@ public final class PeerGate {
     }
 
     private Grpc.Ending cluster(Hello hello) {
+if (identity.clusterId() == 0) { return STARTING; }
         return refused(EtcdLogLines.CLUSTER_MISMATCH + ": this is " + Long.toHexString(identity.clusterId()) + ", not "
                 + Long.toHexString(hello.clusterId()));
     }
@@ -94,7 +98,7 @@ public final class PeerGate {
 
     private Grpc.@Nullable Ending logRefusal(Hello hello, String address, Grpc.@Nullable Ending why) {
         String who = Long.toHexString(hello.from()) + " " + Long.toHexString(hello.clusterId());
-        if (why == null) {
+        if (why == null || why.equals(STARTING)) {
             refused.remove(who);
         } else if (refused.size() < MAX_REMEMBERED && !why.message().equals(refused.put(who, why.message()))) {
             LOG.atWarn()
