@@ -158,7 +158,7 @@ spec:
             requests:
               cpu: 250m
               memory: 1Gi
-          # A member does not listen while it waits for a quorum or a snapshot, and a restart would only delay it.
+          # A member does not listen while it waits for a repair or for other founders, and a restart would only delay it.
           startupProbe:
             httpGet: { path: /livez, port: metrics }
             periodSeconds: 2

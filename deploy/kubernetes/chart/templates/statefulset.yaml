@@ -139,7 +139,7 @@ spec:
             - { name: metrics, containerPort: 2381 }
           resources:
             {{- toYaml .Values.resources | nindent 12 }}
-          # A member does not listen while it waits for a quorum or a snapshot, and a restart would only delay it.
+          # A member does not listen while it waits for a repair or for other founders, and a restart would only delay it.
           startupProbe:
             httpGet: { path: /livez, port: metrics }
             periodSeconds: 2

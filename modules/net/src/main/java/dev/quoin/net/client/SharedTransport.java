@@ -14,7 +14,9 @@ import java.net.InetSocketAddress;
 import java.net.URI;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 
 /** Serves clients on any number of ports, with several protocols on each, all on one set of event loops. */
 public final class SharedTransport implements ClientTransport {
@@ -22,9 +24,11 @@ public final class SharedTransport implements ClientTransport {
 
     private final EventLoops loops;
     private final List<Open> ports;
+    private final Map<Listener, List<InetSocketAddress>> addresses = new HashMap<>();
 
     /** A port with its listener. */
-    private record Open(List<URI> urls, List<ConnectionProtocol> protocols, Listener listener) {}
+    private record Open(
+            Authenticator.Listener side, List<URI> urls, List<ConnectionProtocol> protocols, Listener listener) {}
 
     /** Creates a transport that is not listening yet. */
     public SharedTransport(NetOptions options, Authenticator authenticator, List<Port> ports) {
@@ -46,16 +50,29 @@ public final class SharedTransport implements ClientTransport {
         Refusals refusals = new LoggedRefusals(tls.sideName());
         Listener listener =
                 new Listener(new Listener.Settings(loops, tls, port.protocols(), options.limits(), refusals));
-        return new Open(port.urls(), port.protocols(), listener);
+        return new Open(port.side(), port.urls(), port.protocols(), listener);
+    }
+
+    /** Listens on the metrics ports only. {@link #start} then opens the others, and returns all addresses. */
+    public void startMetrics() {
+        bind(ports.stream()
+                .filter(port -> port.side() == Authenticator.Listener.METRICS)
+                .toList());
     }
 
     @Override
-    public synchronized List<InetSocketAddress> start() {
+    public List<InetSocketAddress> start() {
+        return bind(ports);
+    }
+
+    private synchronized List<InetSocketAddress> bind(List<Open> selected) {
         List<InetSocketAddress> bound = new ArrayList<>();
         try {
-            for (Open port : ports) {
-                port.protocols().forEach(protocol -> protocol.start(loops));
-                bound.addAll(port.listener().bind(port.urls()));
+            for (Open port : selected) {
+                bound.addAll(addresses.computeIfAbsent(port.listener(), listener -> {
+                    port.protocols().forEach(protocol -> protocol.start(loops));
+                    return listener.bind(port.urls());
+                }));
             }
         } catch (TransportException e) {
             close();

@@ -7,6 +7,8 @@ import dev.quoin.api.transport.ApiMethod;
 import dev.quoin.api.transport.ClientTransport;
 import dev.quoin.api.transport.ClientTransportContext;
 import dev.quoin.api.transport.ClientTransportProvider;
+import dev.quoin.api.transport.Page;
+import dev.quoin.api.transport.PageHandler;
 import dev.quoin.api.transport.Pages;
 import dev.quoin.api.transport.PagesProvider;
 import dev.quoin.core.node.CloseStack;
@@ -53,6 +55,7 @@ final class ClientTransports {
     private final ClientTransportContext context;
     private final List<ConnectionProtocolProvider> sharing;
     private final List<ClientTransportProvider> alone;
+    private volatile boolean serving;
 
     ClientTransports(
             Settings settings,
@@ -191,8 +194,29 @@ final class ClientTransports {
                         || path.startsWith("/livez")
                         || path.startsWith("/readyz")
                         || path.startsWith("/debug/")
-                ? context.pages().page(path)
+                ? probe(path)
                 : null;
+    }
+
+    /** Returns a page that reports no readiness while the client ports, which open later, are still closed. */
+    private @Nullable PageHandler probe(String path) {
+        PageHandler page = context.pages().page(path);
+        boolean health = path.equals("/health");
+        if (page == null || serving || !(health || path.equals("/readyz"))) {
+            return page;
+        }
+        String reason = "the member is starting";
+        Page starting = Page.error(503, health ? "{\"health\":\"false\",\"reason\":\"" + reason + "\"}" : reason);
+        return (request, reply) -> {
+            boolean liveness = health && request.first("serializable").equals("true");
+            page.serve(
+                    request, result -> reply.accept(result.status() != 200 || liveness || serving ? result : starting));
+        };
+    }
+
+    /** Records that all client ports are open. */
+    void markServing() {
+        serving = true;
     }
 
     /** Serves the given pages over HTTP on the peer ports, if the transports support it. */

@@ -1,6 +1,5 @@
 package dev.quoin.server.node;
 
-import dev.quoin.server.data.DirectoryWatch;
 import dev.quoin.api.auth.AuthContext;
 import dev.quoin.api.auth.Authenticator;
 import dev.quoin.api.config.ConfigException;
@@ -39,6 +38,7 @@ import dev.quoin.core.node.CloseStack;
 import dev.quoin.core.node.Node;
 import dev.quoin.core.node.NodeEnvironment;
 import dev.quoin.core.peer.PeerHub;
+import dev.quoin.net.client.SharedTransport;
 import dev.quoin.server.audit.AuditLog;
 import dev.quoin.server.auth.Authenticators;
 import dev.quoin.server.config.AuditOptions;
@@ -48,6 +48,7 @@ import dev.quoin.server.config.ListenUrls;
 import dev.quoin.server.config.NodeOptions;
 import dev.quoin.server.config.ObservabilityOptions;
 import dev.quoin.server.config.Settings;
+import dev.quoin.server.data.DirectoryWatch;
 import dev.quoin.server.data.DiskReserve;
 import dev.quoin.server.data.MemberWriter;
 import dev.quoin.server.data.StoreHome;
@@ -97,11 +98,11 @@ final class NodeAssembly implements AutoCloseable {
     private final NodeOptions options;
     private final Settings settings;
     private final Providers providers;
-    private final Embedding around;
+    private final Embedding embedding;
     private final FileDisk disk;
     private final ThreadHost host;
     /** The host that components see, possibly wrapped by the embedding program. */
-    private final Host seen;
+    private final Host componentHost;
 
     private final ObservabilityOptions observing;
     private final CloseStack opened = new CloseStack();
@@ -111,27 +112,29 @@ final class NodeAssembly implements AutoCloseable {
     private final long memberId;
     private final Node node;
     private final Pages pages;
+    private final ClientTransports clients;
     private final List<ClientTransports.Serving> transports;
 
     private NodeAssembly(
             NodeOptions options,
             Settings settings,
             Providers providers,
-            Embedding around,
+            Embedding embedding,
             @Nullable AutoRepair repair) {
-        this.around = around;
+        this.embedding = embedding;
         this.options = options;
         this.settings = settings;
         this.providers = providers;
         observing = ObservabilityOptions.of(settings.node());
         disk = new FileDisk(!options.durability().unsafeNoFsync(), EncryptionKeys.read(settings.node()));
-        host = new ThreadHost(new PrometheusMeters(observing.extensive()), around.disk(disk), code -> around.failed());
-        seen = around.host(host);
+        host = new ThreadHost(
+                new PrometheusMeters(observing.extensive()), embedding.disk(disk), code -> embedding.failed());
+        componentHost = embedding.host(host);
         host.blame(providers.catalog()::misfit);
         ProcessMetricsBinder.show(host.meters());
         Tuning tuning = Tuning.of(host.knobs());
         try {
-            if (around instanceof OwnProcess && HeapSize.softLimit() > 0) {
+            if (embedding instanceof OwnProcess && HeapSize.softLimit() > 0) {
                 opened.add(ElasticHeap.watch(host, HeapSize.softLimit()));
             }
             audit = audit();
@@ -144,7 +147,7 @@ final class NodeAssembly implements AutoCloseable {
             StoreHome store = store(home);
             PeerTransport peers = opened.add(peers(home.plan().identity()));
             node = opened.add(node(home, store, peers));
-opened.add(DirectoryWatch.start(host, home.directory(), home.log()));
+            opened.add(DirectoryWatch.start(host, home.directory(), home.log()));
             if (home.plan().joinsRestore()) {
                 node.whenReady(home::finishJoiningRestore);
             }
@@ -154,11 +157,10 @@ opened.add(DirectoryWatch.start(host, home.directory(), home.log()));
             ServerMetrics.damagedCopies(host.meters(), options.identity());
             host.meters().beforeFirstScrape(() -> ServerMetrics.quotas(host.meters(), node().quotaMetrics()));
             ServerMetrics.features(host.meters(), settings.node());
-            ClientTransports clients =
-                    new ClientTransports(settings, options.urls(), clientContext(), providers.transports());
+            clients = new ClientTransports(settings, options.urls(), clientContext(), providers.transports());
             clients.shareWith(peers, node.peerPages());
             transports = clients.open(opened);
-            if (around instanceof OwnProcess && tuning.trimMemory()) {
+            if (embedding instanceof OwnProcess && tuning.trimMemory()) {
                 opened.add(MemoryTrimmer.watch(host));
             }
         } catch (RuntimeException | Error e) {
@@ -176,13 +178,14 @@ opened.add(DirectoryWatch.start(host, home.directory(), home.log()));
             NodeOptions options,
             Settings settings,
             Providers providers,
-            Embedding around,
+            Embedding embedding,
             @Nullable AutoRepair repair) {
-        NodeAssembly assembly = new NodeAssembly(options, settings, providers, around, repair);
+        NodeAssembly assembly = new NodeAssembly(options, settings, providers, embedding, repair);
         try {
             assembly.requireSound();
             assembly.node.start();
-            if (around instanceof OwnProcess) {
+            assembly.serveMetrics();
+            if (embedding instanceof OwnProcess) {
                 // Check only now, because engines read their knobs as they start.
                 KnobSettings.ofProcess().requireAllAsked();
             }
@@ -220,12 +223,13 @@ opened.add(DirectoryWatch.start(host, home.directory(), home.log()));
         return provider == null
                 ? null
                 : opened.add(PluginCalls.in(
-                        provider, () -> provider.open(settings.of(provider), PluginCalls.host(provider, seen))));
+                        provider,
+                        () -> provider.open(settings.of(provider), PluginCalls.host(provider, componentHost))));
     }
 
     private Authenticator authenticator() {
         AuthContext context = new AuthContext(
-                seen,
+                componentHost,
                 options.identity().dataDir(),
                 options.urls().listenClient(),
                 options.urls().listenPeer());
@@ -265,7 +269,7 @@ opened.add(DirectoryWatch.start(host, home.directory(), home.log()));
         InitialMembers founders = new InitialMembers(
                 options.joining().cluster().texts(), options.joining().cluster().token());
         MemberBootstrap bootstrap =
-                new MemberBootstrap(options, founders, seen, () -> peers(new MemberIdentity(0, 0)), repair);
+                new MemberBootstrap(options, founders, componentHost, () -> peers(new MemberIdentity(0, 0)), repair);
         if (repair == null) {
             return MemberHome.open(options, founders, bootstrap::plan);
         }
@@ -287,11 +291,11 @@ opened.add(DirectoryWatch.start(host, home.directory(), home.log()));
 
     private Node node(MemberHome home, StoreHome store, PeerTransport peers) {
         BootstrapPlan plan = home.plan();
-        PeerHub hub = new PeerHub(around.peers(peers), plan.joinsRestore());
+        PeerHub hub = new PeerHub(embedding.peers(peers), plan.joinsRestore());
         return new Node(
                 NodeConfigs.node(
                         options, observing, plan.identity(), home.directoryId(), storeHeapBytes(), quota(home)),
-                new NodeEnvironment(seen, store, hub, plan.known(), audit, tracing, backup()),
+                new NodeEnvironment(componentHost, store, hub, plan.known(), audit, tracing, backup()),
                 machine -> engine(home, hub, machine));
     }
 
@@ -326,7 +330,7 @@ opened.add(DirectoryWatch.start(host, home.directory(), home.log()));
                 .addKeyValue("url", choice.url())
                 .addKeyValue("encrypted", sealing.isOn())
                 .log("continuous backup is on");
-        return BackupKeys.options(settings.node(), objects, PluginCalls.host(choice.provider(), seen));
+        return BackupKeys.options(settings.node(), objects, PluginCalls.host(choice.provider(), componentHost));
     }
 
     private StorageBackend openBackend(StoreOpener opener, Path dir) {
@@ -339,13 +343,18 @@ opened.add(DirectoryWatch.start(host, home.directory(), home.log()));
         BootstrapPlan plan = home.plan();
         ConsensusProvider provider = providers.consensus();
         ConsensusContext context = new ConsensusContext(
-                PluginCalls.host(provider, seen), home.log(), plan.identity(), plan.bootstrap(), machine, peers);
+                PluginCalls.host(provider, componentHost),
+                home.log(),
+                plan.identity(),
+                plan.bootstrap(),
+                machine,
+                peers);
         SharedLogProvider keeper = providers.log();
         if (keeper == null) {
             return PluginCalls.in(provider, () -> provider.open(settings.of(provider), context));
         }
-        SharedLogContext around = new SharedLogContext(PluginCalls.host(keeper, seen), plan.identity());
-        SharedLog log = PluginCalls.in(keeper, () -> keeper.open(settings.of(keeper), around));
+        SharedLogContext logContext = new SharedLogContext(PluginCalls.host(keeper, componentHost), plan.identity());
+        SharedLog log = PluginCalls.in(keeper, () -> keeper.open(settings.of(keeper), logContext));
         try {
             return PluginCalls.in(provider, () -> provider.open(settings.of(provider), context, log));
         } catch (RuntimeException | Error e) {
@@ -357,7 +366,7 @@ opened.add(DirectoryWatch.start(host, home.directory(), home.log()));
     private PeerTransport peers(MemberIdentity identity) {
         PeerTransportProvider provider = providers.peers();
         PeerTransportContext context = new PeerTransportContext(
-                PluginCalls.host(provider, seen),
+                PluginCalls.host(provider, componentHost),
                 identity,
                 options.urls().listenPeer(),
                 options.urls().advertisePeer(),
@@ -369,7 +378,7 @@ opened.add(DirectoryWatch.start(host, home.directory(), home.log()));
     private ClientTransportContext clientContext() {
         return new ClientTransportContext(
                 options.urls().listenClient(),
-                around.api(node.api()),
+                embedding.api(node.api()),
                 authenticator,
                 NodeConfigs.transport(options),
                 pages);
@@ -413,6 +422,15 @@ opened.add(DirectoryWatch.start(host, home.directory(), home.log()));
                 new ConfigException(Admission.alreadyStarted(memberId).reason())));
     }
 
+    /** Opens the metrics ports. As in etcd, they serve while the member has no leader or is catching up. */
+    private void serveMetrics() {
+        for (ClientTransports.Serving serving : transports) {
+            if (serving.transport() instanceof SharedTransport shared) {
+                shared.startMetrics();
+            }
+        }
+    }
+
     /** Listens for clients and returns the bound addresses. */
     List<InetSocketAddress> serve() {
         List<InetSocketAddress> all = new ArrayList<>();
@@ -424,6 +442,7 @@ opened.add(DirectoryWatch.start(host, home.directory(), home.log()));
                 serving(serving.served().get(i), bound.get(i));
             }
         }
+        clients.markServing();
         return all;
     }
 

@@ -4,16 +4,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
-import java.nio.file.AccessDeniedException;
-import java.util.List;
 import dev.quoin.api.config.ConfigException;
 import dev.quoin.api.peer.MemberIdentity;
 import dev.quoin.api.storage.StorageException;
 import dev.quoin.backend.support.StorageErrors;
 import java.io.IOException;
 import java.io.RandomAccessFile;
+import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -91,10 +91,11 @@ class DamagedFilesTest {
     void tellsDamageFromOtherFailures() throws IOException {
         assertThat(Damage.of(new IllegalStateException(StorageErrors.corrupt(data, "bad page"))))
                 .isEqualTo(data + ": bad page");
-Throwable wrongKey = new ConfigException("another key").initCause(StorageErrors.corrupt(data, "bad tag"));
-for (Throwable cause : List.of(wrongKey, new AccessDeniedException("file"))) {
-assertThat(Damage.of(new StorageException(StorageException.Kind.CORRUPT, "unreadable", cause))).isNull();
-}
+        Throwable wrongKey = new ConfigException("another key").initCause(StorageErrors.corrupt(data, "bad tag"));
+        for (Throwable cause : List.of(wrongKey, new AccessDeniedException("file"))) {
+            assertThat(Damage.of(new StorageException(StorageException.Kind.CORRUPT, "unreadable", cause)))
+                    .isNull();
+        }
         assertThat(Damage.of(StorageErrors.incompatible("another key"))).isNull();
         assertThat(Damage.of(new StorageException(StorageException.Kind.IO, "I/O error")))
                 .isNull();

@@ -1,9 +1,9 @@
 package dev.quoin.consensus.sharedlog.runtime;
 
-import org.slf4j.event.Level;
 import dev.quoin.api.peer.ClusterException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
 
 /** Tracks an outage of log reads or appends, with the last error. One thread updates it; any thread may read it. */
 final class Outage {
@@ -22,16 +22,16 @@ final class Outage {
         this.what = what;
     }
 
-void failed(ClusterException cause, long now) {
-record(cause, now, Level.WARN, "retrying");
-}
+    void failed(ClusterException cause, long now) {
+        record(cause, now, Level.WARN, "retrying");
+    }
 
-/** Records a failure that no retry can resolve. */
-void failedPermanently(ClusterException cause, long now) {
-record(cause, now, Level.ERROR, "this member cannot serve until the cause is fixed and it is restarted");
-}
+    /** Records a failure that no retry can resolve. */
+    void failedPermanently(ClusterException cause, long now) {
+        record(cause, now, Level.ERROR, "this member cannot serve until the cause is fixed and it is restarted");
+    }
 
-private void record(ClusterException cause, long now, Level level, String outlook) {
+    private void record(ClusterException cause, long now, Level level, String outlook) {
         String error = String.valueOf(cause.getMessage());
         if (message.isEmpty()) {
             since = now;

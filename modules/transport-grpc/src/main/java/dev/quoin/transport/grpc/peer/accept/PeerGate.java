@@ -20,8 +20,8 @@ public final class PeerGate {
     /** The maximum number of refused callers to remember. Further callers are refused without a log message. */
     private static final int MAX_REMEMBERED = 1024;
 
-/** The refusal by a process that has no cluster ID yet. It is normal during a first start, and is not logged. */
-private static final Grpc.Ending STARTING = refused("the member is starting");
+    /** The refusal by a process that has no cluster ID yet. It is normal during a first start, and is not logged. */
+    private static final Grpc.Ending STARTING = refused("the member is starting");
 
     private final MemberIdentity identity;
     private final Set<Long> removed = ConcurrentHashMap.newKeySet();
@@ -87,7 +87,9 @@ private static final Grpc.Ending STARTING = refused("the member is starting");
     }
 
     private Grpc.Ending cluster(Hello hello) {
-if (identity.clusterId() == 0) { return STARTING; }
+        if (identity.clusterId() == 0) {
+            return STARTING;
+        }
         return refused(EtcdLogLines.CLUSTER_MISMATCH + ": this is " + Long.toHexString(identity.clusterId()) + ", not "
                 + Long.toHexString(hello.clusterId()));
     }
