@@ -2,6 +2,7 @@ package dev.quoin.tests.torture;
 
 import dev.quoin.tests.harness.Command;
 import dev.quoin.tests.harness.CommandResult;
+import dev.quoin.tests.harness.Peer;
 import dev.quoin.tests.harness.ServerProgram;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -28,7 +29,11 @@ final class TortureCommand {
                 "--distribution=" + home,
                 "--directory=" + directory));
         words.addAll(List.of(arguments.split(" ")));
-        CommandResult result = new Command(words).run("", TIMEOUT);
+        Command command = new Command(words);
+        Peer.findNewest()
+                .ifPresent(
+                        etcd -> command.with("QUOIN_PEER_NEWEST_BIN", etcd.bin().toString()));
+        CommandResult result = command.run("", TIMEOUT);
         System.out.println(result.text());
         return result;
     }
