@@ -43,6 +43,12 @@ final class LeaderlessQueue {
         return true;
     }
 
+    /** Returns the number of commands whose requests are still pending. */
+    synchronized int count() {
+        return (int)
+                commands.stream().filter(command -> isPending.test(command.id)).count();
+    }
+
     /** Removes and returns all commands, in order. */
     synchronized List<Command> takeAll() {
         List<Command> all = new ArrayList<>(commands);

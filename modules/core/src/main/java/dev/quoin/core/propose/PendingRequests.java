@@ -52,6 +52,11 @@ public final class PendingRequests {
         /** Reports that a request is no longer pending. */
         default void removed(long cost, boolean applied) {}
 
+        /** Returns the number of pending requests that wait for a leader. */
+        default int leaderless() {
+            return 0;
+        }
+
         /** Reports the time, before each search for expired requests. */
         default void tick(long nowNanos) {}
 
@@ -120,13 +125,15 @@ public final class PendingRequests {
         return found.waiter;
     }
 
-    /** Returns the number of pending requests. Scans the whole ring. */
+    /**
+     * Returns the number of pending requests, except those that wait for a leader, as in etcd. Scans the whole ring.
+     */
     public int count() {
         int count = 0;
         for (int i = 0; i < ring.length(); i++) {
             count += ring.get(i) == null ? 0 : 1;
         }
-        return count;
+        return Math.max(0, count - listener.leaderless());
     }
 
     /** Returns true if a request is still pending. */

@@ -214,6 +214,11 @@ public final class Proposer {
         }
 
         @Override
+        public int leaderless() {
+            return leaderless.count();
+        }
+
+        @Override
         public void tick(long nowNanos) {
             inFlight.adapt(nowNanos);
             waiting.drain(

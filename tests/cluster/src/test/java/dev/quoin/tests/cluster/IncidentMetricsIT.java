@@ -37,6 +37,7 @@ import dev.quoin.tests.harness.Peer;
 import dev.quoin.tests.harness.Poll;
 import dev.quoin.tests.harness.Programs;
 import dev.quoin.tests.harness.ServerProgram;
+import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Collections;
@@ -69,15 +70,8 @@ class IncidentMetricsIT {
     private static final Set<Symptom> IDLE = with(RUNNING, LEADER, PEER_BYTES_IN, PEER_BYTES_OUT);
     private static final Set<Symptom> WRITING = with(
             IDLE, CALLS, CLIENT_BYTES_IN, CLIENT_BYTES_OUT, COMMITTED_PROPOSALS, APPLIED_PROPOSALS, FSYNCS, COMMITS);
-    private static final Set<Symptom> ALONE = with(
-            RUNNING,
-            CALLS,
-            CLIENT_BYTES_IN,
-            SEND_FAILURES,
-            FAILED_CALLS,
-            SLOW_CALLS,
-            PENDING_PROPOSALS,
-            FAILED_PROPOSALS);
+    private static final Set<Symptom> ALONE =
+            with(RUNNING, CALLS, CLIENT_BYTES_IN, SEND_FAILURES, FAILED_CALLS, SLOW_CALLS, FAILED_PROPOSALS);
     private static final Set<Symptom> FULL =
             with(IDLE, CALLS, CLIENT_BYTES_IN, FAILED_CALLS, SIZE_AT_QUOTA, USE_ABOVE_HALF_OF_QUOTA);
 
@@ -118,7 +112,7 @@ class IncidentMetricsIT {
             }
 
             follower.gate().refuse(port -> true);
-            majority.forEach(member -> member.gate().refuse(port -> !usesPort(majority, port)));
+            majority.forEach(member -> member.gate().refuse(port -> !connects(majority, port, member.gate())));
             expect(store + ", partition, minority", List.of(follower), ALONE);
             expect(store + ", partition, majority", majority, with(WRITING, SEND_FAILURES));
             Metrics partitioned = scrape(follower);
@@ -217,8 +211,11 @@ class IncidentMetricsIT {
                 .background();
     }
 
-    private static boolean usesPort(List<Member> members, int port) {
-        String owners = new Command(List.of("ss", "--tcp", "--numeric", "--processes", "sport = :" + port))
+    /** Returns true if one of the members owns the connection from a source port to a gate. */
+    private static boolean connects(List<Member> members, int port, PeerGate gate) {
+        String filter =
+                "sport = :" + port + " and dport = :" + URI.create(gate.url()).getPort();
+        String owners = new Command(List.of("ss", "--tcp", "--numeric", "--processes", filter))
                 .run("", Eventually.TIMEOUT)
                 .expectSuccess()
                 .text();
