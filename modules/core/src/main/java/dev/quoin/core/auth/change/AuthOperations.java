@@ -1,7 +1,5 @@
 package dev.quoin.core.auth.change;
 
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import com.google.protobuf.InvalidProtocolBufferException;
 import dev.quoin.core.auth.rules.Access;
 import dev.quoin.core.auth.state.LiveRules;
@@ -26,6 +24,8 @@ import dev.quoin.protocol.rpc.AuthUserRevokeRoleRequest;
 import dev.quoin.protocol.rpc.ResponseHeader;
 import java.nio.ByteBuffer;
 import java.util.function.LongFunction;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Applies the log entries of the Auth service. Most require an administrator. Used by the apply thread. */
 public final class AuthOperations {
@@ -91,7 +91,9 @@ public final class AuthOperations {
         } catch (InvalidProtocolBufferException e) {
             // Earlier versions proposed these requests without decoding them, so a log may contain a malformed one.
             // Every member must skip it, or none could ever start again.
-            LOG.atWarn().addKeyValue("index", index).addKeyValue("error", e.getMessage())
+            LOG.atWarn()
+                    .addKeyValue("index", index)
+                    .addKeyValue("error", e.getMessage())
                     .log("skipping an auth request that cannot be decoded; etcd 3.5 and 3.6 accept names that are not"
                             + " UTF-8, so compare the auth status of all members if one runs etcd");
             throw new RequestException(EtcdError.INVALID_AUTH_MGMT);

@@ -114,7 +114,8 @@ final class JwtTokens implements Tokens {
             }
             Map<String, Object> claims = parsed.getPayload().toJSONObject();
             return claims == null ? null : fromClaims(claims, with);
-        } catch (ParseException | JOSEException | IllegalArgumentException | IllegalStateException e) {
+        } catch (ParseException | JOSEException | RuntimeException e) {
+            // The parser throws NullPointerException for some JSON nulls.
             LOG.debug("invalid token: {}", e.getMessage());
             return null;
         }

@@ -160,7 +160,8 @@ class JwtTokensTest {
     void rejectsMalformedTokens() throws Exception {
         write("priv", privatePem(pair("EdDSA")));
         Tokens tokens = open("sign-method=EdDSA,priv-key=priv");
-        for (String token : List.of("", ".", "..", "a.b.c", "abcdefghijklmnop.12", "e30.e30.", "e30.e30.e30")) {
+        for (String token :
+                List.of("", ".", "..", "a.b.c", "abcdefghijklmnop.12", "e30.e30.", "e30.e30.e30", "bnVsbA.e30.e30")) {
             assertThat(tokens.validate(token, 1)).as(token).isNull();
         }
     }
