@@ -1,5 +1,6 @@
 package dev.quoin.server.node;
 
+import dev.quoin.server.config.NativeText;
 import dev.quoin.api.config.ConfigException;
 import dev.quoin.api.config.ConfigValues;
 import dev.quoin.api.peer.ClusterException;
@@ -59,10 +60,13 @@ public final class NodeProcess {
         NodeOptions options = NodeOptions.of(values);
         MemoryBudget.ofLauncher().check(values);
         PluginDirectories.requireSeen(values);
+NativeText.requireNotMisplaced(options.identity().dataDir());
+NativeText.requireNotMisplaced(options.identity().walDir());
         Providers providers = Providers.choose(options.plugins(), settings, plugins);
         providers.rejectUnusedFlags(settings);
         Logging.start(values);
         StartLog.write(settings, options);
+providers.warnIfV2IsMissing(values);
         for (FoundProvider copy : plugins.replacements()) {
             LOG.atWarn()
                     .addKeyValue("plugin", copy.name())
