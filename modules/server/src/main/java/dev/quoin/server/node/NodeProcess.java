@@ -1,6 +1,5 @@
 package dev.quoin.server.node;
 
-import dev.quoin.server.config.NativeText;
 import dev.quoin.api.config.ConfigException;
 import dev.quoin.api.config.ConfigValues;
 import dev.quoin.api.peer.ClusterException;
@@ -8,6 +7,7 @@ import dev.quoin.api.storage.StorageException;
 import dev.quoin.api.transport.TransportException;
 import dev.quoin.server.config.ClusterSource;
 import dev.quoin.server.config.MemoryBudget;
+import dev.quoin.server.config.NativeText;
 import dev.quoin.server.config.NodeOptions;
 import dev.quoin.server.config.Settings;
 import dev.quoin.server.config.UsageException;
@@ -60,13 +60,13 @@ public final class NodeProcess {
         NodeOptions options = NodeOptions.of(values);
         MemoryBudget.ofLauncher().check(values);
         PluginDirectories.requireSeen(values);
-NativeText.requireNotMisplaced(options.identity().dataDir());
-NativeText.requireNotMisplaced(options.identity().walDir());
+        NativeText.requireNotMisplaced(options.identity().dataDir());
+        NativeText.requireNotMisplaced(options.identity().walDir());
         Providers providers = Providers.choose(options.plugins(), settings, plugins);
         providers.rejectUnusedFlags(settings);
         Logging.start(values);
         StartLog.write(settings, options);
-providers.warnIfV2IsMissing(values);
+        providers.warnIfV2IsMissing(values);
         for (FoundProvider copy : plugins.replacements()) {
             LOG.atWarn()
                     .addKeyValue("plugin", copy.name())

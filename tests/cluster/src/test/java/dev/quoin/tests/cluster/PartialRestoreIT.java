@@ -232,6 +232,7 @@ class PartialRestoreIT {
             Eventually.until(
                     "a decision", () -> odd.timesLogged("has another history") + odd.timesLogged("ready to serve") > 0);
             assertThat(odd.timesLogged("ready to serve")).isZero();
+            assertThat(odd.timesLogged("retrying")).isZero();
 
             odd.kill();
             odd.wipe();

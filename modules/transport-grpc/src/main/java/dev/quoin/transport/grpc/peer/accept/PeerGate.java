@@ -117,7 +117,8 @@ public final class PeerGate {
 
     /** Logs a connection that does not send a peer handshake. */
     void notAPeer(String host, String why) {
-        if (refused.size() < MAX_REMEMBERED && !why.equals(refused.put(host, why))) {
+        // A process without a cluster ID serves no HTTP, which other founders try in case it runs etcd.
+        if (identity.clusterId() != 0 && refused.size() < MAX_REMEMBERED && !why.equals(refused.put(host, why))) {
             LOG.atWarn()
                     .addKeyValue("remote-address", host)
                     .addKeyValue("error", why)
