@@ -1,5 +1,12 @@
 package dev.quoin.core.node;
 
+import dev.quoin.core.cluster.MemberInfo;
+import dev.quoin.api.consensus.MemberChange;
+import dev.quoin.api.host.DiskFile;
+import java.util.function.UnaryOperator;
+import java.nio.ByteBuffer;
+import java.io.UncheckedIOException;
+import java.io.IOException;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Message;
 import dev.quoin.api.archive.Archive;
@@ -31,14 +38,27 @@ final class BackupMember implements BackendHome {
     static final Duration BASE_INTERVAL = Duration.ofMinutes(1);
     static final Duration RETENTION = Duration.ofMinutes(3);
     static final int BUFFER_BYTES = 64 << 10;
+    static final Path DIRECTORY = Path.of("/member");
 
     final SimHost host;
-    final StorageBackend backend = emptyBackend();
+    final StorageBackend backend;
     private final SimulatedNode node;
     private ScriptedLog log;
 
     BackupMember(Simulation simulation, String name, Archive archive) {
-        host = new SimHost(simulation, name);
+        this(simulation, name, archive, 1);
+    }
+
+    /** Founds a cluster. Clusters with the same data directory ID look like copies of each other. */
+    BackupMember(Simulation simulation, String name, Archive archive, long directoryId) {
+        this(newHost(simulation, name), emptyBackend(), archive, directoryId);
+    }
+
+    private BackupMember(SimHost host, StorageBackend backend, Archive archive, long directoryId) {
+        this.host = host;
+        this.backend = backend;
+        MemberInfo info = new MemberInfo(NodeFixture.IDENTITY, "default", List.of("http://localhost:2379"), "3.7.1", directoryId);
+        List<MemberChange> founders = backend.appliedIndex() == 0 ? NodeFixture.FOUNDERS.changes() : List.of();
         long id = NodeFixture.IDENTITY.memberId();
         BackupOptions options = new BackupOptions(
                 new ObjectStore(archive, Sealing.NONE),
@@ -46,15 +66,38 @@ final class BackupMember implements BackendHome {
                 Duration.ofSeconds(1),
                 BASE_INTERVAL,
                 RETENTION,
-                BUFFER_BYTES);
-        PeerHub peers = new PeerHub(new SimNetwork(simulation).connect(id));
+                BUFFER_BYTES, DIRECTORY);
+        PeerHub peers = new PeerHub(new SimNetwork(host.simulation()).connect(id));
         node = new SimulatedNode(
                 host,
                 new Node(
-                        NodeFixture.config(),
+                        new NodeConfig(info, FeatureOptions.DEFAULT),
                         new NodeEnvironment(host, this, peers, List.of(), AuditHook.NONE, null, options),
-                        machine -> log = new ScriptedLog(host, machine, id, NodeFixture.FOUNDERS.changes())));
+                        machine -> log = new ScriptedLog(host, machine, id, founders)));
         node.awaitReady();
+    }
+
+    private static SimHost newHost(Simulation simulation, String name) {
+        SimHost host = new SimHost(simulation, name);
+        try {
+            host.disk().createDirectories(DIRECTORY);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        return host;
+    }
+
+    /** Kills the member, and starts it with all applied entries in its store. Its files pass through a function. */
+    BackupMember restart(Archive archive, UnaryOperator<byte[]> change) throws IOException {
+        host.kill();
+        SimHost next = newHost(host.simulation(), host.name() + "'");
+        next.disk().setSealing(host.disk().sealing());
+        for (Path path : host.disk().list(DIRECTORY)) {
+            try (DiskFile file = next.disk().open(path)) {
+                file.write(ByteBuffer.wrap(change.apply(host.disk().content(path))), 0);
+            }
+        }
+        return new BackupMember(next, backend, archive, 1);
     }
 
     static StorageBackend emptyBackend() {

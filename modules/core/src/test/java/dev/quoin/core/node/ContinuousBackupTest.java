@@ -3,6 +3,8 @@ package dev.quoin.core.node;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.util.SplittableRandom;
+import dev.quoin.testkit.host.SimSealing;
 import dev.quoin.api.consensus.Priority;
 import dev.quoin.api.host.Sealing;
 import dev.quoin.api.storage.ReadView;
@@ -533,5 +535,48 @@ class ContinuousBackupTest {
         archive.objects().put(range.timeline().name() + "/history/0-0.gz", new byte[0]);
 
         assertThat(range.timeline().history()).isNotNull().isEqualTo(range.history());
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void continuesTheTimelineAfterRestartsWithoutWrites(boolean encrypted) throws IOException {
+        member.host.disk().setSealing(new SimSealing(new SplittableRandom(1), encrypted, "a"));
+        member.write(2);
+        BackupMember second = member.restart(archive, content -> content);
+        second.write(0);
+        second.restart(archive, content -> content).write(2);
+
+        assertThat(ranges()).hasSize(1);
+        assertLatestIsLive();
+    }
+
+    /** The missing command does not change the revision. The second timeline has no commands at the next restart. */
+    @ParameterizedTest
+    @ValueSource(ints = {0, 5})
+    void recordsOneGapIfACommandWasNotUploadedBeforeARestart(int idleSeconds) throws IOException {
+        member.write(2);
+        archive.rejectsWrites = true;
+        member.call(EtcdMethods.AUTH_ROLE_ADD, AuthRoleAddRequest.newBuilder().setName("role").build());
+        simulation.runFor(Duration.ofSeconds(idleSeconds));
+        archive.rejectsWrites = false;
+        BackupMember second = member.restart(archive, content -> content);
+        second.write(idleSeconds == 0 ? 1 : 0);
+        second.restart(archive, content -> content).write(2);
+
+        assertThat(ranges()).extracting(TimelineRange::origin).containsExactly("first backup", "gap: the member restarted");
+        assertLatestIsLive();
+    }
+
+    @Test
+    void ignoresADamagedRecordOfTheLastCommand() throws IOException {
+        member.write(2);
+        member.restart(archive, content -> {
+                    content[content.length - 1] ^= 1;
+                    return content;
+                })
+                .write(2);
+
+        assertThat(ranges()).hasSize(2);
+        assertLatestIsLive();
     }
 }

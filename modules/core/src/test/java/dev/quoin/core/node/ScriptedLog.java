@@ -57,6 +57,7 @@ final class ScriptedLog implements ConsensusNode {
         this.memberId = memberId;
         this.agent = host.startAgent("log", 1 << 12, () -> {});
         this.voters = Set.of(memberId);
+        this.index = founders.isEmpty() ? machine.appliedIndex() : 0;
         for (MemberChange founder : founders) {
             machine.applyChange(++index, TERM, founder, membership());
         }

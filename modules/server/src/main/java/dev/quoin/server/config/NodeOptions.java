@@ -139,7 +139,7 @@ public record NodeOptions(
         return new NodeOptions(
                 new Identity(
                         name,
-                        path(values, "data-dir").orElse(Path.of(name + ".quoin")),
+                        dataDir(values),
                         path(values, "wal-dir").orElse(null)),
                 new Joining(
                         cluster,
@@ -255,5 +255,9 @@ public record NodeOptions(
                 transports,
                 values.text("peer-transport"),
                 values.list("auth"));
+    }
+
+    static Path dataDir(ConfigValues values) {
+        return path(values, "data-dir").orElse(Path.of(values.text("name") + ".quoin"));
     }
 }

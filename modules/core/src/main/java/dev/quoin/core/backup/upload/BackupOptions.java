@@ -1,5 +1,6 @@
 package dev.quoin.core.backup.upload;
 
+import java.nio.file.Path;
 import dev.quoin.api.host.Host;
 import dev.quoin.core.backup.ObjectStore;
 import java.time.Duration;
@@ -13,6 +14,7 @@ import java.time.Duration;
  * @param baseInterval the time between bases
  * @param retention how far back points stay restorable
  * @param bufferBytes the size of the buffer for commands that may not be in the archive yet
+ * @param directory the directory that holds the member's own files
  */
 public record BackupOptions(
         ObjectStore objects,
@@ -20,4 +22,4 @@ public record BackupOptions(
         Duration interval,
         Duration baseInterval,
         Duration retention,
-        long bufferBytes) {}
+        long bufferBytes, Path directory) {}

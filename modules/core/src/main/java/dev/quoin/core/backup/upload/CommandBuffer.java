@@ -33,6 +33,13 @@ public final class CommandBuffer implements CommandTap, AutoCloseable {
     private long end;
     private String lossReason = "the member restarted";
     private boolean closed;
+    private volatile Runnable beforeClose = () -> {};
+
+    /** The command that precedes position 0, or null if it is unknown. */
+    private @Nullable CommandId beforeStartup;
+
+    /** Identifies a command by its log index and its {@link CommandCursor#digest}. */
+    record CommandId(long index, long digest) {}
 
     /** Allocates the ring. */
     public CommandBuffer(Clock clock, long bytes) {
@@ -112,6 +119,30 @@ public final class CommandBuffer implements CommandTap, AutoCloseable {
         return start;
     }
 
+    /** Sets the last command that the member applied before it started. */
+    synchronized void startAfter(CommandId command) {
+        if (end == 0) {
+            beforeStartup = command;
+        }
+    }
+
+    /** Returns the last command before startup if it directly precedes a position, and otherwise null. */
+    synchronized @Nullable CommandId before(long position) {
+        return position == 0 ? beforeStartup : null;
+    }
+
+    /** Returns the last applied command, or null if it is unknown. */
+    @Nullable
+    CommandId lastCommand() {
+        long position = last();
+        ByteBuffer record = read(position, 0);
+        if (record == null) {
+            return null;
+        }
+        CommandCursor cursor = new CommandCursor(record);
+        return cursor.next() ? new CommandId(cursor.point().index(), cursor.digest()) : before(position);
+    }
+
     /** Returns why the commands before the oldest record are not in the buffer. */
     synchronized String lossReason() {
         return lossReason;
@@ -152,7 +183,11 @@ public final class CommandBuffer implements CommandTap, AutoCloseable {
     Found find(Segment segment) {
         long wanted = segment.end().index();
         long position = start();
-        boolean lost = true;
+        CommandId before = before(position);
+        if (new CommandId(wanted, segment.digest()).equals(before)) {
+            return new Found(position, false);
+        }
+        boolean lost = before == null || before.index() > wanted;
         while (true) {
             ByteBuffer records = read(position, SLICE_BYTES);
             if (records == null) {
@@ -177,8 +212,21 @@ public final class CommandBuffer implements CommandTap, AutoCloseable {
         }
     }
 
+    /** Sets a task that runs after the last command was applied, while the buffer is still readable. */
+    void beforeClose(Runnable task) {
+        beforeClose = task;
+    }
+
     @Override
-    public synchronized void close() {
+    public void close() {
+        try {
+            beforeClose.run();
+        } finally {
+            release();
+        }
+    }
+
+    private synchronized void release() {
         if (!closed) {
             closed = true;
             clear("the member stopped");

@@ -134,6 +134,10 @@ public final class ContinuousBackup implements AutoCloseable {
         this.failures = new Failures("log", options.host(), () -> stopping);
         this.bases = new BaseUploader(options, () -> stopping);
         this.agent = options.host().startAgent("backup", INBOX, () -> {});
+        LastCommandFile lastCommand = new LastCommandFile(options, source);
+        lastCommand.load();
+        agent.offer(() -> lastCommand.saveWhenIdle(agent));
+        source.buffer().beforeClose(lastCommand::close);
     }
 
     /** Starts to upload whenever this member is the leader. */
@@ -314,9 +318,10 @@ public final class ContinuousBackup implements AutoCloseable {
         long started = previous == null ? time : Math.max(time, previous.started() + MILLIS_PER_SECOND);
         Timeline timeline = Timeline.next(options.objects(), started, source.clusterId(), random.nextInt());
         // Include the newest command, so that the next leader can recognize the timeline.
+        long position = source.buffer().last();
         return new TimelineWriter(
-                TimelineWriter.Head.ofNew(timeline, time, origin),
-                source.buffer().last(),
+                TimelineWriter.Head.ofNew(timeline, time, origin, source.buffer().before(position)),
+                position,
                 source,
                 random);
     }

@@ -1,5 +1,6 @@
 package dev.quoin.core.backup.upload;
 
+import dev.quoin.core.backup.upload.CommandBuffer.CommandId;
 import dev.quoin.core.backup.Checkpoint;
 import dev.quoin.core.backup.CommandCursor;
 import dev.quoin.core.backup.DamagedObjectException;
@@ -47,10 +48,15 @@ final class TimelineWriter {
 
     /** The last segment of a timeline, without its commands. */
     record Head(Timeline timeline, long number, Segment segment) {
-        /** Returns the head of a timeline whose times will be later than {@code time}. */
-        static Head ofNew(Timeline timeline, long time, String origin) {
-            Point start = new Point(0, 0, time);
-            return new Head(timeline, -1, new Segment(0, 0, start, start, 0, 0, origin, "", ByteBuffer.allocate(0)));
+        /**
+         * Returns the head of a timeline whose times will be later than {@code time}.
+         *
+         * @param last the command by which the next leader recognizes the timeline until it has commands, or null
+         */
+        static Head ofNew(Timeline timeline, long time, String origin, @Nullable CommandId last) {
+            Point start = new Point(last == null ? 0 : last.index(), 0, time);
+long digest = last == null ? 0 : last.digest();
+            return new Head(timeline, -1, new Segment(0, 0, start, start, digest, 0, origin, "", ByteBuffer.allocate(0)));
         }
 
         /** Reads the head of a timeline. Returns null if the last segment is missing or unusable. */
