@@ -43,8 +43,9 @@ public record History(
             return false;
         }
         long parent = restore.parent();
-        return other == null
-                ? parent == timeline.clusterId()
-                : other.id != id && (parent == other.idAsParent() || other.directories.contains(parent));
+        if ((other == null || other.inferred && other.id != id) && parent == timeline.clusterId()) {
+            return true;
+        }
+        return other != null && other.id != id && (parent == other.idAsParent() || other.directories.contains(parent));
     }
 }

@@ -136,7 +136,6 @@ class BackupHealingIT {
             second.stop();
             second.start();
             lead(members, first);
-            // This write lets the restarted member continue the timeline.
             members.awaitRevision(putAndAwaitUpload(first.node(), "b"));
             lead(members, second);
             revision = putAndAwaitUpload(second.node(), "c");
@@ -206,7 +205,7 @@ class BackupHealingIT {
     }
 
     @Test
-    void hasOneLatestPointAfterTheLeadershipReturns() {
+    void hasOneTimelineAfterRestartedMembersLead() throws IOException {
         long revision;
         try (Members members =
                 Members.initialMembers(directory, 3).each(this::enable).start()) {
@@ -220,8 +219,12 @@ class BackupHealingIT {
                     "the former leader withdraws its point",
                     () -> BackupArchive.metric(first.spec(), "quoin_backup_restorable_revision") == 0);
             lead(members, first);
+            first.stop();
+            first.start();
+            lead(members, first);
             revision = putAndAwaitUpload(first.node(), "b");
         }
+        assertThat(timelines()).hasSize(1);
         assertLatestIs(revision);
     }
 
@@ -252,6 +255,10 @@ class BackupHealingIT {
                     .contains("several histories", "quoinutl backup restore --dry-run --backup-url=")
                     .contains(" --timeline=" + real);
         }
+        try (Node node = enable(archive.restore(directory.resolve("restored"), "--timeline=" + real)).start()) {
+            revision = putAndAwaitUpload(node, "d");
+        }
+        assertLatestIs(revision);
     }
 
     @Test

@@ -72,9 +72,8 @@ public final class Histories {
 
     /** Omits the histories that a restore has superseded. */
     public static List<TimelineRange> current(List<TimelineRange> ranges) {
-        Map<String, List<TimelineRange>> histories =
-                ranges.stream().collect(Collectors.groupingBy(TimelineRange::historyName));
-        Set<String> superseded = new HashSet<>();
+        Map<String, List<TimelineRange>> histories = byHistory(ranges);
+        Set<String> superseded = new HashSet<>(abandoned(ranges));
         histories.forEach((name, parent) -> {
             if (histories.values().stream().anyMatch(child -> supersedes(child, parent))) {
                 superseded.add(name);
@@ -90,12 +89,45 @@ public final class Histories {
      * in use, and the child is only a copy, as in a trial restore.
      */
     private static boolean supersedes(List<TimelineRange> child, List<TimelineRange> parent) {
-        long began = child.stream()
+        return endedBefore(parent, child) && child.stream().anyMatch(range -> isChild(range.history(), parent));
+    }
+
+    /**
+     * Returns the names of the histories that were founded after a cluster was lost, and that ended before it was
+     * restored. By restoring the lost cluster, the operator has decided against them.
+     */
+    static Set<String> abandoned(List<TimelineRange> ranges) {
+        Map<String, List<TimelineRange>> histories = byHistory(ranges);
+        Set<String> names = new HashSet<>();
+        for (List<TimelineRange> parent : histories.values()) {
+            for (List<TimelineRange> child : histories.values()) {
+                if (supersedes(child, parent)) {
+                    histories.forEach((name, other) -> {
+                        if (!other.equals(parent) && isFoundedAndIntact(other) && endedBefore(parent, other) && endedBefore(other, child)) {
+                            names.add(name);
+                        }
+                    });
+                }
+            }
+        }
+        return names;
+    }
+
+    /** Returns true if a history did not begin with a restore, and no damage hides its end. */
+    private static boolean isFoundedAndIntact(List<TimelineRange> ranges) {
+        return ranges.stream().allMatch(range -> range.damage() == null) && ranges.stream().map(TimelineRange::history).allMatch(history -> history != null && history.restore() == null);
+    }
+
+    private static boolean endedBefore(List<TimelineRange> earlier, List<TimelineRange> later) {
+        long began = later.stream()
                 .mapToLong(range -> range.timeline().started())
                 .min()
                 .orElseThrow();
-        return parent.stream().allMatch(range -> range.end().time() < began + NAME_RESOLUTION_MILLIS)
-                && child.stream().anyMatch(range -> isChild(range.history(), parent));
+        return earlier.stream().allMatch(range -> range.end().time() < began + NAME_RESOLUTION_MILLIS);
+    }
+
+    private static Map<String, List<TimelineRange>> byHistory(List<TimelineRange> ranges) {
+        return ranges.stream().collect(Collectors.groupingBy(TimelineRange::historyName));
     }
 
     private static boolean isChild(@Nullable History history, List<TimelineRange> parent) {

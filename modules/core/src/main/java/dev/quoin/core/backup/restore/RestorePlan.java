@@ -3,6 +3,7 @@ package dev.quoin.core.backup.restore;
 import static dev.quoin.core.backup.restore.Histories.describe;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
+import java.util.Set;
 import dev.quoin.api.host.Host;
 import dev.quoin.core.backup.Checkpoint;
 import dev.quoin.core.backup.CommandCursor;
@@ -43,11 +44,16 @@ public record RestorePlan(
         List<TimelineRange> candidates = Histories.withData(ranges, notes::add);
         RestorePlan plan = select(candidates, target);
         requireNoFork(candidates, plan);
-        if (Histories.newestOfEach(candidates).size() > 1) {
-            notes.add("the archive holds several histories; using timeline "
-                    + plan.timeline().name() + "; see backup list");
+        String chosen = plan.timeline().name();
+        if (Histories.current(candidates).stream().noneMatch(range -> range.timeline().name().equals(chosen))) {
+            notes.add("the point is in timeline " + chosen + ", from before the cluster was restored; see backup list");
         }
+        Set<String> abandoned = Histories.abandoned(candidates);
         for (TimelineRange range : candidates) {
+            if (abandoned.contains(range.historyName())) {
+                notes.add("ignoring timeline " + range.timeline().name()
+                        + " of a cluster that ran only between the loss of the data and its restore");
+            }
             History history = range.history();
             if (history != null && history.inferred()) {
                 notes.add("timeline " + range.timeline().name() + " was written without a history ID, and may belong"
@@ -148,7 +154,7 @@ public record RestorePlan(
             throw new IOException(target + " is not in the archive, which has:" + describe(ranges));
         }
         List<TimelineRange> histories = Histories.newestOfEach(Histories.current(ranges));
-        if (histories.size() > 1) {
+        if (histories.size() > 1 || Histories.abandoned(ranges).contains(matches.getFirst().historyName())) {
             // The only match may be in a cluster that was founded after all data was lost.
             List<TimelineRange> choices = new ArrayList<>(matches);
             histories.stream()

@@ -1,5 +1,7 @@
 package dev.quoin.core.backup.restore;
 
+import java.util.HashMap;
+import java.util.Map;
 import dev.quoin.core.backup.Checkpoint;
 import dev.quoin.core.backup.DamagedObjectException;
 import dev.quoin.core.backup.History;
@@ -17,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The points that a timeline offers, according to its listing and its last segment.
  *
- * @param history the history, or null if the timeline records none
+ * @param history the history, or null if the timeline records none and none can be inferred
  * @param bases the bases, oldest first
  * @param lastSegment the number of the last segment that was written, even if it is now missing
  * @param end the latest point that is known to be in the timeline
@@ -40,11 +42,35 @@ public record TimelineRange(
     /** Reads the ranges of all timelines, oldest first. */
     public static List<TimelineRange> all(ObjectStore objects) throws IOException {
         List<TimelineRange> ranges = new ArrayList<>();
+        Map<Long, TimelineRange> lastOfCluster = new HashMap<>();
         for (Timeline timeline : Timeline.all(objects)) {
-            ranges.add(of(timeline));
+            TimelineRange range = of(timeline).following(lastOfCluster.get(timeline.clusterId()));
+            if (!range.bases.isEmpty()) {
+                lastOfCluster.put(timeline.clusterId(), range);
+            }
+            ranges.add(range);
         }
         ranges.sort(Comparator.comparingLong(range -> range.start().time()));
         return ranges;
+    }
+
+    /**
+     * Infers the history of a timeline that an earlier release wrote after a downgrade. Its leader must have found a
+     * gap and no contradiction, and must have had at least the state at which the previous timeline ends. A cluster
+     * that was founded again or restored starts at a lower index.
+     */
+    private TimelineRange following(@Nullable TimelineRange previous) {
+        if (history != null || previous == null || previous.history == null || previous.damage != null) {
+            return this;
+        }
+        if (!origin.startsWith("gap:")
+                || start().index() < previous.end.index()
+                || start().revision() < previous.end.revision()) {
+            return this;
+        }
+        History known = previous.history;
+        History inferred = new History(known.id(), known.directories(), true, known.restore());
+        return new TimelineRange(timeline, inferred, bases, lastSegment, end, origin, damage, missingBase);
     }
 
     private static TimelineRange of(Timeline timeline) throws IOException {
