@@ -92,7 +92,7 @@ class UpgradeIT {
         }
     }
 
-    /** Log format 3 closes the way back, so it must wait for the last member, even while that member is down. */
+    /** Log format 3 must wait for the last member, even while that member is down. Turning it off is the way back. */
     @ParameterizedTest(allowZeroInvocations = true)
     @MethodSource("lastWithoutCompressedLog")
     void logIsCompressedOnlyAfterAllMembersAreUpgraded(Path previous) {
@@ -119,6 +119,13 @@ class UpgradeIT {
             CommandResult refused = first.spec().program(old).command().run("", TIMEOUT);
             assertThat(refused.exitCode()).isEqualTo(1);
             assertThat(refused.errors()).contains("format version 3");
+
+            first.spec().program(ServerProgram.underTest()).flag("--raft-log-compression", "none");
+            first.start();
+            putText(first);
+            first.spec().without("--raft-log-compression");
+            restart(first, old);
+            members.requireEqualHashes(first.revision());
         }
     }
 
