@@ -2,7 +2,9 @@ package dev.quoin.embedded;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.util.stream.Stream;
 import dev.quoin.server.plugin.PluginCatalog;
 import dev.quoin.server.utl.Utl;
 import dev.quoin.testkit.log.MemoryLogProvider;
@@ -34,6 +36,15 @@ class OtherEngineTest {
         write("back", "3");
     }
 
+    @Test
+    void engineMigrationNeedsTheSeparateLog() throws Exception {
+        String walDir = "--wal-dir=" + folder.resolve("wal");
+        write("raft", "1", walDir);
+        assertThatThrownBy(() -> migrate("raft", "shared", "shared-log")).hasMessageContaining("give the same --wal-dir");
+        assertThat(migrate("raft", "shared", "shared-log", walDir)).contains("without --wal-dir");
+        write("shared", "2", "--consensus=shared-log", "--log=memory-log", "--memory-log-name=separate");
+    }
+
     private void write(String data, String value, String... flags) throws Exception {
         try (QuoinServer server = QuoinServer.builder()
                 .dataFolder(folder.resolve(data))
@@ -49,15 +60,15 @@ class OtherEngineTest {
         }
     }
 
-    private String migrate(String from, String to, String engine) {
+    private String migrate(String from, String to, String engine, String... flags) {
         ByteArrayOutputStream said = new ByteArrayOutputStream();
         PluginCatalog plugins = PluginCatalog.ofProgram(getClass().getClassLoader(), List.of(), Map.of());
         Utl.run(
-                List.of(
+                Stream.concat(Stream.of(
                         "migrate",
                         "--from-dir=" + folder.resolve(from),
                         "--to-dir=" + folder.resolve(to),
-                        "--to-consensus=" + engine),
+                        "--to-consensus=" + engine), Stream.of(flags)).toList(),
                 plugins,
                 new PrintStream(said, true, UTF_8));
         return said.toString(UTF_8);

@@ -25,6 +25,7 @@ final class MigrateCommand {
                                 + " engine.")
                 .flags(
                         Flag.string("from-dir", "", "the data directory"),
+                        Flag.string("wal-dir", "", "directory of the write-ahead log, if not in the data directory"),
                         Flag.string("to-dir", "", "the new data directory"),
                         Flag.string("to-backend", "", "the target backend; by default that of the source"),
                         Flag.string(
@@ -52,7 +53,7 @@ final class MigrateCommand {
         }
         with.plugins().complete();
         new Migration(with.plugins(), MemberFlags.sealing(given), with.out())
-                .run(source, target, given.text("to-backend"), consensus);
+                .run(source, given.path("wal-dir"), target, given.text("to-backend"), consensus);
     }
 
     private static void fit(ToolContext with, Path directory, String etcd) {

@@ -1,5 +1,8 @@
 package dev.quoin.server.utl;
 
+import dev.quoin.api.consensus.ConsensusCapability;
+import dev.quoin.api.consensus.ConsensusProvider;
+import org.jspecify.annotations.Nullable;
 import dev.quoin.api.config.ConfigException;
 import dev.quoin.api.host.Sealing;
 import dev.quoin.api.peer.MemberIdentity;
@@ -20,8 +23,8 @@ import java.util.stream.Stream;
 
 /**
  * Copies a member's data directory to a new one with another backend or consensus engine. It copies all tables, the
- * identity and, unless the engine changes, the consensus log. The identity is written last, so an interrupted copy is
- * not a valid data directory. The source is locked but not modified.
+ * identity and, unless the engine changes, the consensus log. The copy appears atomically, so a failed run can be
+ * repeated. The source is locked but not modified.
  */
 final class Migration {
     private final PluginCatalog plugins;
@@ -34,51 +37,63 @@ final class Migration {
         this.out = out;
     }
 
-    /** Runs the migration. An empty backend or engine name keeps the current one. */
-    void run(Path from, Path to, String toBackend, String toConsensus) {
-        requireEmpty(to);
-        if (!Files.isDirectory(from.resolve("member"))) {
-            throw new ConfigException(from + " is not a Quoin data directory: it has no member directory");
-        }
-        try (DataDirectory source = DataDirectory.open(from);
-                DataDirectory copy = DataDirectory.open(to)) {
-            MemberFile member = source.identity()
-                    .orElseThrow(
-                            () -> new ConfigException(from + " is not a Quoin data directory: it has no identity"));
-            String backend = toBackend.isEmpty() ? member.backend() : toBackend;
-            String consensus = toConsensus.isEmpty() ? member.consensus() : toConsensus;
-            long rows = copyStore(source, provider(member.backend()), copy, provider(backend), member.identity());
-            if (consensus.equals(member.consensus())) {
-                long files = copyLog(source.log(), copy.log());
-                out.printf(
-                        "copied %d rows and %d files of the log from %s (%s) to %s (%s)%n",
-                        rows, files, from, member.backend(), to, backend);
-            } else {
-                long index = new NewLog(plugins, sealing).begin(source, copy, member, backend, consensus);
-                out.printf(
-                        "copied %d rows from %s (%s, %s) to %s (%s, %s); its log begins with the state at entry %d%n",
-                        rows, from, member.backend(), member.consensus(), to, backend, consensus, index);
+    /**
+     * Runs the migration. An empty backend or engine name keeps the current one.
+     *
+     * @param walDir the source's separate log directory, or null. If the engine stays the same, the copy goes on using
+     *     that directory
+     */
+    void run(Path from, @Nullable Path walDir, Path to, String toBackend, String toConsensus) {
+        try (NewDirectory target = NewDirectory.at("--to-dir", to)) {
+            if (!Files.isDirectory(from.resolve("member"))) {
+                throw new ConfigException(from + " is not a Quoin data directory: it has no member directory");
             }
-            copy.record(new MemberFile(member.identity(), backend, consensus, member.directoryId()));
+            String report;
+            boolean keepsLog;
+            try (DataDirectory source = DataDirectory.openForTool(from);
+                    DataDirectory copy = DataDirectory.open(target.path())) {
+                MemberFile member = source.identity()
+                        .orElseThrow(() -> new ConfigException(from + " is not a Quoin data directory: it has no identity"));
+                String backend = toBackend.isEmpty() ? member.backend() : toBackend;
+                String consensus = toConsensus.isEmpty() ? member.consensus() : toConsensus;
+                keepsLog = consensus.equals(member.consensus());
+                Path log = walDir == null ? DataDirectory.logAt(from) : walDir;
+                if (walDir != null || !keepsLog) {
+                    requireLog(from, log, member.consensus());
+                }
+                long rows = copyStore(source, provider(member.backend()), copy, provider(backend), member.identity());
+                if (keepsLog) {
+                    long files = copyLog(DataDirectory.logAt(from), copy.log());
+                    report = "copied %d rows and %d files of the log from %s (%s) to %s (%s)".formatted(
+                            rows, files, from, member.backend(), to, backend);
+                } else {
+                    long index = new NewLog(plugins, sealing).begin(log, copy, member, backend, consensus);
+                    report = "copied %d rows from %s (%s, %s) to %s (%s, %s); its log begins with the state at entry %d".formatted(
+                            rows, from, member.backend(), member.consensus(), to, backend, consensus, index);
+                }
+                copy.record(new MemberFile(member.identity(), backend, consensus, member.directoryId()));
+            }
+            FileWork.done(target::finish);
+            out.println(report);
+            if (walDir != null) {
+                out.println(keepsLog
+                        ? "the log stays in " + walDir + ": start the member with the same --wal-dir"
+                        : "the new log is in " + DataDirectory.logAt(to) + ": start the member without --wal-dir");
+            }
+        }
+    }
+
+    /** Refuses to leave a log behind unread, because it may hold acknowledged writes that the store lacks. */
+    private void requireLog(Path from, Path log, String consensus) {
+        ConsensusProvider engine = plugins.choose(Kind.CONSENSUS, ConsensusProvider.class, consensus);
+        if (engine.capabilities().contains(ConsensusCapability.LOG_VIEW) && !DataDirectory.isInUse(from, log)) {
+            throw new ConfigException(
+                    "there is no log in " + log + ": if the member runs with --wal-dir, give the same --wal-dir here");
         }
     }
 
     private StorageBackendProvider provider(String name) {
         return plugins.choose(Kind.BACKEND, StorageBackendProvider.class, name);
-    }
-
-    private static void requireEmpty(Path to) {
-        try {
-            if (Files.isDirectory(to)) {
-                try (Stream<Path> files = Files.list(to)) {
-                    if (files.findAny().isPresent()) {
-                        throw new ConfigException("--to-dir " + to + " is not empty");
-                    }
-                }
-            }
-        } catch (IOException e) {
-            throw DurableDirectories.cannotAccess("--to-dir", to, e);
-        }
     }
 
     private long copyStore(
@@ -87,7 +102,7 @@ final class Migration {
             DataDirectory copy,
             StorageBackendProvider to,
             MemberIdentity owner) {
-        try (StorageBackend old = NewMember.open(source, from, sealing, owner);
+        try (StorageBackend old = NewMember.openForReading(source, from, sealing, owner);
                 StorageBackend fresh = NewMember.open(copy, to, sealing, owner)) {
             return StoreCopy.copy(old, fresh);
         } catch (IOException e) {
@@ -96,6 +111,9 @@ final class Migration {
     }
 
     private static long copyLog(Path from, Path to) {
+        if (Files.notExists(from)) {
+            return 0;
+        }
         try (Stream<Path> files = Files.list(from)) {
             List<Path> all = files.filter(Files::isRegularFile).toList();
             for (Path file : all) {

@@ -39,7 +39,7 @@ final class NewLog {
      * @param copy the new data directory, which already holds the state
      * @return the applied index of the state
      */
-    long begin(DataDirectory source, DataDirectory copy, MemberFile member, String backend, String consensus) {
+    long begin(Path oldLog, DataDirectory copy, MemberFile member, String backend, String consensus) {
         ConsensusProvider target = plugins.choose(Kind.CONSENSUS, ConsensusProvider.class, consensus);
         StorageBackendProvider keeper = plugins.choose(Kind.BACKEND, StorageBackendProvider.class, backend);
         LogSeed seed;
@@ -47,7 +47,7 @@ final class NewLog {
             seed = Restored.emptyLog(store);
         }
         long index = seed.state().index();
-        requireNothingBehind(member.consensus(), source.log(), index);
+        requireNothingBehind(member.consensus(), oldLog, index);
         target.createLog(disk, copy.log(), member.identity(), seed);
         return index;
     }
