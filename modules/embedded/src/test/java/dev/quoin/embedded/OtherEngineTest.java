@@ -4,7 +4,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import java.util.stream.Stream;
 import dev.quoin.server.plugin.PluginCatalog;
 import dev.quoin.server.utl.Utl;
 import dev.quoin.testkit.log.MemoryLogProvider;
@@ -13,6 +12,7 @@ import java.io.PrintStream;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -40,7 +40,8 @@ class OtherEngineTest {
     void engineMigrationNeedsTheSeparateLog() throws Exception {
         String walDir = "--wal-dir=" + folder.resolve("wal");
         write("raft", "1", walDir);
-        assertThatThrownBy(() -> migrate("raft", "shared", "shared-log")).hasMessageContaining("give the same --wal-dir");
+        assertThatThrownBy(() -> migrate("raft", "shared", "shared-log"))
+                .hasMessageContaining("give the same --wal-dir");
         assertThat(migrate("raft", "shared", "shared-log", walDir)).contains("without --wal-dir");
         write("shared", "2", "--consensus=shared-log", "--log=memory-log", "--memory-log-name=separate");
     }
@@ -64,11 +65,14 @@ class OtherEngineTest {
         ByteArrayOutputStream said = new ByteArrayOutputStream();
         PluginCatalog plugins = PluginCatalog.ofProgram(getClass().getClassLoader(), List.of(), Map.of());
         Utl.run(
-                Stream.concat(Stream.of(
-                        "migrate",
-                        "--from-dir=" + folder.resolve(from),
-                        "--to-dir=" + folder.resolve(to),
-                        "--to-consensus=" + engine), Stream.of(flags)).toList(),
+                Stream.concat(
+                                Stream.of(
+                                        "migrate",
+                                        "--from-dir=" + folder.resolve(from),
+                                        "--to-dir=" + folder.resolve(to),
+                                        "--to-consensus=" + engine),
+                                Stream.of(flags))
+                        .toList(),
                 plugins,
                 new PrintStream(said, true, UTF_8));
         return said.toString(UTF_8);

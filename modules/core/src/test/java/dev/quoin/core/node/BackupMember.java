@@ -1,15 +1,10 @@
 package dev.quoin.core.node;
 
-import dev.quoin.core.cluster.MemberInfo;
-import dev.quoin.api.consensus.MemberChange;
-import dev.quoin.api.host.DiskFile;
-import java.util.function.UnaryOperator;
-import java.nio.ByteBuffer;
-import java.io.UncheckedIOException;
-import java.io.IOException;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Message;
 import dev.quoin.api.archive.Archive;
+import dev.quoin.api.consensus.MemberChange;
+import dev.quoin.api.host.DiskFile;
 import dev.quoin.api.host.Sealing;
 import dev.quoin.api.storage.StorageBackend;
 import dev.quoin.api.storage.StorageBackendContext;
@@ -17,6 +12,7 @@ import dev.quoin.core.audit.AuditHook;
 import dev.quoin.core.backup.ObjectStore;
 import dev.quoin.core.backup.StateHash;
 import dev.quoin.core.backup.upload.BackupOptions;
+import dev.quoin.core.cluster.MemberInfo;
 import dev.quoin.core.fixture.SimulatedNode;
 import dev.quoin.core.peer.PeerHub;
 import dev.quoin.core.snapshot.BackendHome;
@@ -28,10 +24,14 @@ import dev.quoin.testkit.host.SimHost;
 import dev.quoin.testkit.host.Simulation;
 import dev.quoin.testkit.sim.SimNetwork;
 import dev.quoin.testkit.storage.memory.MemoryBackendProvider;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.function.UnaryOperator;
 
 /** A single-member cluster with continuous backup, in virtual time. All instances have the same cluster ID. */
 final class BackupMember implements BackendHome {
@@ -57,7 +57,8 @@ final class BackupMember implements BackendHome {
     private BackupMember(SimHost host, StorageBackend backend, Archive archive, long directoryId) {
         this.host = host;
         this.backend = backend;
-        MemberInfo info = new MemberInfo(NodeFixture.IDENTITY, "default", List.of("http://localhost:2379"), "3.7.1", directoryId);
+        MemberInfo info =
+                new MemberInfo(NodeFixture.IDENTITY, "default", List.of("http://localhost:2379"), "3.7.1", directoryId);
         List<MemberChange> founders = backend.appliedIndex() == 0 ? NodeFixture.FOUNDERS.changes() : List.of();
         long id = NodeFixture.IDENTITY.memberId();
         BackupOptions options = new BackupOptions(
@@ -66,7 +67,8 @@ final class BackupMember implements BackendHome {
                 Duration.ofSeconds(1),
                 BASE_INTERVAL,
                 RETENTION,
-                BUFFER_BYTES, DIRECTORY);
+                BUFFER_BYTES,
+                DIRECTORY);
         PeerHub peers = new PeerHub(new SimNetwork(host.simulation()).connect(id));
         node = new SimulatedNode(
                 host,

@@ -3,8 +3,6 @@ package dev.quoin.core.node;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import java.util.SplittableRandom;
-import dev.quoin.testkit.host.SimSealing;
 import dev.quoin.api.consensus.Priority;
 import dev.quoin.api.host.Sealing;
 import dev.quoin.api.storage.ReadView;
@@ -31,6 +29,7 @@ import dev.quoin.protocol.rpc.CompactionRequest;
 import dev.quoin.protocol.rpc.LeaseGrantRequest;
 import dev.quoin.testkit.archive.MemoryArchive;
 import dev.quoin.testkit.host.SimHost;
+import dev.quoin.testkit.host.SimSealing;
 import dev.quoin.testkit.host.Simulation;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -42,6 +41,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.ServiceConfigurationError;
+import java.util.SplittableRandom;
 import java.util.function.Function;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -556,14 +556,18 @@ class ContinuousBackupTest {
     void recordsOneGapIfACommandWasNotUploadedBeforeARestart(int idleSeconds) throws IOException {
         member.write(2);
         archive.rejectsWrites = true;
-        member.call(EtcdMethods.AUTH_ROLE_ADD, AuthRoleAddRequest.newBuilder().setName("role").build());
+        member.call(
+                EtcdMethods.AUTH_ROLE_ADD,
+                AuthRoleAddRequest.newBuilder().setName("role").build());
         simulation.runFor(Duration.ofSeconds(idleSeconds));
         archive.rejectsWrites = false;
         BackupMember second = member.restart(archive, content -> content);
         second.write(idleSeconds == 0 ? 1 : 0);
         second.restart(archive, content -> content).write(2);
 
-        assertThat(ranges()).extracting(TimelineRange::origin).containsExactly("first backup", "gap: the member restarted");
+        assertThat(ranges())
+                .extracting(TimelineRange::origin)
+                .containsExactly("first backup", "gap: the member restarted");
         assertLatestIsLive();
     }
 

@@ -138,6 +138,7 @@ public final class BackupKeys {
                 values.duration(RETENTION),
                 values.isGiven(BUFFER)
                         ? values.number(BUFFER)
-                        : MemoryBudget.ofLauncher().ofHeap(4, USUAL_BUFFER_BYTES), NodeOptions.dataDir(values).resolve("member"));
+                        : MemoryBudget.ofLauncher().ofHeap(4, USUAL_BUFFER_BYTES),
+                NodeOptions.dataDir(values).resolve("member"));
     }
 }

@@ -137,10 +137,7 @@ public record NodeOptions(
         Timing timing = Timing.read(values);
         ClusterFeatures features = ClusterFeatures.read(values, source != null);
         return new NodeOptions(
-                new Identity(
-                        name,
-                        dataDir(values),
-                        path(values, "wal-dir").orElse(null)),
+                new Identity(name, dataDir(values), path(values, "wal-dir").orElse(null)),
                 new Joining(
                         cluster,
                         source,

@@ -120,13 +120,7 @@ final class BackupCommand {
             store.finish(cluster.bumpRevision());
             // This cluster ID is derived from the point and the options, as a history ID must be.
             new ClusterHistory(identity.clusterId(), true, plan.historyId()).assignTo(backend);
-            if (cluster.bumpRevision() == 0 && store.holdsKubernetes()) {
-                input.with()
-                        .messages()
-                        .println(
-                                "Warning: this is Kubernetes data, and its clients may have cached later revisions;"
-                                        + " restore with --bump-revision 1000000000 --mark-compacted to invalidate their caches");
-            }
+            cluster.warnOfStaleCaches(backend, input.with().messages());
             return cluster.seed(backend, input.with().plugins(), input.given());
         });
         PrintStream out = input.with().out();

@@ -1,9 +1,8 @@
 package dev.quoin.server.utl;
 
+import dev.quoin.api.config.ConfigException;
 import dev.quoin.api.consensus.ConsensusCapability;
 import dev.quoin.api.consensus.ConsensusProvider;
-import org.jspecify.annotations.Nullable;
-import dev.quoin.api.config.ConfigException;
 import dev.quoin.api.host.Sealing;
 import dev.quoin.api.peer.MemberIdentity;
 import dev.quoin.api.storage.StorageBackend;
@@ -20,6 +19,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Copies a member's data directory to a new one with another backend or consensus engine. It copies all tables, the
@@ -53,7 +53,8 @@ final class Migration {
             try (DataDirectory source = DataDirectory.openForTool(from);
                     DataDirectory copy = DataDirectory.open(target.path())) {
                 MemberFile member = source.identity()
-                        .orElseThrow(() -> new ConfigException(from + " is not a Quoin data directory: it has no identity"));
+                        .orElseThrow(
+                                () -> new ConfigException(from + " is not a Quoin data directory: it has no identity"));
                 String backend = toBackend.isEmpty() ? member.backend() : toBackend;
                 String consensus = toConsensus.isEmpty() ? member.consensus() : toConsensus;
                 keepsLog = consensus.equals(member.consensus());
@@ -64,21 +65,23 @@ final class Migration {
                 long rows = copyStore(source, provider(member.backend()), copy, provider(backend), member.identity());
                 if (keepsLog) {
                     long files = copyLog(DataDirectory.logAt(from), copy.log());
-                    report = "copied %d rows and %d files of the log from %s (%s) to %s (%s)".formatted(
-                            rows, files, from, member.backend(), to, backend);
+                    report = "copied %d rows and %d files of the log from %s (%s) to %s (%s)"
+                            .formatted(rows, files, from, member.backend(), to, backend);
                 } else {
                     long index = new NewLog(plugins, sealing).begin(log, copy, member, backend, consensus);
-                    report = "copied %d rows from %s (%s, %s) to %s (%s, %s); its log begins with the state at entry %d".formatted(
-                            rows, from, member.backend(), member.consensus(), to, backend, consensus, index);
+                    report = "copied %d rows from %s (%s, %s) to %s (%s, %s); its log begins with the state at entry %d"
+                            .formatted(rows, from, member.backend(), member.consensus(), to, backend, consensus, index);
                 }
                 copy.record(new MemberFile(member.identity(), backend, consensus, member.directoryId()));
             }
             FileWork.done(target::finish);
             out.println(report);
             if (walDir != null) {
-                out.println(keepsLog
-                        ? "the log stays in " + walDir + ": start the member with the same --wal-dir"
-                        : "the new log is in " + DataDirectory.logAt(to) + ": start the member without --wal-dir");
+                out.println(
+                        keepsLog
+                                ? "the log stays in " + walDir + ": start the member with the same --wal-dir"
+                                : "the new log is in " + DataDirectory.logAt(to)
+                                        + ": start the member without --wal-dir");
             }
         }
     }

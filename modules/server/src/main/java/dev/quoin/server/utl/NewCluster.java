@@ -7,6 +7,7 @@ import dev.quoin.api.peer.MemberIdentity;
 import dev.quoin.api.storage.StorageBackend;
 import dev.quoin.cli.command.ExitException;
 import dev.quoin.cli.command.Flag;
+import dev.quoin.core.backup.restore.RestoredStore;
 import dev.quoin.core.cluster.InitialMembers;
 import dev.quoin.core.etcdformat.Restored;
 import dev.quoin.server.config.InitialCluster;
@@ -15,6 +16,7 @@ import dev.quoin.server.config.UsageException;
 import dev.quoin.server.plugin.Kind;
 import dev.quoin.server.plugin.PluginCatalog;
 import dev.quoin.server.tool.ToolArguments;
+import java.io.PrintStream;
 import java.nio.file.Path;
 import java.util.Objects;
 
@@ -60,5 +62,13 @@ record NewCluster(InitialMembers founders, MemberIdentity identity, Path dataDir
     LogSeed seed(StorageBackend store, PluginCatalog plugins, ToolArguments given) {
         ConsensusProvider engine = plugins.choose(Kind.CONSENSUS, ConsensusProvider.class, given.text("consensus"));
         return Restored.seed(store, founders(), engine.capabilities().contains(ConsensusCapability.LOG_ELSEWHERE));
+    }
+
+    /** Warns if a restored state holds Kubernetes data whose revision may move backward. */
+    void warnOfStaleCaches(StorageBackend store, PrintStream messages) {
+        if (bumpRevision == 0 && new RestoredStore(store).holdsKubernetes()) {
+            messages.println("Warning: this is Kubernetes data, and its clients may have cached later revisions;"
+                    + " restore with --bump-revision 1000000000 --mark-compacted to invalidate their caches");
+        }
     }
 }

@@ -72,6 +72,7 @@ final class RestoreCommand {
                 member.make(cluster.identity(), store -> {
                     fill(read, store, cluster.founders(), cluster.bumpRevision());
                     history.assignTo(store);
+                    cluster.warnOfStaleCaches(store, with.messages());
                     return cluster.seed(store, with.plugins(), given);
                 });
             }

@@ -255,7 +255,8 @@ class BackupHealingIT {
                     .contains("several histories", "quoinutl backup restore --dry-run --backup-url=")
                     .contains(" --timeline=" + real);
         }
-        try (Node node = enable(archive.restore(directory.resolve("restored"), "--timeline=" + real)).start()) {
+        try (Node node = enable(archive.restore(directory.resolve("restored"), "--timeline=" + real))
+                .start()) {
             revision = putAndAwaitUpload(node, "d");
         }
         assertLatestIs(revision);

@@ -14,6 +14,7 @@ import dev.quoin.protocol.rpc.LeaseRevokeRequest;
 import dev.quoin.protocol.rpc.PutRequest;
 import dev.quoin.tests.harness.ApiClient;
 import dev.quoin.tests.harness.BackgroundCommand;
+import dev.quoin.tests.harness.Command;
 import dev.quoin.tests.harness.Node;
 import dev.quoin.tests.harness.NodeSpec;
 import dev.quoin.tests.harness.ServerProgram;
@@ -130,7 +131,7 @@ class BackupToolsIT {
         try (Node node = archive.enable(spec).flag("--backup-interval", "100ms").start();
                 MemberClient client = client(node)) {
             BackupArchive.awaitCurrent(spec);
-            client.put("key", "value");
+            client.put("/registry/key", "value");
             BackupArchive.awaitCurrent(spec);
         }
         assertThat(archive.run(
@@ -141,6 +142,17 @@ class BackupToolsIT {
                         .expectSuccess()
                         .text())
                 .contains("revision 2");
+        String tool = ServerProgram.underTest()
+                .executable()
+                .resolveSibling("quoinutl")
+                .toString();
+        List<String> restore =
+                List.of(tool, "snapshot", "restore", directory + "/point.db", "--data-dir=" + directory + "/copy");
+        assertThat(new Command(restore)
+                        .run("", Eventually.TIMEOUT)
+                        .expectSuccess()
+                        .errors())
+                .contains("--bump-revision");
         Path segment;
         try (Stream<Path> files = Files.walk(directory.resolve("archive"))) {
             segment = files.filter(file -> file.endsWith("001.gz")).findFirst().orElseThrow();

@@ -103,7 +103,10 @@ public final class Histories {
             for (List<TimelineRange> child : histories.values()) {
                 if (supersedes(child, parent)) {
                     histories.forEach((name, other) -> {
-                        if (!other.equals(parent) && isFoundedAndIntact(other) && endedBefore(parent, other) && endedBefore(other, child)) {
+                        if (!other.equals(parent)
+                                && isFoundedAndIntact(other)
+                                && endedBefore(parent, other)
+                                && endedBefore(other, child)) {
                             names.add(name);
                         }
                     });
@@ -115,7 +118,10 @@ public final class Histories {
 
     /** Returns true if a history did not begin with a restore, and no damage hides its end. */
     private static boolean isFoundedAndIntact(List<TimelineRange> ranges) {
-        return ranges.stream().allMatch(range -> range.damage() == null) && ranges.stream().map(TimelineRange::history).allMatch(history -> history != null && history.restore() == null);
+        return ranges.stream().allMatch(range -> range.damage() == null)
+                && ranges.stream()
+                        .map(TimelineRange::history)
+                        .allMatch(history -> history != null && history.restore() == null);
     }
 
     private static boolean endedBefore(List<TimelineRange> earlier, List<TimelineRange> later) {

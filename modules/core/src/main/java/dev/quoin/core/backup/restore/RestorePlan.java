@@ -3,7 +3,6 @@ package dev.quoin.core.backup.restore;
 import static dev.quoin.core.backup.restore.Histories.describe;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
-import java.util.Set;
 import dev.quoin.api.host.Host;
 import dev.quoin.core.backup.Checkpoint;
 import dev.quoin.core.backup.CommandCursor;
@@ -19,6 +18,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
@@ -45,7 +45,8 @@ public record RestorePlan(
         RestorePlan plan = select(candidates, target);
         requireNoFork(candidates, plan);
         String chosen = plan.timeline().name();
-        if (Histories.current(candidates).stream().noneMatch(range -> range.timeline().name().equals(chosen))) {
+        if (Histories.current(candidates).stream()
+                .noneMatch(range -> range.timeline().name().equals(chosen))) {
             notes.add("the point is in timeline " + chosen + ", from before the cluster was restored; see backup list");
         }
         Set<String> abandoned = Histories.abandoned(candidates);
@@ -154,7 +155,8 @@ public record RestorePlan(
             throw new IOException(target + " is not in the archive, which has:" + describe(ranges));
         }
         List<TimelineRange> histories = Histories.newestOfEach(Histories.current(ranges));
-        if (histories.size() > 1 || Histories.abandoned(ranges).contains(matches.getFirst().historyName())) {
+        if (histories.size() > 1
+                || Histories.abandoned(ranges).contains(matches.getFirst().historyName())) {
             // The only match may be in a cluster that was founded after all data was lost.
             List<TimelineRange> choices = new ArrayList<>(matches);
             histories.stream()

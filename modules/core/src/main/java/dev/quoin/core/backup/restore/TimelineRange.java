@@ -1,7 +1,5 @@
 package dev.quoin.core.backup.restore;
 
-import java.util.HashMap;
-import java.util.Map;
 import dev.quoin.core.backup.Checkpoint;
 import dev.quoin.core.backup.DamagedObjectException;
 import dev.quoin.core.backup.History;
@@ -12,8 +10,10 @@ import dev.quoin.core.backup.Timeline;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -1,8 +1,8 @@
 package dev.quoin.core.backup.upload;
 
-import java.nio.file.Path;
 import dev.quoin.api.host.Host;
 import dev.quoin.core.backup.ObjectStore;
+import java.nio.file.Path;
 import java.time.Duration;
 
 /**
@@ -22,4 +22,5 @@ public record BackupOptions(
         Duration interval,
         Duration baseInterval,
         Duration retention,
-        long bufferBytes, Path directory) {}
+        long bufferBytes,
+        Path directory) {}

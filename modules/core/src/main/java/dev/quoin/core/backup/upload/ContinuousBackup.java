@@ -320,7 +320,8 @@ public final class ContinuousBackup implements AutoCloseable {
         // Include the newest command, so that the next leader can recognize the timeline.
         long position = source.buffer().last();
         return new TimelineWriter(
-                TimelineWriter.Head.ofNew(timeline, time, origin, source.buffer().before(position)),
+                TimelineWriter.Head.ofNew(
+                        timeline, time, origin, source.buffer().before(position)),
                 position,
                 source,
                 random);

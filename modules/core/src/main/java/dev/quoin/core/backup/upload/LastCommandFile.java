@@ -126,7 +126,9 @@ final class LastCommandFile {
         }
         byte[] header = part(content);
         byte[] body = part(content);
-        byte[] fields = header.length == 0 ? body : disk.sealing().open(path, header, NAME).open(0, body);
+        byte[] fields = header.length == 0
+                ? body
+                : disk.sealing().open(path, header, NAME).open(0, body);
         if (fields == null || fields.length != FIELD_BYTES) {
             throw new IOException("invalid fields");
         }

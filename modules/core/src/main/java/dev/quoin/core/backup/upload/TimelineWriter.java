@@ -1,12 +1,12 @@
 package dev.quoin.core.backup.upload;
 
-import dev.quoin.core.backup.upload.CommandBuffer.CommandId;
 import dev.quoin.core.backup.Checkpoint;
 import dev.quoin.core.backup.CommandCursor;
 import dev.quoin.core.backup.DamagedObjectException;
 import dev.quoin.core.backup.Point;
 import dev.quoin.core.backup.Segment;
 import dev.quoin.core.backup.Timeline;
+import dev.quoin.core.backup.upload.CommandBuffer.CommandId;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.List;
@@ -55,8 +55,9 @@ final class TimelineWriter {
          */
         static Head ofNew(Timeline timeline, long time, String origin, @Nullable CommandId last) {
             Point start = new Point(last == null ? 0 : last.index(), 0, time);
-long digest = last == null ? 0 : last.digest();
-            return new Head(timeline, -1, new Segment(0, 0, start, start, digest, 0, origin, "", ByteBuffer.allocate(0)));
+            long digest = last == null ? 0 : last.digest();
+            return new Head(
+                    timeline, -1, new Segment(0, 0, start, start, digest, 0, origin, "", ByteBuffer.allocate(0)));
         }
 
         /** Reads the head of a timeline. Returns null if the last segment is missing or unusable. */
