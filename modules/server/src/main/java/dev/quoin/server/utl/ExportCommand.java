@@ -65,7 +65,7 @@ final class ExportCommand {
             throw new ConfigException(dataDir + " is not a Quoin data directory: it has no member directory");
         }
         FileWork.done(() -> {
-            try (DataDirectory source = DataDirectory.open(dataDir);
+            try (DataDirectory source = DataDirectory.openForTool(dataDir);
                     NewDirectory target = NewDirectory.at("--to-etcd", to)) {
                 export(source, target, version);
             }
@@ -91,7 +91,7 @@ final class ExportCommand {
         DurableDirectories.create(target.path().resolve("member").resolve("wal"));
         Sealing sealing = MemberFlags.sealing(given);
         try (Progress progress = Progress.bytes(with.messages(), "exporting " + dataDir);
-                StorageBackend store = NewMember.open(source, backend, sealing, member.identity());
+                StorageBackend store = NewMember.openForReading(source, backend, sealing, member.identity());
                 LogReader entries =
                         elsewhere ? new EmptyLogReader() : consensus.openLog(new FileDisk(true, sealing), log)) {
             entries.damage().ifPresent(damage -> {
