@@ -12,10 +12,11 @@ import org.slf4j.LoggerFactory;
 /**
  * Enforces the storage quota and the capacity of the volumes. The quota counts the size of live records, not of files.
  *
- * <p>A member that exceeds the quota or has a full volume raises the NOSPACE alarm. Until the alarm is cleared, every
- * member refuses requests that add data. The member that raised the alarm clears it once space is available again.
- * Space can become available through a compaction, deletions, a restart with a larger quota, or free space on the
- * volume. An operator may also clear the alarm. An alarm that an operator raised is never cleared automatically.
+ * <p>A member raises the NOSPACE alarm if it exceeds the quota, or if {@link VolumePolicy} requires it. Until the alarm
+ * is cleared, every member refuses requests that add data. The member that raised the alarm clears it once space is
+ * available again. Space can become available through a compaction, deletions, a restart with a larger quota, or free
+ * space on the volume. An operator may also clear the alarm. An alarm that an operator raised is never cleared
+ * automatically.
  */
 public final class Quota {
     private static final Logger LOG = LoggerFactory.getLogger(Quota.class);
@@ -27,15 +28,19 @@ public final class Quota {
     private final AlarmRaiser alarms;
     private final long memberId;
     private final QuotaSize size;
-    private final Volumes volumes;
+    private final VolumePolicy volumes;
     private final DeletionSpace deletions;
     private volatile boolean exceeded;
     private volatile boolean proposed;
 
-    /** Creates the quota. {@code syncs} reports whether the last sync ran out of disk space. */
     public Quota(
-            Store store, ConsensusNode consensus, LogTrimmer syncs, AlarmRaiser alarms, long memberId, QuotaSize size) {
-        this.volumes = new Volumes(store, consensus, syncs);
+            Store store,
+            ConsensusNode consensus,
+            VolumePolicy volumes,
+            AlarmRaiser alarms,
+            long memberId,
+            QuotaSize size) {
+        this.volumes = volumes;
         this.deletions = new DeletionSpace(store);
         this.store = store;
         this.consensus = consensus;
@@ -63,7 +68,7 @@ public final class Quota {
 
     /** Returns true if a volume was full at the last {@link #poll}. Called by the same thread. */
     boolean isVolumeFull() {
-        return volumes.wereFull();
+        return volumes.isFull();
     }
 
     /** Checks the space, and raises or clears the alarm. Called by one thread, several times a second. */
@@ -93,10 +98,10 @@ public final class Quota {
      */
     void recheck(Runnable seen) {
         deletions.poll();
-        boolean full = volumes.areFull();
         long used = store.inUseBytes();
         size.update(used);
         boolean large = size.isExceededBy(used);
+        boolean full = volumes.needsAlarm(hasSpace(used));
         boolean over = large || full;
         boolean raised = isRaised();
         // Start refusing requests only after the alarm is raised, so that the alarm explains the refusals. Stop
@@ -117,8 +122,11 @@ public final class Quota {
      * Returns true if usage is low enough and this member raised the alarm. A manual alarm must be cleared manually.
      */
     private boolean mayClear(long used) {
-        long quotaBytes = bytes();
-        return (quotaBytes <= 0 || used < quotaBytes * CLEAR_BELOW) && alarms.isOwn(AlarmType.NOSPACE, memberId);
+        return hasSpace(used) && alarms.isOwn(AlarmType.NOSPACE, memberId);
+    }
+
+    private boolean hasSpace(long used) {
+        return bytes() <= 0 || used < bytes() * CLEAR_BELOW;
     }
 
     private void propose(boolean raise, boolean large, long used, Runnable seen) {

@@ -20,6 +20,7 @@ import dev.quoin.core.cluster.MemberContext;
 import dev.quoin.core.corruption.CorruptionCheck;
 import dev.quoin.core.corruption.DivergentMembers;
 import dev.quoin.core.corruption.RestoreCheck;
+import dev.quoin.core.lease.CheckpointGuard;
 import dev.quoin.core.lease.LeaseProposer;
 import dev.quoin.core.lease.LeaseWrites;
 import dev.quoin.core.maintenance.AutoCompactor;
@@ -27,6 +28,7 @@ import dev.quoin.core.maintenance.LogTrimmer;
 import dev.quoin.core.maintenance.PeriodicMaintenance;
 import dev.quoin.core.maintenance.Quota;
 import dev.quoin.core.maintenance.QuotaSize;
+import dev.quoin.core.maintenance.VolumePolicy;
 import dev.quoin.core.membership.ChangeQueue;
 import dev.quoin.core.membership.ClusterOptions;
 import dev.quoin.core.membership.LeaderPriority;
@@ -73,6 +75,7 @@ final class ConsensusParts {
     final ChangeQueue changes;
     final LeadershipTransfers moves;
     final Quota quota;
+    final VolumePolicy volumes;
     final LogTrimmer trimmer;
     final PeriodicMaintenance maintenance;
     final VersionMonitor versions;
@@ -83,7 +86,7 @@ final class ConsensusParts {
     final DivergentMembers divergent;
     final MemberRole role;
     private final QuotaSize quotaSize;
-    private final LeaderPriority priority;
+    final LeaderPriority priority;
     private final RepairCoordinator repairs;
     private final RestoreCheck restoreCheck;
     private final @Nullable ContinuousBackup backup;
@@ -145,7 +148,6 @@ final class ConsensusParts {
         events.proposer(proposer);
         long waitingBytes = config.options().requests().heapBytes();
         reads = parts.add(new LinearizableReads(consensus, confirmed, host, timeout, waitingBytes));
-        storage.lessor.proposeThrough(new LeaseProposer(reads, proposer, storage.auth.authentication::root));
         storage.lessor.catchUpThrough((passed, refused) -> reads.barrier(Priority.URGENT, passed, refused));
         renewals = options.leases().fastKeepAlive()
                 ? parts.add(LinearizableReads.ofLeader(consensus, host, timeout, waitingBytes))
@@ -154,12 +156,16 @@ final class ConsensusParts {
 
         housekeeping = parts.add(host.startAgent("housekeeping", HOUSEKEEPING_INBOX, () -> {}));
         MemberContext context = new MemberContext(ownId, housekeeping, host.clock(), storage.store, consensus);
+        LeaseProposer leaseProposer = new LeaseProposer(reads, proposer, storage.auth.authentication::root);
+        storage.lessor.proposeThrough(
+                new CheckpointGuard(leaseProposer, context, reads, proposer, storage.peerVersions::hasEtcd));
         leaderCalls = new LeaderCalls(peers, context, timeout);
         changes = new ChangeQueue(context, timeout);
         moves = new LeadershipTransfers(consensus, peers, ownId);
         AlarmRaiser alarms = new AlarmRaiser(storage.store, proposer);
         quotaSize = new QuotaSize(context, options.store(), storage.peerVersions);
-        quota = new Quota(storage.store, consensus, trimmer, alarms, ownId, quotaSize);
+        volumes = new VolumePolicy(context, peers, trimmer, alarms, to -> moves.move(to, error -> {}), host.meters());
+        quota = new Quota(storage.store, consensus, volumes, alarms, ownId, quotaSize);
         maintenance = new PeriodicMaintenance(
                 context,
                 proposer,
