@@ -2,6 +2,7 @@ package dev.quoin.core.cluster;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
+import dev.quoin.api.storage.Cursor;
 import dev.quoin.api.storage.ReadView;
 import dev.quoin.api.storage.StorageBackend;
 import dev.quoin.api.storage.WriteTxn;
@@ -95,8 +96,18 @@ public final class StateRules {
             now = of(txn);
             LOG.atInfo()
                     .addKeyValue("rules", now)
-                    .log("the cluster uses a new version of the state machine; earlier versions of Quoin cannot"
-                            + " open its data");
+                    .log(
+                            hasKeys(txn)
+                                    ? "the cluster uses a new version of the state machine; earlier versions of Quoin cannot"
+                                            + " open its data"
+                                    : "set the version of the state machine");
+        }
+    }
+
+    /** Returns false for a new cluster, which has no data to take back to an earlier version. */
+    private static boolean hasKeys(ReadView state) {
+        try (Cursor keys = state.cursor(Tables.HEAD, null, null)) {
+            return keys.next();
         }
     }
 }

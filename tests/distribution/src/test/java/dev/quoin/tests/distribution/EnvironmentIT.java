@@ -119,13 +119,13 @@ class EnvironmentIT {
     }
 
     @Test
-    void firstStartWithOnlyLoopbackLogsNoLibraryWarningOrDecimalId() throws Exception {
+    void firstStartWithOnlyLoopbackLogsNoWarningOrDecimalId() throws Exception {
         assumeTrue(
                 Outcome.of(shell("unshare -rn /sbin/ip link set lo up")).exitCode() == 0,
                 "requires network namespaces");
         try (RunningNode node =
                 RunningNode.start(shell("exec unshare -rn sh -c '/sbin/ip link set lo up; " + MEMBER + "--name=a'"))) {
-            assertThat(node.log()).noneMatch(line -> line.contains("hardware address") || line.matches(".*\\d{18}.*"));
+            assertThat(node.log()).noneMatch(line -> line.matches(".*(hardware address|earlier versions|\\d{18}).*"));
         }
     }
 
