@@ -107,7 +107,7 @@ public final class StateRules {
     /** Returns false for a new cluster, which has no data to take back to an earlier version. */
     private static boolean hasKeys(ReadView state) {
         try (Cursor keys = state.cursor(Tables.HEAD, null, null)) {
-            return keys.next();
+            return keys.first();
         }
     }
 }
