@@ -1,0 +1,75 @@
+package dev.quoin.core.node;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.quoin.api.consensus.MemberChange;
+import dev.quoin.api.storage.ReadView;
+import dev.quoin.api.transport.Page;
+import dev.quoin.core.audit.AuditHook;
+import dev.quoin.core.cluster.ChangeContext;
+import dev.quoin.core.lease.LeaseTable;
+import dev.quoin.protocol.method.EtcdMethods;
+import dev.quoin.protocol.rpc.LeaseGrantRequest;
+import dev.quoin.protocol.rpc.Member;
+import java.net.URI;
+import java.time.Duration;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Tests how a member avoids log entries that an etcd member would treat differently. */
+class EtcdMemberTest {
+    private static final long ETCD = 2;
+    private static final long LEASE = 7;
+
+    private final NodeFixture.SimulatedHome home = new NodeFixture.SimulatedHome();
+    private final NodeFixture member = new NodeFixture(FeatureOptions.DEFAULT, AuditHook.NONE, home);
+
+    @AfterEach
+    void close() {
+        member.close();
+    }
+
+    @Test
+    void doesNotCheckpointLeases() {
+        addEtcd("3.7.1");
+        grantAndAwaitCheckpointInterval();
+        assertThat(checkpoint()).isZero();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void clearsCheckpointsThatPrecedeEtcdMember(boolean etcdLeads) {
+        grantAndAwaitCheckpointInterval();
+        assertThat(checkpoint()).isPositive();
+        if (etcdLeads) {
+            member.log().lead(ETCD);
+        }
+        addEtcd("3.7.1");
+        assertThat(checkpoint()).isZero();
+    }
+
+    private void addEtcd(String version) {
+        String url = "http://etcd:2380";
+        home.network.serve(
+                URI.create(url),
+                path -> (request, reply) -> reply.accept(Page.text("{\"etcdserver\":\"" + version + "\"}")));
+        Member added = Member.newBuilder().setID(ETCD).addPeerURLs(url).build();
+        member.log().apply(ChangeContext.change(MemberChange.Kind.ADD_VOTER, added, true));
+        member.host.simulation().runFor(Duration.ofSeconds(15));
+    }
+
+    private void grantAndAwaitCheckpointInterval() {
+        member.callSuccessfully(
+                EtcdMethods.LEASE_GRANT,
+                LeaseGrantRequest.newBuilder().setID(LEASE).setTTL(400).build());
+        member.host.simulation().runFor(Duration.ofSeconds(305));
+    }
+
+    private long checkpoint() {
+        try (ReadView view = member.backend().openView()) {
+            return LeaseTable.find(view, LEASE).remainingSeconds();
+        }
+    }
+}
