@@ -1,6 +1,5 @@
 package dev.quoin.api.transport;
 
-import dev.quoin.api.internal.UrlAuthority;
 import java.net.URI;
 import org.jspecify.annotations.Nullable;
 

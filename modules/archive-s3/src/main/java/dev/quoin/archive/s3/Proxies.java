@@ -1,6 +1,6 @@
 package dev.quoin.archive.s3;
 
-import dev.quoin.api.internal.UrlAuthority;
+import dev.quoin.api.transport.UrlAuthority;
 import java.math.BigInteger;
 import java.net.InetAddress;
 import java.net.URI;

@@ -3,7 +3,7 @@ package dev.quoin.archive.s3;
 import dev.quoin.api.config.ConfigException;
 import dev.quoin.api.config.ConfigValues;
 import dev.quoin.api.internal.ByteOrderMark;
-import dev.quoin.api.internal.UrlAuthority;
+import dev.quoin.api.transport.UrlAuthority;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;

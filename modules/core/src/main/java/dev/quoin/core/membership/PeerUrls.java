@@ -1,7 +1,7 @@
 package dev.quoin.core.membership;
 
-import dev.quoin.api.internal.UrlAuthority;
 import dev.quoin.api.transport.ListenUrl;
+import dev.quoin.api.transport.UrlAuthority;
 import dev.quoin.core.response.RequestException;
 import dev.quoin.protocol.error.EtcdError;
 import java.net.URI;

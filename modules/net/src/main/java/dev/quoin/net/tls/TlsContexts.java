@@ -2,8 +2,8 @@ package dev.quoin.net.tls;
 
 import dev.quoin.api.auth.Authenticator;
 import dev.quoin.api.auth.TlsMaterial;
-import dev.quoin.api.internal.UrlAuthority;
 import dev.quoin.api.transport.ListenUrl;
+import dev.quoin.api.transport.UrlAuthority;
 import io.netty.channel.Channel;
 import io.netty.handler.ssl.SslContext;
 import io.netty.handler.ssl.SslHandler;

@@ -1,7 +1,7 @@
 package dev.quoin.server.discovery;
 
 import dev.quoin.api.config.ConfigException;
-import dev.quoin.api.internal.UrlAuthority;
+import dev.quoin.api.transport.UrlAuthority;
 import dev.quoin.server.config.ClusterSource;
 import dev.quoin.server.config.InitialCluster;
 import dev.quoin.server.config.NodeOptions;

@@ -1,6 +1,6 @@
 package dev.quoin.auth.tls.self;
 
-import dev.quoin.api.internal.UrlAuthority;
+import dev.quoin.api.transport.UrlAuthority;
 import java.io.IOException;
 import java.io.StringWriter;
 import java.math.BigInteger;

@@ -1,6 +1,6 @@
 package dev.quoin.ctl.command.migrate;
 
-import dev.quoin.api.internal.UrlAuthority;
+import dev.quoin.api.transport.UrlAuthority;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.URI;

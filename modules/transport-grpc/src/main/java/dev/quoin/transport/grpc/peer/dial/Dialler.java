@@ -1,7 +1,7 @@
 package dev.quoin.transport.grpc.peer.dial;
 
-import dev.quoin.api.internal.UrlAuthority;
 import dev.quoin.api.transport.ListenUrl;
+import dev.quoin.api.transport.UrlAuthority;
 import dev.quoin.net.loop.EventLoops;
 import dev.quoin.net.tls.TlsContexts;
 import dev.quoin.transport.grpc.peer.stream.Http2Setup;

@@ -1,4 +1,4 @@
-package dev.quoin.api.internal;
+package dev.quoin.api.transport;
 
 import java.net.URI;
 import java.util.Objects;
