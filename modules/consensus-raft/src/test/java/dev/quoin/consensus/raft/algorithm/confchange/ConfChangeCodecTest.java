@@ -45,7 +45,7 @@ class ConfChangeCodecTest {
                 .isEqualTo("0802" + "120408011001" + "1205080310ac02" + "1a0107");
         ConfChange read = ConfChangeCodec.decode(entry);
         assertThat(read.toString()).isEqualTo(change.toString());
-        assertThat(read.shortForm()).isEqualTo("r1 l300");
+        assertThat(read.shortForm()).isEqualTo("r1 l12c");
     }
 
     @Test
