@@ -1,5 +1,6 @@
 package dev.quoin.consensus.sharedlog.place;
 
+import dev.quoin.api.config.ConfigException;
 import dev.quoin.api.host.Disk;
 import dev.quoin.api.host.Seal;
 import dev.quoin.api.host.Sealing;
@@ -57,7 +58,9 @@ public final class LogKey {
         try {
             return sealing.open(where, header, owner);
         } catch (IOException e) {
-            throw new ClusterException(Reason.CORRUPT, String.valueOf(e.getMessage()), e);
+            // The file may only need another master key, so automatic repair must leave it alone.
+            String message = String.valueOf(e.getMessage());
+            throw new ClusterException(Reason.CORRUPT, message, new ConfigException(message));
         }
     }
 

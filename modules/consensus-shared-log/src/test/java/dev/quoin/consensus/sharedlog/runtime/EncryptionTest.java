@@ -3,6 +3,7 @@ package dev.quoin.consensus.sharedlog.runtime;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.quoin.api.config.ConfigException;
 import dev.quoin.api.consensus.MemberChange;
 import dev.quoin.api.consensus.Membership;
 import dev.quoin.api.log.LogBatch;
@@ -142,7 +143,8 @@ class EncryptionTest {
         assertThatThrownBy(late::open)
                 .isInstanceOf(ClusterException.class)
                 .hasMessageContaining(SimMember.DIRECTORY.resolve("key").toString())
-                .hasMessageContaining("under the key b");
+                .hasMessageContaining("under the key b")
+                .hasCauseInstanceOf(ConfigException.class);
     }
 
     /** A member that joins from a snapshot never reads the key record, so the snapshot must carry the key. */
