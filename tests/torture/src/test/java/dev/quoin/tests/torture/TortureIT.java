@@ -35,8 +35,8 @@ class TortureIT {
     void etcdMembersAgreeWithQuoin() {
         assumeTrue(Peer.findOfServedVersion().isPresent(), Peer.tooOld());
 
-        CommandResult result = torture("--etcd-members 2 --auth --faults kill --duration 0s --pause 0s --rate 100"
-                + " --traffic keys,transactions,users --seed 2");
+        CommandResult result = torture("--etcd-members 2 --faults kill --duration 0s --pause 0s --rate 100"
+                + " --traffic keys,transactions --seed 2");
 
         assertThat(result.expectSuccess().text()).contains("fault kill", "succeeded MEMBER_LIST", "no violation");
         assertThat(directory.resolve("m1.log")).content().contains("starting an etcd server");

@@ -68,16 +68,18 @@ public final class Health implements Monitor {
     public void requireRecovered(String situation) {
         requireAvailable(cluster.servers(), false, situation);
         requireConverged();
+        List<Runnable> waits = new ArrayList<>();
         for (Member member : cluster.servers()) {
             AtomicReference<String> lastError = new AtomicReference<>("none");
             CompletableFuture<Void> checked =
                     journal.fork("check " + member, () -> retry(() -> checkMembersAndTokens(member), lastError));
-            require(
+            waits.add(() -> require(
                     checked::isDone,
                     1,
                     () -> member + " does not list the members or refuse the revoked tokens " + situation
-                            + "; last error: " + lastError.get());
+                            + "; last error: " + lastError.get()));
         }
+        waits.forEach(Runnable::run);
     }
 
     /** Requires that all members have the same hash, and that the ledger has every revision acknowledged so far. */
