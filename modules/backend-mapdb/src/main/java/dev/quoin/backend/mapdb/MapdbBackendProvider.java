@@ -38,9 +38,18 @@ public final class MapdbBackendProvider implements StorageBackendProvider {
 
     @Override
     public StorageBackend open(ConfigValues config, StorageBackendContext context) {
+        return open(config, context, false);
+    }
+
+    @Override
+    public StorageBackend openForReading(ConfigValues config, StorageBackendContext context) {
+        return open(config, context, true);
+    }
+
+    private static StorageBackend open(ConfigValues config, StorageBackendContext context, boolean onlyReads) {
         MapdbConfig read = MapdbConfig.from(config, Tuning.of(KnobSettings.ofProcess()));
         Path directory = context.directory().toAbsolutePath().normalize();
-        MapdbStore store = MapdbStore.open(read, directory, context.tables());
+        MapdbStore store = MapdbStore.open(read, directory, context.tables(), onlyReads);
         return new LayeredBackend(directory.toString(), store, context.tables().size(), read.memtableSize());
     }
 }

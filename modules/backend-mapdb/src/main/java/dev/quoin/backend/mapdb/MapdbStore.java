@@ -36,16 +36,22 @@ final class MapdbStore implements BaseStore {
     /** A state and the read-only MapDB instance that is opened on it. */
     record Reading(PageSpace.State state, Trees trees) {}
 
-    MapdbStore(MapdbConfig config, Path directory, DirectoryLock lock, PageSpace space, List<String> tables) {
+    MapdbStore(
+            MapdbConfig config,
+            Path directory,
+            DirectoryLock lock,
+            PageSpace space,
+            List<String> tables,
+            boolean onlyReads) {
         this.directory = directory;
         this.lock = lock;
         this.space = space;
         this.tables = tables;
-        this.writer = new Writer(space, config, tables);
+        this.writer = new Writer(space, config, tables, onlyReads);
         reading = newReading(space.state());
     }
 
-    static MapdbStore open(MapdbConfig config, Path directory, List<Table> tables) {
+    static MapdbStore open(MapdbConfig config, Path directory, List<Table> tables, boolean onlyReads) {
         DirectoryLock lock = DirectoryLock.acquire(directory);
         PageSpace space = null;
         try {
@@ -58,7 +64,7 @@ final class MapdbStore implements BaseStore {
             if (!known) {
                 Marker.create(directory);
             }
-            return new MapdbStore(config, directory, lock, space, Trees.namesOf(tables));
+            return new MapdbStore(config, directory, lock, space, Trees.namesOf(tables), onlyReads);
         } catch (IOException e) {
             lock.close();
             throw StorageErrors.of(directory, e);

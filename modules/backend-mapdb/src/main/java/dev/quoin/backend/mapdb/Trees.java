@@ -61,6 +61,11 @@ final class Trees {
         return new Trees(db, db.getStore(), wanted);
     }
 
+    /** Returns true if a volume has a tree for each of the names. */
+    static boolean exist(Volume volume, List<String> names) {
+        return names.stream().allMatch(readOnly(volume, List.of()).db::exists);
+    }
+
     private static BTreeMap<byte[], byte[]> tree(DB db, String name) {
         return db.treeMap(name)
                 .keySerializer(Serializer.BYTE_ARRAY)

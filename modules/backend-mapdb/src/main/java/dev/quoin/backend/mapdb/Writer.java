@@ -73,7 +73,7 @@ final class Writer {
     private long recordsWritten;
     private long recordsObsoleted;
 
-    Writer(PageSpace space, MapdbConfig config, List<String> tables) {
+    Writer(PageSpace space, MapdbConfig config, List<String> tables, boolean onlyReads) {
         this.space = space;
         this.config = config;
         this.tables = tables;
@@ -83,7 +83,8 @@ final class Writer {
         trees = Trees.writable(volume, present, tables, config.tuning());
         // Commit, so that readers can open any new table.
         trees.db().commit();
-        if (volume.isChanged()) {
+        boolean leavesFile = onlyReads && present && Trees.exist(new PageVolume(space, space.state()), tables);
+        if (volume.isChanged() && !leavesFile) {
             volume.commit(space.state().root().appliedIndex());
         }
         freeBytes = trees.freeBytes();

@@ -92,7 +92,8 @@ class PageSpaceTest {
     void opensViewInTheMiddleOfADefragmentationStep() {
         MapdbConfig config = MapdbConfig.from(MapdbConfig.SPEC.read(Map.of()), Tuning.of(KnobSettings.ofProcess()));
         PageSpace space = openSpace();
-        MapdbStore store = new MapdbStore(config, directory, DirectoryLock.acquire(directory), space, List.of("one"));
+        MapdbStore store =
+                new MapdbStore(config, directory, DirectoryLock.acquire(directory), space, List.of("one"), false);
         try {
             commit(space, new BitSet());
             space.recycle();
