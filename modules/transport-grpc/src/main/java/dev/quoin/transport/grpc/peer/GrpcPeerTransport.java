@@ -303,6 +303,9 @@ public final class GrpcPeerTransport implements PeerTransport, SharesPort {
             snapshots.execute(sender);
         } catch (RejectedExecutionException e) {
             SnapshotSender.refuse(source, done, Reason.OVERLOADED, "too many snapshots are in progress");
+        } catch (OutOfMemoryError e) {
+            // The process has reached its limit on threads.
+            SnapshotSender.refuse(source, done, Reason.OVERLOADED, String.valueOf(e.getMessage()));
         }
     }
 

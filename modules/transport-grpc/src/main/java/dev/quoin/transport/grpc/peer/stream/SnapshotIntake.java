@@ -75,6 +75,9 @@ public final class SnapshotIntake implements AutoCloseable {
             threads.execute(transfer);
         } catch (RejectedExecutionException e) {
             throw new IOException("too many snapshots are being received", e);
+        } catch (OutOfMemoryError e) {
+            // The process has reached its limit on threads.
+            throw new IOException(e.getMessage(), e);
         }
         stream.config().setAutoRead(false);
         stream.read();
