@@ -1,5 +1,6 @@
 package dev.quoin.backend.rocksdb;
 
+import dev.quoin.api.config.ConfigException;
 import dev.quoin.api.storage.StorageBackend;
 import dev.quoin.api.storage.StorageBackendContext;
 import dev.quoin.api.storage.StorageException;
@@ -38,6 +39,11 @@ final class StoreOpening {
     static StorageBackend open(
             RocksdbConfig config, StorageBackendContext context, boolean scansDirectly, boolean onlyReads) {
         Path directory = context.directory().toAbsolutePath().normalize();
+        // JNI passes modified UTF-8, which encodes these characters differently than the file system does.
+        if (directory.toString().codePoints().anyMatch(Character::isSupplementaryCodePoint)) {
+            throw new ConfigException(
+                    "RocksDB cannot open " + directory + ": use a path without characters above U+FFFF, such as emoji");
+        }
         NativeObjects natives = new NativeObjects();
         try {
             return open(config, directory, context.tables(), scansDirectly, onlyReads, natives);
