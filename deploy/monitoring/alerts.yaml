@@ -61,6 +61,11 @@ groups:
         labels: { severity: critical }
         annotations:
           summary: "{{ $labels.instance }} reports a NOSPACE alarm for member {{ $labels.server_id }}: a quota or a disk is full. The cluster rejects writes until space is freed."
+      - alert: QuoinVolumeFull
+        expr: quoin_volume_full{job="quoin"} == 1
+        labels: { severity: critical }
+        annotations:
+          summary: "A volume of {{ $labels.instance }} is nearly full. Enlarge it, or compact and defragment the store."
       - alert: QuoinMemberStalled
         expr: quoin_member_stalled{job="quoin", cause!="snapshot"} == 1
         for: 1m

@@ -1,0 +1,101 @@
+package dev.quoin.tests.metamorphic;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.quoin.core.membership.ClusterOptions;
+import dev.quoin.protocol.method.EtcdMethods;
+import dev.quoin.protocol.rpc.MemberAddRequest;
+import dev.quoin.tests.metamorphic.RepairingCluster.Machine;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/** Tests in virtual time that a full volume stops writes only if no majority has space. */
+class FullMemberTest {
+    private static final Duration SETTLE = Duration.ofSeconds(15);
+    private static final String NO_SPACE = "etcdserver: mvcc: database space exceeded";
+    /** Less than the free space that the log reserves. */
+    private static final long FULL = 1 << 20;
+
+    private static final long LOW = 12 << 20;
+
+    private final RepairingCluster cluster = new RepairingCluster(3, ClusterOptions.DEFAULT).start();
+
+    @Test
+    void fullLeaderHandsOverAndWritesContinue() {
+        Machine full = cluster.leader();
+        leaveFree(full, FULL);
+
+        assertThat(cluster.leader()).isNotSameAs(full);
+        assertWritable();
+        assertThat(full.metric("quoin_volume_full")).isEqualTo(1);
+    }
+
+    @Test
+    void fullMajorityStopsWritesUntilOneMemberHasSpace() {
+        List<Machine> followers = cluster.followers();
+        followers.forEach(follower -> leaveFree(follower, FULL));
+        assertAlarm();
+
+        leaveFree(followers.getFirst(), 1L << 40);
+        assertWritable();
+    }
+
+    @Test
+    void firstFullMemberStopsWritesIfOthersAreAboutToFollow() {
+        cluster.followers().forEach(follower -> leaveFree(follower, LOW));
+        assertWritable();
+
+        leaveFree(cluster.leader(), FULL);
+        assertAlarm();
+    }
+
+    @Test
+    void leaderClearsAlarmOfMemberThatIsDown() {
+        Machine full = cluster.followers().getFirst();
+        Machine other = cluster.followers().getLast();
+        other.kill();
+        leaveFree(full, FULL);
+        assertAlarm();
+
+        full.kill();
+        other.restart();
+        cluster.run(SETTLE);
+        assertWritable();
+    }
+
+    @Test
+    void fullLearnerRaisesNoAlarm() {
+        cluster.run(SETTLE);
+        Machine voter = cluster.followers().getFirst();
+        Machine learner = cluster.new Machine("learner", ClusterOptions.DEFAULT);
+        cluster.machines.add(learner);
+        MemberAddRequest add = MemberAddRequest.newBuilder()
+                .addPeerURLs(learner.url.toString())
+                .setIsLearner(true)
+                .build();
+        assertThat(cluster.leader().call(EtcdMethods.MEMBER_ADD, add).isOk()).isTrue();
+        learner.startEmpty();
+        cluster.runUntil("a ready learner", () -> learner.ready);
+        voter.kill();
+
+        leaveFree(learner, FULL);
+        assertWritable();
+        assertThat(learner.metric("quoin_volume_full")).isEqualTo(1);
+    }
+
+    private void leaveFree(Machine machine, long bytes) {
+        machine.data.host.disk().setCapacity(machine.data.host.disk().used() + bytes);
+        cluster.run(SETTLE);
+    }
+
+    private void assertWritable() {
+        assertThat(cluster.leader().put("key", "value").isOk())
+                .as("a put succeeds")
+                .isTrue();
+    }
+
+    private void assertAlarm() {
+        assertThat(cluster.leader().put("key", "value").text()).isEqualTo(NO_SPACE);
+    }
+}

@@ -1,0 +1,108 @@
+package dev.quoin.tests.robustness.disk;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.quoin.tests.harness.ApiClient;
+import dev.quoin.tests.harness.Metrics;
+import dev.quoin.tests.harness.Node;
+import dev.quoin.tests.harness.NodeSpec;
+import dev.quoin.tests.harness.Poll;
+import dev.quoin.tests.harness.ServerProgram;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Assumptions;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Tests that trouble with one member's directories or volume leaves the other members writable. */
+class LocalTroubleIT {
+    private static final Duration TIMEOUT = Duration.ofSeconds(30);
+
+    @TempDir
+    Path directory;
+
+    private final Ledger ledger = new Ledger(16 << 10);
+
+    @Test
+    void memberWithMissingDirectoryExits() throws IOException {
+        List<NodeSpec> specs = cluster(directory.resolve("troubled"));
+        try (Node troubled = specs.get(0).launch();
+                Node second = specs.get(1).launch();
+                Node third = specs.get(2).launch()) {
+            List.of(troubled, second, third).forEach(Node::awaitReady);
+            Path member = troubled.spec().dataDir().resolve("member");
+
+            Files.move(member, directory.resolve("moved"));
+
+            troubled.log()
+                    .awaitLine(
+                            line -> line.contains("exiting") && line.contains(member.toString()), TIMEOUT, "the cause");
+            troubled.awaitEnd();
+            assertThat(troubled.log().soFar()).noneMatch(line -> line.contains("NOSPACE"));
+            awaitWritable(second);
+        }
+    }
+
+    @Test
+    void memberWithFullVolumeStepsAsideAndReturns() {
+        Optional<SmallDisk> mounted = SmallDisk.mount(directory.resolve("disk"), 100);
+        Assumptions.assumeTrue(mounted.isPresent(), SmallDisk.NOT_ALLOWED);
+        List<NodeSpec> specs = cluster(mounted.get().directory().resolve("data"));
+        try (SmallDisk disk = mounted.get();
+                Node troubled = specs.get(0).launch();
+                Node second = specs.get(1).launch();
+                Node third = specs.get(2).launch()) {
+            List.of(troubled, second, third).forEach(Node::awaitReady);
+
+            disk.takeAll();
+
+            awaitMetric(troubled, "quoin_volume_full", 1);
+            awaitMetric(troubled, "etcd_server_is_leader", 0);
+            awaitWritable(second);
+            try (ApiClient client = second.client()) {
+                assertThat(ledger.put(client, 1000)).isNull();
+            }
+
+            disk.free();
+
+            awaitMetric(troubled, "quoin_volume_full", 0);
+            awaitWritable(troubled);
+            try (ApiClient client = troubled.client()) {
+                ledger.check(client);
+            }
+        }
+    }
+
+    private void awaitWritable(Node node) {
+        try (ApiClient client = node.client()) {
+            Poll.untilSuccess(
+                    "a put",
+                    TIMEOUT,
+                    () -> assertThat(Optional.ofNullable(ledger.put(client, 1))).isEmpty());
+        }
+    }
+
+    private static void awaitMetric(Node node, String name, long value) {
+        Poll.untilSuccess(
+                name,
+                TIMEOUT,
+                () -> assertThat(Metrics.of(node.ports().client()).sum(name)).isEqualTo(value));
+    }
+
+    private List<NodeSpec> cluster(Path firstDataDir) {
+        List<NodeSpec> specs = new ArrayList<>();
+        List<String> members = new ArrayList<>();
+        for (int i = 0; i < 3; i++) {
+            Path data = i == 0 ? firstDataDir : directory.resolve("m" + i);
+            specs.add(NodeSpec.of(ServerProgram.underTest(), data).flag("--name", "m" + i));
+            members.add("m" + i + "=" + specs.get(i).ports().peerUrl());
+        }
+        specs.forEach(spec -> spec.flag("--initial-cluster", String.join(",", members)));
+        return specs;
+    }
+}
