@@ -1,0 +1,43 @@
+package dev.quoin.api.internal;
+
+import java.util.concurrent.atomic.AtomicLongArray;
+
+/**
+ * Coverage marks on branches that only unusual schedules reach. A long simulation fails unless it reaches all of them,
+ * because it would otherwise say nothing about those branches. Do not put a mark on a request's usual path.
+ */
+public enum RareBranch {
+    LOGIN_AWAITED,
+    TOKENS_DROPPED_BY_SNAPSHOT,
+    PERMISSION_RECHECKED,
+    LOCK_KEY_TAKEN_OVER,
+    LOCK_KEY_SHARED_AT_WIN,
+    LOCK_KEY_LOST,
+    LOCK_CLEANED_UP_BY_MEMBER,
+    LEASE_REQUEST_AWAITS_TAKE_OVER,
+    LEASE_CHECKPOINT_CLEARED,
+    REQUEST_COMMITTED_IN_PARTS,
+    MEMBER_CHANGE_VETOED,
+    RAFT_CHANGE_RETRIED,
+    RAFT_LAST_VOTER_KEPT,
+    RAFT_REMOVED_MEMBER_WAITS,
+    RAFT_COMMIT_INFERRED_AT_START,
+    RAFT_COMMIT_LEARNED_FROM_VOTE,
+    RAFT_CAMPAIGN_AWAITS_CHANGE,
+    RAFT_ENTRIES_OVERWRITTEN,
+    RAFT_SNAPSHOT_FAILED,
+    RAFT_CHANGE_OVERTAKEN_BY_SNAPSHOT,
+    RAFT_LEARNER_FORCED;
+
+    private static final AtomicLongArray COUNTS = new AtomicLongArray(values().length);
+
+    /** Records that the branch was taken. Thread-safe. */
+    public void reached() {
+        COUNTS.incrementAndGet(ordinal());
+    }
+
+    /** Returns how often this process has taken the branch. */
+    public long count() {
+        return COUNTS.get(ordinal());
+    }
+}
