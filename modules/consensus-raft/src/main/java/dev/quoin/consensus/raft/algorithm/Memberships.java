@@ -1,5 +1,6 @@
 package dev.quoin.consensus.raft.algorithm;
 
+import dev.quoin.api.internal.RareBranch;
 import dev.quoin.consensus.raft.algorithm.confchange.Changer;
 import dev.quoin.consensus.raft.algorithm.confchange.ConfChange;
 import dev.quoin.consensus.raft.algorithm.confchange.ConfChangeCodec;
@@ -91,6 +92,10 @@ final class Memberships {
             return "an earlier change may be pending up to index " + raft.pendingConfIndex + " (applied index "
                     + applied + ")";
         }
+        if (change.removesLastVoterOf(raft.tracker.config())) {
+            RareBranch.RAFT_LAST_VOTER_KEPT.reached();
+            return "it would leave no voter";
+        }
         if (joint && !leaves) {
             return "the joint configuration must be left first";
         }
@@ -146,6 +151,9 @@ final class Memberships {
         Progress own = raft.tracker.progress(raft.id);
         if (own == null || own.isLearner()) {
             if (raft.config.stepDownOnRemoval()) {
+                // The followers must learn that the change is committed, or they would still need this member's vote.
+                replication.flushCommit();
+                replication.endRound();
                 elections.becomeFollower(raft.term, RaftState.NONE);
             }
             return;

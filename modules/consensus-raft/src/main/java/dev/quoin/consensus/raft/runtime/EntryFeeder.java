@@ -100,8 +100,8 @@ final class EntryFeeder {
     private void applyChange(dev.quoin.consensus.raft.algorithm.message.Entry entry) {
         ConfChange change = ConfChangeCodec.decode(entry);
         ConfState after = Memberships.after(members, change);
-        String refusal = "";
-        if (change.leavesJoint()) {
+        String refusal = change.removesLastVoterOf(members) ? "the change would leave no voter" : "";
+        if (change.leavesJoint() || !refusal.isEmpty()) {
             machine.applyMembership(entry.index(), entry.term(), Memberships.toMembership(after));
         } else {
             refusal = machine.applyChange(

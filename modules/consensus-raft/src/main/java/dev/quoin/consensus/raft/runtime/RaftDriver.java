@@ -4,6 +4,7 @@ import dev.quoin.api.consensus.MemberChange;
 import dev.quoin.api.consensus.Membership;
 import dev.quoin.api.consensus.SnapshotSource;
 import dev.quoin.api.consensus.StateMachine;
+import dev.quoin.api.internal.RareBranch;
 import dev.quoin.api.peer.ClusterException;
 import dev.quoin.api.peer.Completion;
 import dev.quoin.consensus.raft.algorithm.RaftNode;
@@ -254,6 +255,8 @@ final class RaftDriver {
             // apply thread is still working on earlier entries.
             if (decision.accepted() && decision.index() > restoredIndex) {
                 history.put(decision.index(), node.applyConfChange(decision.change()));
+            } else if (decision.accepted()) {
+                RareBranch.RAFT_CHANGE_OVERTAKEN_BY_SNAPSHOT.reached();
             }
         }
         report.responses().forEach(node::step);

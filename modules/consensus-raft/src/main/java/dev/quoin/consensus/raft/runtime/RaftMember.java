@@ -11,6 +11,7 @@ import dev.quoin.api.peer.ClusterException;
 import dev.quoin.api.peer.ClusterException.Reason;
 import dev.quoin.api.peer.Completion;
 import dev.quoin.consensus.raft.runtime.member.ForcedCluster;
+import dev.quoin.consensus.raft.runtime.member.LoggedChanges;
 import dev.quoin.consensus.raft.runtime.propose.ProposalQueue;
 import dev.quoin.consensus.raft.runtime.snapshot.SnapshotSpool;
 import dev.quoin.consensus.raft.runtime.snapshot.SnapshotStage;
@@ -50,6 +51,7 @@ final class RaftMember implements ConsensusNode {
             SnapshotStage.alignLog(spool, log, applied);
             checkLogCoversStore(context, log, spool, applied);
             spool.clean(log.firstIndex() - 1);
+            LoggedChanges.inferCommit(log);
             MemberChange alone = context.bootstrap().alone();
             if (alone != null && !log.isEmpty()) {
                 ForcedCluster.begin(log, context, alone);

@@ -39,6 +39,11 @@ final class Application {
     String change(long index, long term, MemberChange change) {
         flush();
         Membership after = Memberships.after(membership, change);
+        if (after.voters().isEmpty() && !membership.voters().isEmpty() && change.kind() == MemberChange.Kind.REMOVE) {
+            machine.applyMembership(index, term, membership);
+            applied = index;
+            return "the change would leave no voter";
+        }
         String refusal = machine.applyChange(index, term, change, after);
         membership = refusal.isEmpty() ? after : membership;
         applied = index;

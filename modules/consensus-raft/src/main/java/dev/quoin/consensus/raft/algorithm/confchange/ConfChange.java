@@ -1,5 +1,6 @@
 package dev.quoin.consensus.raft.algorithm.confchange;
 
+import dev.quoin.consensus.raft.algorithm.message.ConfState;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -52,5 +53,12 @@ public record ConfChange(Transition transition, List<SingleChange> changes, byte
     public String toString() {
         String suffix = context.length == 0 ? "" : ", context " + new String(context, StandardCharsets.UTF_8);
         return "[" + shortForm() + "] (" + transition + suffix + ")";
+    }
+
+    /** Returns true if this change does nothing but remove the only voter of a configuration. */
+    public boolean removesLastVoterOf(ConfState config) {
+        return config.voters().size() == 1
+                && changes.equals(List.of(
+                        new SingleChange(ChangeType.REMOVE_NODE, config.voters().get(0))));
     }
 }

@@ -3,6 +3,7 @@ package dev.quoin.consensus.raft.runtime.member;
 import dev.quoin.api.consensus.ConsensusContext;
 import dev.quoin.api.consensus.MemberChange;
 import dev.quoin.api.consensus.StateMachine;
+import dev.quoin.api.internal.RareBranch;
 import dev.quoin.api.peer.ClusterException;
 import dev.quoin.api.peer.ClusterException.Reason;
 import dev.quoin.consensus.raft.algorithm.confchange.ChangeType;
@@ -27,7 +28,6 @@ import org.slf4j.LoggerFactory;
  */
 public final class ForcedCluster {
     private static final Logger LOG = LoggerFactory.getLogger(ForcedCluster.class);
-    private static final long READ_BYTES = 1 << 20;
 
     private final LogStore log;
     private final long ownId;
@@ -53,7 +53,7 @@ public final class ForcedCluster {
         long last = log.lastIndex();
         HardState state = log.hardState();
         List<Entry> entries = new ArrayList<>();
-        for (Entry change : changes(membersAt(last), self)) {
+        for (Entry change : changes(finalMembers(), self)) {
             entries.add(change.at(state.term(), last + 1 + entries.size()));
         }
         long end = last + entries.size();
@@ -66,21 +66,21 @@ public final class ForcedCluster {
                 .log("forced a new cluster with this member as its only member");
     }
 
-    private ConfState membersAt(long last) {
+    private ConfState finalMembers() {
         long known = Math.max(machine.appliedIndex(), log.firstIndex() - 1);
         ConfState members =
                 known == machine.appliedIndex() ? Memberships.toConfState(machine.membership()) : log.confState();
-        for (long next = known + 1; next <= last; ) {
-            List<Entry> read = log.entries(next, last + 1, READ_BYTES);
-            if (read == null) {
-                throw new IllegalStateException("entry " + next + " is not in the log");
+        for (Entry entry : LoggedChanges.after(log, known)) {
+            boolean wasMember = members.contains(ownId);
+            members = Memberships.after(members, ConfChangeCodec.decode(entry));
+            if (wasMember && !members.contains(ownId)) {
+                // The state machine never accepts a removed ID again.
+                throw new ClusterException(
+                        Reason.REJECTED,
+                        "cannot force a new cluster: entry " + entry.index()
+                                + " of the log removes this member; use another member, or save a snapshot"
+                                + " from this data directory and restore it");
             }
-            for (Entry entry : read) {
-                members = entry.type().changesMembership()
-                        ? Memberships.after(members, ConfChangeCodec.decode(entry))
-                        : members;
-            }
-            next += read.size();
         }
         return members;
     }
@@ -92,6 +92,7 @@ public final class ForcedCluster {
         }
         List<Entry> changes = new ArrayList<>();
         if (!members.voters().contains(ownId)) {
+            RareBranch.RAFT_LEARNER_FORCED.reached();
             byte[] context = members.learners().contains(ownId) ? Entry.NO_DATA : self.context();
             changes.add(ConfChangeCodec.singleProposal(0, Memberships.toSingleChange(self), context));
         }

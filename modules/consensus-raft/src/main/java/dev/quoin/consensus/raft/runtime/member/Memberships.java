@@ -105,6 +105,10 @@ public final class Memberships {
      * @throws dev.quoin.consensus.raft.algorithm.confchange.ConfChangeException if the change is not allowed
      */
     public static ConfState after(ConfState before, ConfChange change) {
+        if (change.removesLastVoterOf(before)) {
+            // Leaders refuse such an entry, but the log of etcd or of an earlier release may have one.
+            return before;
+        }
         // The algorithm computes configurations on a tracker. A temporary one suffices, because progress is not needed.
         ProgressTracker tracker = new ProgressTracker(1, Long.MAX_VALUE);
         Restore.into(tracker, before, 0);
