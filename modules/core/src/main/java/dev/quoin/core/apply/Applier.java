@@ -8,7 +8,9 @@ import dev.quoin.api.consensus.SnapshotMeta;
 import dev.quoin.api.consensus.SnapshotSink;
 import dev.quoin.api.consensus.SnapshotSource;
 import dev.quoin.api.consensus.StateMachine;
+import dev.quoin.api.internal.RareBranch;
 import dev.quoin.api.storage.ReadView;
+import dev.quoin.api.storage.StorageException;
 import dev.quoin.core.cluster.ChangeContext;
 import dev.quoin.core.cluster.ClusterHistory;
 import dev.quoin.core.cluster.ClusterTable;
@@ -88,7 +90,16 @@ public final class Applier implements StateMachine {
         this.pending = pending;
         this.listener = listener;
         this.times = times;
-        this.term = store.appliedTerm();
+        load();
+    }
+
+    /**
+     * Derives the state in memory from the store. Startup and snapshots share this path, so that they cannot differ.
+     */
+    private void load() {
+        term = store.appliedTerm();
+        operations.load();
+        listener.load();
     }
 
     @Override
@@ -160,6 +171,7 @@ public final class Applier implements StateMachine {
     }
 
     private void firstPartCommitted(List<RevisionEvents> earlier, long index) {
+        RareBranch.REQUEST_COMMITTED_IN_PARTS.reached();
         committed(earlier, index);
         listener.applyingLargeRequest();
     }
@@ -234,10 +246,27 @@ public final class Applier implements StateMachine {
         }
         store.commit(txn, index);
         if (veto == null) {
+            if (change.kind() == MemberChange.Kind.REMOVE) {
+                syncRemoval();
+            }
             listener.memberChanged(change);
+        } else {
+            RareBranch.MEMBER_CHANGE_VETOED.reached();
         }
         listener.applied(index);
         return veto == null ? "" : veto.text();
+    }
+
+    /** If the voters forgot a removal in a crash, they could wait forever for the vote of the removed member. */
+    private void syncRemoval() {
+        try {
+            backend.sync();
+        } catch (StorageException e) {
+            // The periodic sync reports a full volume, and tries again.
+            if (e.kind() != StorageException.Kind.FULL) {
+                throw e;
+            }
+        }
     }
 
     @Override
@@ -311,8 +340,7 @@ public final class Applier implements StateMachine {
         // Tell the tap first, so that no reader of the new state can believe that the tap saw all of its commands.
         tap.stateReplaced();
         store.replace(swap);
-        term = store.appliedTerm();
-        operations.stateReplaced();
+        load();
         recorder.stateReplaced(appliedIndex());
         listener.stateReplaced();
         listener.applied(appliedIndex());

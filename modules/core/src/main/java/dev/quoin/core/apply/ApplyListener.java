@@ -28,7 +28,10 @@ public interface ApplyListener {
     /** Called on the apply thread after a membership change is applied. */
     void memberChanged(MemberChange change);
 
-    /** Called on the apply thread after a snapshot has replaced the state. */
+    /** Derives all state in memory from the store. Called at startup, and on the apply thread after each snapshot. */
+    void load();
+
+    /** Called on the apply thread after a snapshot and its {@link #load}, to restart the work on the former state. */
     void stateReplaced();
 
     /**

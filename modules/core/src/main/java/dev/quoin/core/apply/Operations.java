@@ -66,7 +66,7 @@ public final class Operations {
     private final AuthOperations auth;
     private final StateRules stateRules;
     private final LongConsumer compacting;
-    private AlarmGate alarmGate;
+    private final AlarmGate alarmGate;
     private final KeyWrites keys;
     private final KvCounts counts;
     private final PutCommand put = new PutCommand();
@@ -100,11 +100,10 @@ public final class Operations {
         this.alarmGate = AlarmGate.of(store);
     }
 
-    /** Reloads the state that is cached in memory. */
-    void stateReplaced() {
-        alarmGate = AlarmGate.of(store);
+    /** Loads the alarms and the version of the rules from the store. */
+    void load() {
         try (StoreView view = store.openView()) {
-            rules.reload(view.backend());
+            alarmGate.reload(view);
             stateRules.reload(view.backend());
         }
     }

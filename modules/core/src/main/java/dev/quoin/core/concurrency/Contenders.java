@@ -2,22 +2,27 @@ package dev.quoin.core.concurrency;
 
 import com.google.protobuf.ByteString;
 import dev.quoin.api.host.Agent;
+import dev.quoin.api.internal.RareBranch;
 import dev.quoin.api.transport.Call;
-import dev.quoin.api.transport.StatusCode;
-import dev.quoin.core.response.CallResponses;
+import dev.quoin.core.caller.Caller;
+import dev.quoin.core.propose.Proposal;
+import dev.quoin.core.propose.Proposer;
 import dev.quoin.core.response.HeapBudget;
 import dev.quoin.core.rpc.ChargedCall;
-import dev.quoin.protocol.error.EtcdError;
+import dev.quoin.protocol.internal.InternalRaftRequest;
 import dev.quoin.protocol.method.EtcdMethods;
-import dev.quoin.protocol.mvcc.Event.EventType;
 import dev.quoin.protocol.rpc.LeaseGrantRequest;
 import dev.quoin.protocol.rpc.LeaseGrantResponse;
-import dev.quoin.protocol.rpc.RangeResponse;
-import dev.quoin.protocol.rpc.WatchCreateRequest;
+import dev.quoin.protocol.rpc.TxnRequest;
+import dev.quoin.protocol.rpc.TxnResponse;
+import java.nio.ByteBuffer;
+import java.util.Collections;
+import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.LongConsumer;
+import java.util.function.Supplier;
 
 /**
  * The clients that wait for a lock or for leadership. Each such contender has a key, and wins when no older key remains
@@ -30,19 +35,24 @@ public final class Contenders {
     private static final long OWN_LEASE_SECONDS = 60;
 
     private final LocalApi api;
+    private final Proposer proposer;
+    private final Supplier<Caller> root;
     private final Agent agent;
     private final HeapBudget heap;
-    private final Set<Contender> waiting = ConcurrentHashMap.newKeySet();
+    private final Set<Contender> waiting = Collections.synchronizedSet(new LinkedHashSet<>());
     /** True while a check for disconnected clients is scheduled. At most one is scheduled at a time. */
     private final AtomicBoolean pollScheduled = new AtomicBoolean();
 
     /**
      * Creates an empty set of contenders.
      *
+     * @param root supplies a user who may delete any key
      * @param agent runs the checks for disconnected clients
      * @param heap the budget for the large requests of waiting clients
      */
-    public Contenders(LocalApi api, Agent agent, HeapBudget heap) {
+    public Contenders(LocalApi api, Proposer proposer, Supplier<Caller> root, Agent agent, HeapBudget heap) {
+        this.proposer = proposer;
+        this.root = root;
         this.heap = heap;
         this.api = api;
         this.agent = agent;
@@ -54,7 +64,7 @@ public final class Contenders {
 
     /**
      * Charges what a contender keeps while it waits, and returns the call to continue with. It keeps its name in up to
-     * 4 forms, and its value only while a lease is granted for it.
+     * 4 forms, and its value only until its key is written.
      */
     Call charged(Call client, ByteString name, ByteString value, long lease) {
         return ChargedCall.of(client, heap, 2L * name.size() + (lease == 0 ? value.size() : 0));
@@ -77,23 +87,32 @@ public final class Contenders {
                 granted -> then.accept(granted.getID()));
     }
 
-    /**
-     * Waits until no key under the prefix has a create revision of {@code maxCreated} or lower.
-     *
-     * @param onAcquired runs when the wait ends
-     * @param giveUp runs instead if the client disconnects or the wait fails
-     * @param isNew true if this call created its key. Otherwise a failure keeps the key, because an earlier call may
-     *     have won with it
-     */
-    void await(Call client, ByteString prefix, long maxCreated, Runnable onAcquired, Runnable giveUp, boolean isNew) {
-        Contender contender = new Contender(client, prefix, maxCreated, onAcquired, giveUp, isNew);
+    /** Registers a contender that must wait. Returns false if too many wait already. */
+    boolean add(Contender contender) {
         if (waiting.size() >= MAX_WAITING) {
-            contender.fail(StatusCode.RESOURCE_EXHAUSTED, EtcdError.REQUEST_TOO_MANY_REQUESTS.text());
-            return;
+            return false;
         }
         waiting.add(contender);
         schedulePoll();
-        contender.query();
+        return true;
+    }
+
+    void remove(Contender contender) {
+        waiting.remove(contender);
+    }
+
+    /**
+     * Deletes the key of a contender that has given up. If that fails, the member tries again in its own name, because
+     * the client's token may have expired during the wait.
+     */
+    void cleanUp(Call client, TxnRequest deletion) {
+        api.invoke(client, EtcdMethods.KV_TXN, deletion, TxnResponse.parser(), deleted -> {}, (code, text) -> {
+            RareBranch.LOCK_CLEANED_UP_BY_MEMBER.reached();
+            proposer.propose(
+                    Proposal.of(
+                            root.get(), InternalRaftRequest.TXN_FIELD_NUMBER, ByteBuffer.wrap(deletion.toByteArray())),
+                    outcome -> {});
+        });
     }
 
     private void schedulePoll() {
@@ -104,107 +123,9 @@ public final class Contenders {
 
     private void poll() {
         pollScheduled.set(false);
-        for (Contender contender : waiting) {
-            if (contender.client.isCancelled()) {
-                contender.client.loop().execute(contender::abandon);
-            }
-        }
+        List.copyOf(waiting).forEach(Contender::abandonIfCancelled);
         if (!waiting.isEmpty()) {
             schedulePoll();
-        }
-    }
-
-    /** One waiting client. All fields except {@code client} are confined to the client's event loop. */
-    private final class Contender {
-        private final Call client;
-        private final ByteString prefix;
-        private final long maxCreated;
-        private final Runnable onAcquired;
-        private final Runnable giveUp;
-        private final boolean isNew;
-        private Runnable stopWatching = () -> {};
-        private boolean over;
-
-        Contender(
-                Call client, ByteString prefix, long maxCreated, Runnable onAcquired, Runnable giveUp, boolean isNew) {
-            this.isNew = isNew;
-            this.client = client;
-            this.prefix = prefix;
-            this.maxCreated = maxCreated;
-            this.onAcquired = onAcquired;
-            this.giveUp = giveUp;
-        }
-
-        /** Looks up the key of the contender directly ahead of this one. */
-        void query() {
-            api.invoke(
-                    client,
-                    EtcdMethods.KV_RANGE,
-                    Requests.youngest(prefix, maxCreated),
-                    RangeResponse.parser(),
-                    this::found,
-                    (code, text) -> fail(StatusCode.UNKNOWN, text));
-        }
-
-        private void found(RangeResponse older) {
-            if (over) {
-                return;
-            }
-            if (older.getKvsCount() == 0) {
-                end();
-                onAcquired.run();
-            } else {
-                follow(older.getKvs(0).getKey(), older.getHeader().getRevision());
-            }
-        }
-
-        private void follow(ByteString key, long revision) {
-            LocalApi.Watch watch = api.watch(
-                    client,
-                    WatchCreateRequest.newBuilder()
-                            .setKey(key)
-                            .setStartRevision(revision)
-                            .addFilters(WatchCreateRequest.FilterType.NOPUT)
-                            .build(),
-                    () -> true,
-                    response -> {
-                        boolean gone = response.getEventsList().stream()
-                                .anyMatch(event -> event.getType() == EventType.DELETE);
-                        if (LocalApi.isOverloaded(response) && !over) {
-                            // Retrying at once would be a busy loop.
-                            fail(StatusCode.RESOURCE_EXHAUSTED, response.getCancelReason());
-                        } else if ((gone || response.getCanceled()) && !over) {
-                            stopWatching.run();
-                            stopWatching = () -> {};
-                            query();
-                        }
-                    });
-            stopWatching = watch::cancel;
-        }
-
-        void abandon() {
-            if (!over) {
-                end();
-                giveUp.run();
-                CallResponses.closeIfCancelled(client);
-            }
-        }
-
-        void fail(StatusCode code, String text) {
-            if (!over) {
-                end();
-                if (isNew) {
-                    giveUp.run();
-                }
-                client.fail(code, text);
-            }
-        }
-
-        private void end() {
-            over = true;
-            waiting.remove(this);
-            stopWatching.run();
-            stopWatching = () -> {};
         }
     }
 }

@@ -16,9 +16,7 @@ import dev.quoin.protocol.election.ProclaimResponse;
 import dev.quoin.protocol.election.ResignRequest;
 import dev.quoin.protocol.election.ResignResponse;
 import dev.quoin.protocol.method.EtcdMethods;
-import dev.quoin.protocol.mvcc.KeyValue;
 import dev.quoin.protocol.rpc.RangeResponse;
-import dev.quoin.protocol.rpc.ResponseHeader;
 import dev.quoin.protocol.rpc.TxnRequest;
 import dev.quoin.protocol.rpc.TxnResponse;
 import java.nio.ByteBuffer;
@@ -29,6 +27,8 @@ import java.util.function.Consumer;
  * its original create revision.
  */
 public final class ElectionService {
+    private static final String NOT_LEADER = "election: not leader";
+
     private final Contenders contenders;
     private final LocalApi api;
 
@@ -53,49 +53,19 @@ public final class ElectionService {
     }
 
     private void enterCandidate(Call call, CampaignRequest request, long lease) {
-        ByteString key = Requests.key(Requests.prefix(request.getName()), lease);
-        TxnRequest entry = TxnRequest.newBuilder()
-                .addCompare(Requests.createdAt(key, 0))
-                .addSuccess(Requests.put(key, request.getValue(), lease))
-                .addFailure(Requests.op(Requests.get(key)))
-                .build();
-        api.invoke(call, EtcdMethods.KV_TXN, entry, TxnResponse.parser(), entered -> {
-            LeaderKey.Builder candidate = LeaderKey.newBuilder()
-                    .setName(request.getName())
-                    .setKey(key)
-                    .setLease(lease);
-            if (entered.getSucceeded()) {
-                long created = entered.getHeader().getRevision();
-                await(call, candidate.setRev(created).build(), entered.getHeader(), true);
-                return;
-            }
-            KeyValue own = entered.getResponses(0).getResponseRange().getKvs(0);
-            LeaderKey existing = candidate.setRev(own.getCreateRevision()).build();
-            if (own.getValue().equals(request.getValue())) {
-                await(call, existing, entered.getHeader(), false);
-            } else {
-                proclaim(
-                        call,
-                        existing,
-                        request.getValue(),
-                        header -> await(call, existing, entered.getHeader(), false));
-            }
-        });
-    }
-
-    private void await(Call call, LeaderKey candidate, ResponseHeader header, boolean isNew) {
-        contenders.await(
+        // The listener must not keep the request, whose value may be large.
+        ByteString name = request.getName();
+        Consumer<Contender.Win> won = win -> CallResponses.send(
                 call,
-                Requests.prefix(candidate.getName()),
-                candidate.getRev() - 1,
-                () -> CallResponses.send(
-                        call,
-                        CampaignResponse.newBuilder()
-                                .setHeader(header)
-                                .setLeader(candidate)
-                                .build()),
-                () -> resign(call, candidate, resigned -> {}),
-                isNew);
+                CampaignResponse.newBuilder()
+                        .setHeader(win.entered())
+                        .setLeader(LeaderKey.newBuilder()
+                                .setName(name)
+                                .setKey(win.key())
+                                .setRev(win.created())
+                                .setLease(lease))
+                        .build());
+        new Contender(contenders, call, name, lease, new Contender.Listener(won, NOT_LEADER)).enter(request.getValue());
     }
 
     private void proclaim(Call call, ByteBuffer message) {
@@ -103,24 +73,20 @@ public final class ElectionService {
         if (!request.hasLeader()) {
             throw noLeaderField();
         }
-        proclaim(
-                call,
-                request.getLeader(),
-                request.getValue(),
-                header -> CallResponses.send(
-                        call, ProclaimResponse.newBuilder().setHeader(header).build()));
-    }
-
-    private void proclaim(Call call, LeaderKey leader, ByteString value, Consumer<ResponseHeader> then) {
+        LeaderKey leader = request.getLeader();
         TxnRequest change = TxnRequest.newBuilder()
                 .addCompare(Requests.createdAt(leader.getKey(), leader.getRev()))
-                .addSuccess(Requests.put(leader.getKey(), value, leader.getLease()))
+                .addSuccess(Requests.put(leader.getKey(), request.getValue(), leader.getLease()))
                 .build();
         api.invoke(call, EtcdMethods.KV_TXN, change, TxnResponse.parser(), changed -> {
             if (changed.getSucceeded()) {
-                then.accept(changed.getHeader());
+                CallResponses.send(
+                        call,
+                        ProclaimResponse.newBuilder()
+                                .setHeader(changed.getHeader())
+                                .build());
             } else {
-                call.fail(StatusCode.UNKNOWN, "election: not leader");
+                call.fail(StatusCode.UNKNOWN, NOT_LEADER);
             }
         });
     }
@@ -147,20 +113,21 @@ public final class ElectionService {
         if (!request.hasLeader()) {
             throw noLeaderField();
         }
-        resign(
-                call,
-                request.getLeader(),
-                header -> CallResponses.send(
-                        call, ResignResponse.newBuilder().setHeader(header).build()));
-    }
-
-    private void resign(Call call, LeaderKey leader, Consumer<ResponseHeader> then) {
+        LeaderKey leader = request.getLeader();
         TxnRequest removal = TxnRequest.newBuilder()
                 .addCompare(Requests.createdAt(leader.getKey(), leader.getRev()))
                 .addSuccess(Requests.op(Requests.delete(leader.getKey())))
                 .build();
         api.invoke(
-                call, EtcdMethods.KV_TXN, removal, TxnResponse.parser(), removed -> then.accept(removed.getHeader()));
+                call,
+                EtcdMethods.KV_TXN,
+                removal,
+                TxnResponse.parser(),
+                removed -> CallResponses.send(
+                        call,
+                        ResignResponse.newBuilder()
+                                .setHeader(removed.getHeader())
+                                .build()));
     }
 
     private static IllegalArgumentException noLeaderField() {

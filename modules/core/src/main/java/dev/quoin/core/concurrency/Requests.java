@@ -72,6 +72,16 @@ final class Requests {
                 .build();
     }
 
+    /** Returns a comparison of the key's mod revision. */
+    static Compare modifiedAt(ByteString key, long revision) {
+        return Compare.newBuilder()
+                .setKey(key)
+                .setTarget(Compare.CompareTarget.MOD)
+                .setResult(Compare.CompareResult.EQUAL)
+                .setModRevision(revision)
+                .build();
+    }
+
     static RequestOp op(RangeRequest request) {
         return RequestOp.newBuilder().setRequestRange(request).build();
     }

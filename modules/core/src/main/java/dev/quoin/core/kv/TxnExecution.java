@@ -99,9 +99,14 @@ public final class TxnExecution {
                         .allMatch(op -> op.getRequestRange().getRangeEnd().isEmpty());
     }
 
-    /** Returns true if a read-only transaction accepts the member's local, possibly stale state. */
+    /**
+     * Returns true if a read-only transaction accepts the member's local, possibly stale state. Only a range can ask
+     * for that, so a transaction with only comparisons is linearizable, unlike in etcd.
+     */
     public static boolean isSerializable(TxnRequest txn) {
-        return txn.getSuccessList().stream().allMatch(op -> op.getRequestRange().getSerializable())
+        return txn.getSuccessCount() + txn.getFailureCount() > 0
+                && txn.getSuccessList().stream()
+                        .allMatch(op -> op.getRequestRange().getSerializable())
                 && txn.getFailureList().stream()
                         .allMatch(op -> op.getRequestRange().getSerializable());
     }

@@ -134,6 +134,11 @@ public final class LeaseQueries {
         });
     }
 
+    /** Responds with the IDs of all leases, from a linearizable read. Runs on the call's event loop. */
+    public void list(Call call, LeaseScans.Permission permission) {
+        reads.begin(call, () -> scans.list(call, permission));
+    }
+
     private void queryTimeToLive(Call call, long id, Consumer<LeaseTimeToLiveResponse> onResult) {
         LeaseTimeToLiveRequest request =
                 LeaseTimeToLiveRequest.newBuilder().setID(id).build();

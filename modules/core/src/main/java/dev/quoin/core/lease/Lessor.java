@@ -3,6 +3,7 @@ package dev.quoin.core.lease;
 import dev.quoin.api.host.Agent;
 import dev.quoin.api.host.Host;
 import dev.quoin.api.host.Meters;
+import dev.quoin.api.internal.RareBranch;
 import dev.quoin.core.read.Readers;
 import dev.quoin.core.store.Store;
 import dev.quoin.core.store.StoreView;
@@ -99,7 +100,6 @@ public final class Lessor implements AutoCloseable {
         this.clock = new LeaseClock(host.clock());
         this.store = store;
         this.extendNanos = extend.toNanos();
-        countStored();
         this.ttls = host.meters()
                 .histogram(
                         "etcd_debugging_lease_ttl_total",
@@ -138,8 +138,8 @@ public final class Lessor implements AutoCloseable {
     }
 
     /**
-     * Reports that a snapshot has replaced the store. If this member is the leader, it takes over the leases again.
-     * Apply thread only.
+     * Reports that the store was opened, or replaced by a snapshot. If this member is the leader, it takes over the
+     * leases again. Apply thread only.
      */
     public void storeReplaced() {
         countStored();
@@ -214,6 +214,7 @@ public final class Lessor implements AutoCloseable {
      * @return false if too many tasks wait; the task then does not run
      */
     boolean deferUntilTakeOver(Runnable task) {
+        RareBranch.LEASE_REQUEST_AWAITS_TAKE_OVER.reached();
         synchronized (this) {
             if (deferred.size() >= MAX_DEFERRED) {
                 return false;
@@ -363,6 +364,7 @@ public final class Lessor implements AutoCloseable {
 
     private void clearCheckpointAndRenew(
             PrimaryLessor current, TimedLease lease, LongConsumer renewed, Consumer<EtcdError> failed) {
+        RareBranch.LEASE_CHECKPOINT_CLEARED.reached();
         LeaseCheckpoint nothing =
                 LeaseCheckpoint.newBuilder().setID(lease.id).setRemainingTTL(0).build();
         current.proposals()

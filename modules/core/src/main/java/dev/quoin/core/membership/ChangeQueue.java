@@ -5,12 +5,15 @@ import dev.quoin.api.consensus.MemberChange;
 import dev.quoin.api.consensus.Membership;
 import dev.quoin.api.host.Agent;
 import dev.quoin.api.host.Clock;
+import dev.quoin.api.internal.RareBranch;
 import dev.quoin.api.peer.ClusterException;
 import dev.quoin.api.peer.ClusterException.Reason;
 import dev.quoin.api.peer.Completion;
+import dev.quoin.api.storage.StorageException;
 import dev.quoin.core.cluster.MemberContext;
 import dev.quoin.core.cluster.MemberVeto;
 import dev.quoin.core.response.ConsensusErrors;
+import dev.quoin.core.response.RequestException;
 import dev.quoin.protocol.error.EtcdError;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -46,7 +49,17 @@ public final class ChangeQueue {
      * @param done receives null after this member has applied the change, or else the error; called on any thread
      */
     public void make(MemberChange change, Consumer<@Nullable EtcdError> done) {
-        Attempt attempt = new Attempt(change, done, clock.nanoTime() + timeoutNanos);
+        make(change, () -> {}, done);
+    }
+
+    /**
+     * Submits a change that is safe only for some memberships.
+     *
+     * @param guard runs before each attempt, because a pending change alters the membership; refuses with a
+     *     {@link RequestException}
+     */
+    public void make(MemberChange change, Runnable guard, Consumer<@Nullable EtcdError> done) {
+        Attempt attempt = new Attempt(change, guard, done, clock.nanoTime() + timeoutNanos);
         if (!agent.offer(attempt)) {
             done.accept(EtcdError.REQUEST_TOO_MANY_REQUESTS);
         }
@@ -54,17 +67,32 @@ public final class ChangeQueue {
 
     private final class Attempt implements Runnable, Completion<Membership> {
         private final MemberChange change;
+        private final Runnable guard;
         private final Consumer<@Nullable EtcdError> done;
         private final long deadline;
 
-        Attempt(MemberChange change, Consumer<@Nullable EtcdError> done, long deadline) {
+        Attempt(MemberChange change, Runnable guard, Consumer<@Nullable EtcdError> done, long deadline) {
             this.change = change;
+            this.guard = guard;
             this.done = done;
             this.deadline = deadline;
         }
 
         @Override
         public void run() {
+            try {
+                guard.run();
+            } catch (RequestException e) {
+                done.accept(e.error());
+                return;
+            } catch (StorageException e) {
+                // Clients can use up the views of the store, which must not stop the member.
+                if (e.kind() != StorageException.Kind.BUSY) {
+                    throw e;
+                }
+                done.accept(EtcdError.REQUEST_TOO_MANY_REQUESTS);
+                return;
+            }
             consensus.change(change, this);
         }
 
@@ -77,6 +105,7 @@ public final class ChangeQueue {
         public void failed(ClusterException cause) {
             boolean inTime = clock.nanoTime() - deadline < 0;
             if (cause.reason() == Reason.CHANGE_PENDING && inTime) {
+                RareBranch.RAFT_CHANGE_RETRIED.reached();
                 agent.schedule(RETRY, this);
             } else if (cause.reason() == Reason.REJECTED) {
                 done.accept(MemberVeto.error(cause.getMessage()));

@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BooleanSupplier;
 import java.util.function.IntConsumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -55,6 +56,7 @@ public final class LeaderPriority {
     private final Set<Long> inFlight = new HashSet<>();
 
     private volatile boolean ready;
+    private volatile BooleanSupplier unfit = () -> false;
     private long recentCommit;
     private long pauseNanos;
     private long pausedUntil;
@@ -87,9 +89,15 @@ public final class LeaderPriority {
         }
     }
 
+    /** Keeps other members from choosing this one as leader while a condition holds. */
+    public void unfitWhile(BooleanSupplier condition) {
+        unfit = condition;
+    }
+
     private boolean isFit() {
         ConsensusStatus status = context.consensus().status();
         return ready
+                && !unfit.getAsBoolean()
                 && context.consensus().trouble().isEmpty()
                 && status.commitIndex() - status.appliedIndex() <= MAX_APPLY_BACKLOG;
     }

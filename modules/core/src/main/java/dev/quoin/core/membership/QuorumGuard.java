@@ -26,7 +26,7 @@ public final class QuorumGuard {
     /**
      * Creates a guard.
      *
-     * @param strict if false, only a learner's readiness is checked
+     * @param strict if false, only the removal of the last voter and the promotion of a lagging learner are rejected
      */
     public QuorumGuard(PeerTransport peers, long ownId, boolean strict) {
         this.peers = peers;
@@ -63,12 +63,12 @@ public final class QuorumGuard {
      */
     public void mayRemove(List<Member> members, long id) {
         boolean learner = members.stream().anyMatch(member -> member.getID() == id && member.getIsLearner());
-        if (!strict || learner) {
-            return;
-        }
         List<Member> voters = voters(members);
         List<Member> rest =
                 voters.stream().filter(member -> member.getID() != id).toList();
+        if (learner || !strict && !rest.isEmpty()) {
+            return;
+        }
         if (started(rest) < quorum(rest.size())) {
             throw refused("member remove", EtcdError.MEMBER_NOT_ENOUGH_STARTED);
         }

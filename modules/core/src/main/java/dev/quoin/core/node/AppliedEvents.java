@@ -99,30 +99,35 @@ final class AppliedEvents implements ApplyListener {
     @Override
     public void memberChanged(MemberChange change) {
         updatePeers();
-        if (change.kind() == MemberChange.Kind.REMOVE && change.memberId() == ownId) {
-            removal.happened();
+    }
+
+    @Override
+    public void load() {
+        try (StoreView view = storage.store.openView()) {
+            storage.auth.load(view.backend());
         }
+        storage.lessor.storeReplaced();
+        storage.quotas.load();
+        updatePeers();
     }
 
     @Override
     public void stateReplaced() {
-        storage.lessor.storeReplaced();
         storage.watches.storeReplaced();
         storage.compactor.storeReplaced();
-        storage.quotas.storeReplaced();
+
         storage.hashes.storeReplaced();
         storage.hashCache.storeReplaced();
-        updatePeers();
     }
 
     /** Updates the transport's peers from the stored members, and detects this member's own removal. */
-    void updatePeers() {
+    private void updatePeers() {
         try (StoreView view = storage.store.openView()) {
             directory.update(ClusterTable.members(view.backend()));
             List<Long> removed = ClusterTable.removed(view.backend());
             directory.removed(removed);
             if (removed.contains(ownId)) {
-                removal.happened();
+                removal.applied(ClusterTable.members(view.backend()));
             }
         }
     }

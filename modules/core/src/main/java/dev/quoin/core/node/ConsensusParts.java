@@ -108,7 +108,7 @@ final class ConsensusParts {
         directory.hint(environment.known());
         ConfirmedReads confirmed = new ConfirmedReads(storage.store.backend().appliedIndex());
         events = new AppliedEvents(storage, pending, directory, removal, confirmed, ownId);
-        events.updatePeers();
+
         LeaseWrites leases = new LeaseWrites(storage.lessor, options.leases().minSeconds());
         recorder = new Recorder(host.clock());
         BackupOptions archive = environment.backup();

@@ -3,6 +3,7 @@ package dev.quoin.core.node;
 import dev.quoin.api.host.Host;
 import dev.quoin.api.transport.PageHandler;
 import dev.quoin.api.transport.Pages;
+import dev.quoin.core.cluster.MemberContext;
 import dev.quoin.core.concurrency.Contenders;
 import dev.quoin.core.concurrency.ElectionService;
 import dev.quoin.core.concurrency.LocalApi;
@@ -48,6 +49,7 @@ import dev.quoin.core.rpc.StatusService;
 import dev.quoin.core.rpc.WritePath;
 import dev.quoin.core.watch.WatchLister;
 import dev.quoin.protocol.method.EtcdMethods;
+import java.util.function.IntSupplier;
 
 /** The third stage of assembly: the client services and the HTTP endpoints. */
 final class Services {
@@ -120,7 +122,12 @@ final class Services {
                 EtcdMethods.RECORDER_RECORD, new RecorderService(log.recorder, log.reads, storage.store)::open);
         WatchLister watches = new WatchLister(storage.watches, storage.auth.authentication);
         methods.unary(EtcdMethods.WATCHERS_LIST, (call, caller, request) -> watches.list(call));
-        Contenders contenders = new Contenders(new LocalApi(methods), log.housekeeping, requestBudget(limits));
+        Contenders contenders = new Contenders(
+                new LocalApi(methods),
+                log.proposer,
+                storage.auth.authentication::root,
+                log.housekeeping,
+                requestBudget(limits));
         new LockService(contenders).register(methods);
         new ElectionService(contenders).register(methods);
         HealthPages health = new HealthPages(
@@ -130,6 +137,8 @@ final class Services {
                 log.role,
                 config.member().apiVersion(),
                 host.meters());
+        health.unreadyWhile(log.volumes::trouble);
+        log.priority.unfitWhile(log.volumes::isFull);
         pages = health;
         peerPages = forPeers(health);
     }
@@ -176,7 +185,8 @@ final class Services {
                                 environment.host().clock()),
                         storage.compactor,
                         requests,
-                        config.options().requests().maxTxnOps())
+                        config.options().requests().maxTxnOps(),
+                        storage.peerVersions)
                 .register(methods);
         methods.streaming(
                 EtcdMethods.KV_RANGE_STREAM,
@@ -214,7 +224,17 @@ final class Services {
         boolean strict = config.options().cluster().strictReconfig() && log.consensus.needsQuorum();
         QuorumGuard guard = new QuorumGuard(peers, config.member().id(), strict);
         MemberControl control = new MemberControl(log.consensus, guard, log.changes, storage.rules);
-        int maxLearners = config.options().cluster().maxLearners();
+        log.removal.start(
+                new MemberContext(
+                        config.member().id(),
+                        log.housekeeping,
+                        environment.host().clock(),
+                        storage.store,
+                        log.consensus),
+                peers);
+        int configured = config.options().cluster().maxLearners();
+        // etcd applies its own limit, which is 1 by default, and would reject a further learner that Quoin accepts.
+        IntSupplier maxLearners = () -> storage.peerVersions.hasEtcd() ? Math.min(1, configured) : configured;
         new ClusterService(
                         state,
                         log.reads,

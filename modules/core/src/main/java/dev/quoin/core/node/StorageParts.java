@@ -52,7 +52,7 @@ final class StorageParts {
         try (StoreView view = store.openView()) {
             rules = new StateRules(view.backend());
         }
-        auth = new AuthParts(options.auth(), options.requests().timeout(), host, backend, store, rules, parts);
+        auth = new AuthParts(options.auth(), options.requests().timeout(), host, backend, rules, parts);
         long maxHashedBytes = tuning.scanAboveBytes() == 0 ? Long.MAX_VALUE : tuning.scanAboveBytes();
         hashPolicy = new HashPolicy(store, peerVersions, maxHashedBytes);
         hashes = parts.add(new HashKeeper(host, store, hashCache::keep));

@@ -48,17 +48,11 @@ public final class PrefixQuotas implements AutoCloseable {
     /** True while a failed scan waits for its next attempt. Used by the scanner. */
     private boolean isRetrying;
 
-    /** Loads the rules from a store to which nothing is being applied yet. */
+    /** Creates the quotas. No rule is in force until {@link #load} is called. */
     public PrefixQuotas(Host host, Store store) {
         this.store = store;
         this.clock = host.clock();
         this.scanner = host.startAgent("quota-scan", INBOX, () -> {});
-        try {
-            reload();
-        } catch (RuntimeException e) {
-            scanner.close();
-            throw e;
-        }
     }
 
     /** Called by the apply thread after each commit. */
@@ -74,8 +68,8 @@ public final class PrefixQuotas implements AutoCloseable {
         }
     }
 
-    /** Called by the apply thread after a snapshot has replaced the store, which invalidates all usage. */
-    public void storeReplaced() {
+    /** Loads the rules, and counts all usage anew. Called at startup, and by the apply thread after a snapshot. */
+    public void load() {
         List<PrefixQuota> recounted = new ArrayList<>();
         active.forEach(quota -> recounted.add(new PrefixQuota(quota.rule(), clock.nanoTime())));
         activate(recounted);

@@ -23,6 +23,7 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /** The served methods by path. Filled before it is passed to a transport, and not modified afterwards. */
@@ -30,6 +31,19 @@ public final class ApiMethods implements ApiHandler {
     /** The hot methods. Their handlers have decoders of their own, and must not pay for a second pass. */
     private static final Set<EtcdMethods> DECODED_BY_HANDLER =
             Set.of(EtcdMethods.KV_RANGE, EtcdMethods.KV_PUT, EtcdMethods.KV_TXN);
+
+    /** The administrative methods that change no replicated state. They must work without a quorum. */
+    private static final Set<EtcdMethods> LOCAL = Set.of(
+            EtcdMethods.MAINTENANCE_DEFRAGMENT,
+            EtcdMethods.MAINTENANCE_HASH,
+            EtcdMethods.MAINTENANCE_HASH_KV,
+            EtcdMethods.MAINTENANCE_MOVE_LEADER,
+            EtcdMethods.QUOTAS_LIST,
+            EtcdMethods.WATCHERS_LIST);
+
+    /** The unary methods that ignore the caller's token, and therefore do not wait for its login. */
+    private static final Set<EtcdMethods> PUBLIC =
+            Set.of(EtcdMethods.AUTHENTICATE, EtcdMethods.HEALTH_CHECK, EtcdMethods.HEALTH_LIST);
 
     private final Map<String, ApiMethod> methods = new HashMap<>();
     private final CallAdmission eligibility;
@@ -83,12 +97,11 @@ public final class ApiMethods implements ApiHandler {
     private void serve(EtcdMethods method, UnaryMethod handler, Call call, ByteBuffer request) {
         try {
             eligibility.admit(method, call, request);
-            permitted(method, handler, call, request);
-        } catch (RequestException e) {
-            if (e.error() == EtcdError.INVALID_AUTH_TOKEN && arriving.isLoginPending(call)) {
+            // Ask before the token is validated. After a failed validation, the login may have been applied already.
+            if (arriving.isLoginPending(call) && !PUBLIC.contains(method)) {
                 serveLater(method, handler, call, request);
             } else {
-                CallResponses.fail(call, e);
+                permitted(method, handler, call, request);
             }
         } catch (RuntimeException e) {
             CallResponses.fail(call, e);
@@ -100,7 +113,12 @@ public final class ApiMethods implements ApiHandler {
         if (authorizer.isEnabled()) {
             switch (MethodRules.of(method)) {
                 case ADMIN -> {
-                    authorizer.admin(call, caller, request, (who, checked) -> handler.handle(call, who, checked));
+                    BiConsumer<Caller, ByteBuffer> handle = (who, checked) -> handler.handle(call, who, checked);
+                    if (LOCAL.contains(method)) {
+                        authorizer.check(call, caller, request, Access::requireAdmin, handle);
+                    } else {
+                        authorizer.admin(call, caller, request, handle);
+                    }
                     return;
                 }
                 case USER -> {

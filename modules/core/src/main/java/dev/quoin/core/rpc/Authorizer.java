@@ -1,6 +1,7 @@
 package dev.quoin.core.rpc;
 
 import dev.quoin.api.consensus.Priority;
+import dev.quoin.api.internal.RareBranch;
 import dev.quoin.api.transport.Call;
 import dev.quoin.core.auth.identity.Authentication;
 import dev.quoin.core.auth.rules.Access;
@@ -71,7 +72,21 @@ public final class Authorizer {
 
     /** Passes a request on if its caller is an administrator. */
     void admin(Call call, Caller caller, ByteBuffer request, BiConsumer<Caller, ByteBuffer> then) {
-        check(call, caller, request, Access::requireAdmin, then);
+        confirm(call, caller, request, Access::requireAdmin, then);
+    }
+
+    /**
+     * Like {@link #check}, but validates a token only after a read barrier. This is for requests whose auth revision is
+     * not compared when they are applied. A lagging member would otherwise propose them for a token that has been
+     * revoked.
+     */
+    void confirm(
+            Call call, Caller caller, ByteBuffer request, Consumer<Access> needs, BiConsumer<Caller, ByteBuffer> then) {
+        if (isEnabled() && authentication.hasToken(call)) {
+            checkAfterBarrier(call, request, needs, then);
+        } else {
+            check(call, caller, request, needs, then);
+        }
     }
 
     /**
@@ -88,6 +103,12 @@ public final class Authorizer {
             then.accept(caller, request);
             return;
         }
+        RareBranch.PERMISSION_RECHECKED.reached();
+        checkAfterBarrier(call, request, needs, then);
+    }
+
+    private void checkAfterBarrier(
+            Call call, ByteBuffer request, Consumer<Access> needs, BiConsumer<Caller, ByteBuffer> then) {
         ByteBuffer copy = copies.copy(request);
         if (copy == null) {
             CallResponses.fail(call, EtcdError.REQUEST_TOO_MANY_REQUESTS);

@@ -31,6 +31,7 @@ import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
+import java.util.function.IntSupplier;
 import org.jspecify.annotations.Nullable;
 
 /** The Cluster service, except for promotions. */
@@ -38,12 +39,12 @@ public final class ClusterService {
     private final LocalState state;
     private final LinearizableReads reads;
     private final MemberControl control;
-    private final int maxLearners;
+    private final IntSupplier maxLearners;
     private final Clock clock;
     private final MemberResponses responses;
 
     public ClusterService(
-            LocalState state, LinearizableReads reads, MemberControl control, int maxLearners, Clock clock) {
+            LocalState state, LinearizableReads reads, MemberControl control, IntSupplier maxLearners, Clock clock) {
         this.state = state;
         this.reads = reads;
         this.control = control;
@@ -95,7 +96,7 @@ public final class ClusterService {
     /** Adds the member. Runs after a read barrier, so the number of learners is current. */
     private void addNow(Call call, Member added) {
         MemberChange.Kind kind = added.getIsLearner() ? MemberChange.Kind.ADD_LEARNER : MemberChange.Kind.ADD_VOTER;
-        Member proposed = added.getIsLearner() ? LearnerLimit.with(added, maxLearners) : added;
+        Member proposed = added.getIsLearner() ? LearnerLimit.with(added, maxLearners.getAsInt()) : added;
         MemberChange change =
                 ChangeContext.change(kind, proposed, control.rules().isEtcdCompatible());
         MemberVeto veto = veto(change);
@@ -115,7 +116,7 @@ public final class ClusterService {
 
     private void remove(Call call, Caller caller, ByteBuffer message) {
         long id = Decoding.parse(() -> MemberRemoveRequest.parseFrom(message)).getID();
-        control.guard().mayRemove(responses.members(), id);
+
         change(
                 call,
                 new MemberChange(MemberChange.Kind.REMOVE, id, new byte[0]),
@@ -131,10 +132,19 @@ public final class ClusterService {
                 .setID(request.getID())
                 .addAllPeerURLs(PeerUrls.checked(request.getPeerURLsList()))
                 .build();
+        reads.begin(call, () -> updateNow(call, updated));
+    }
+
+    private void updateNow(Call call, Member updated) {
+        // Before 3.5.31 and 3.6.12, etcd copies the flag from the update, and would list a learner as a voter.
+        boolean isLearner = responses.members().stream()
+                .anyMatch(member -> member.getID() == updated.getID() && member.getIsLearner());
         change(
                 call,
                 ChangeContext.change(
-                        MemberChange.Kind.UPDATE, updated, control.rules().isEtcdCompatible()),
+                        MemberChange.Kind.UPDATE,
+                        updated.toBuilder().setIsLearner(isLearner).build(),
+                        control.rules().isEtcdCompatible()),
                 members -> MemberUpdateResponse.newBuilder()
                         .setHeader(responses.header())
                         .addAllMembers(members)
@@ -142,7 +152,20 @@ public final class ClusterService {
     }
 
     private void change(Call call, MemberChange change, Function<List<Member>, MessageLite> response) {
-        control.changes().make(change, error -> call.loop().execute(() -> responses.send(call, error, response)));
+        control.changes()
+                .make(
+                        change,
+                        () -> guard(change),
+                        error -> call.loop().execute(() -> responses.send(call, error, response)));
+    }
+
+    private void guard(MemberChange change) {
+        switch (change.kind()) {
+            case ADD_VOTER, ADD_LEARNER ->
+                control.guard().mayAdd(responses.members(), change.kind() == MemberChange.Kind.ADD_LEARNER);
+            case REMOVE -> control.guard().mayRemove(responses.members(), change.memberId());
+            case UPDATE -> {}
+        }
     }
 
     private @Nullable MemberVeto veto(MemberChange change) {

@@ -5,6 +5,7 @@ import dev.quoin.core.auth.rules.KeysOfLease;
 import dev.quoin.core.auth.rules.RequestRules;
 import dev.quoin.core.caller.Caller;
 import dev.quoin.core.cluster.AlarmGate;
+import dev.quoin.core.cluster.PeerVersions;
 import dev.quoin.core.kv.PutCommand;
 import dev.quoin.core.kv.RangeQuery;
 import dev.quoin.core.kv.TxnDecoding;
@@ -46,6 +47,7 @@ public final class KvService {
     private final Compactor compactor;
     private final HeapBudget requests;
     private final int maxTxnOps;
+    private final PeerVersions peers;
     private final ThreadLocal<PutCommand> puts = ThreadLocal.withInitial(PutCommand::new);
 
     public KvService(
@@ -55,7 +57,9 @@ public final class KvService {
             TxnReads txnReads,
             Compactor compactor,
             HeapBudget requests,
-            int maxTxnOps) {
+            int maxTxnOps,
+            PeerVersions peers) {
+        this.peers = peers;
         this.requests = requests;
         this.quota = writes.quota();
         this.authorizer = writes.authorizer();
@@ -156,6 +160,9 @@ public final class KvService {
         }
         if (AlarmGate.adds(txn)) {
             quota.check();
+        }
+        if (peers.hasEtcd()) {
+            MixedClusterTxns.check(peers, authorizer.authentication().access(caller), txn);
         }
         KeysOfLease keys = authorizer.keysOfLease(call);
         authorizer.check(

@@ -82,7 +82,7 @@ public final class LeaseService {
         long lease = Decoding.parse(() -> LeaseRevokeRequest.parseFrom(request.duplicate()))
                 .getID();
         KeysOfLease keys = authorizer.keysOfLease(call);
-        authorizer.check(
+        authorizer.confirm(
                 call,
                 caller,
                 request,
@@ -107,7 +107,7 @@ public final class LeaseService {
     }
 
     private void leases(Call call, Caller caller, ByteBuffer request) {
-        scans.list(call, new KeyPermission(caller));
+        times.list(call, new KeyPermission(caller));
     }
 
     /** The caller's permission to read keys, under the rules in force when the request arrived. */

@@ -18,7 +18,6 @@ import dev.quoin.core.read.LinearizableReads;
 import dev.quoin.core.read.LocalState;
 import dev.quoin.core.response.CallResponses;
 import dev.quoin.core.response.Decoding;
-import dev.quoin.core.response.RequestException;
 import dev.quoin.protocol.error.EtcdError;
 import dev.quoin.protocol.method.EtcdMethods;
 import dev.quoin.protocol.rpc.Member;
@@ -101,14 +100,9 @@ public final class PromotionService {
 
     /** Promotes a learner on the leader and reports the verdict. */
     private void promote(long id, Completion<byte[]> verdict) {
-        try {
-            control.guard().mayPromote(responses.members(), control.consensus().status(), id);
-        } catch (RequestException e) {
-            failed.increment();
-            verdict.done(LeaderVerdict.of(e.error()));
-            return;
-        }
-        control.changes().make(ChangeContext.promotion(id, control.rules().isEtcdCompatible()), error -> {
+        Runnable guard = () -> control.guard()
+                .mayPromote(responses.members(), control.consensus().status(), id);
+        control.changes().make(ChangeContext.promotion(id, control.rules().isEtcdCompatible()), guard, error -> {
             (error == null ? succeeded : failed).increment();
             verdict.done(LeaderVerdict.of(error));
         });

@@ -5,8 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.protobuf.ByteString;
 import dev.quoin.core.fixture.RecordedCall;
 import dev.quoin.protocol.election.CampaignRequest;
+import dev.quoin.protocol.election.CampaignResponse;
+import dev.quoin.protocol.election.LeaderRequest;
+import dev.quoin.protocol.election.LeaderResponse;
 import dev.quoin.protocol.method.EtcdMethods;
 import dev.quoin.protocol.rpc.LeaseGrantRequest;
+import dev.quoin.protocol.rpc.LeaseRevokeRequest;
 import dev.quoin.protocol.rpc.RangeRequest;
 import dev.quoin.protocol.rpc.RangeResponse;
 import java.time.Duration;
@@ -38,11 +42,9 @@ class ContendersTest {
     void failedWaitRemovesOnlyTheKeyThatItCreated() throws Exception {
         fixture.callSuccessfully(EtcdMethods.ELECTION_CAMPAIGN, campaign("e", 1));
         fixture.log().holdBarriers();
-        for (long lease = 1; lease <= 2; lease++) {
-            assertThat(fixture.call(EtcdMethods.ELECTION_CAMPAIGN, campaign("e", lease))
-                            .text())
-                    .contains("timed out");
-        }
+        fixture.callSuccessfully(EtcdMethods.ELECTION_CAMPAIGN, campaign("e", 1));
+        assertThat(fixture.call(EtcdMethods.ELECTION_CAMPAIGN, campaign("e", 2)).text())
+                .contains("timed out");
         fixture.log().releaseBarriers();
         runSeconds(1);
         RangeRequest candidates = RangeRequest.newBuilder()
@@ -68,6 +70,44 @@ class ContendersTest {
         waiting.forEach(RecordedCall::cancel);
         runSeconds(2);
         fixture.callSuccessfully(EtcdMethods.ELECTION_CAMPAIGN, campaign(name, 1));
+    }
+
+    @Test
+    void cancelledCallSparesTheKeyOfItsRetry() throws Exception {
+        fixture.callSuccessfully(EtcdMethods.ELECTION_CAMPAIGN, campaign("e", 1));
+        RecordedCall first = fixture.begin(EtcdMethods.ELECTION_CAMPAIGN, campaign("e", 2));
+        fixture.host.simulation().runFor(Duration.ofMillis(100));
+        first.cancel();
+        RecordedCall retry = fixture.begin(EtcdMethods.ELECTION_CAMPAIGN, campaign("e", 2));
+        runSeconds(2);
+        revoke(1);
+        fixture.run("the retry wins", retry::isEnded);
+
+        LeaderRequest leader =
+                LeaderRequest.newBuilder().setName(ByteString.copyFromUtf8("e")).build();
+        assertThat(LeaderResponse.parseFrom(fixture.callSuccessfully(EtcdMethods.ELECTION_LEADER, leader))
+                        .getKv()
+                        .getKey())
+                .isEqualTo(
+                        CampaignResponse.parseFrom(retry.response()).getLeader().getKey());
+    }
+
+    @Test
+    void candidateWithoutKeyDoesNotWin() {
+        fixture.callSuccessfully(EtcdMethods.ELECTION_CAMPAIGN, campaign("e", 1));
+        RecordedCall second = fixture.begin(EtcdMethods.ELECTION_CAMPAIGN, campaign("e", 2));
+        runSeconds(1);
+        revoke(2);
+        revoke(1);
+        fixture.run("the wait ends", second::isEnded);
+
+        assertThat(second.text()).isEqualTo("election: not leader");
+    }
+
+    private void revoke(long lease) {
+        fixture.callSuccessfully(
+                EtcdMethods.LEASE_REVOKE,
+                LeaseRevokeRequest.newBuilder().setID(lease).build());
     }
 
     private void runSeconds(int seconds) {

@@ -2,6 +2,7 @@ package dev.quoin.core.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.protobuf.ByteString;
 import dev.quoin.api.consensus.MemberChange;
 import dev.quoin.api.storage.ReadView;
 import dev.quoin.api.transport.Page;
@@ -11,17 +12,23 @@ import dev.quoin.core.lease.LeaseTable;
 import dev.quoin.protocol.method.EtcdMethods;
 import dev.quoin.protocol.rpc.LeaseGrantRequest;
 import dev.quoin.protocol.rpc.Member;
+import dev.quoin.protocol.rpc.PutRequest;
+import dev.quoin.protocol.rpc.RangeRequest;
+import dev.quoin.protocol.rpc.RequestOp;
+import dev.quoin.protocol.rpc.TxnRequest;
 import java.net.URI;
 import java.time.Duration;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests how a member avoids log entries that an etcd member would treat differently. */
 class EtcdMemberTest {
     private static final long ETCD = 2;
     private static final long LEASE = 7;
+    private static final ByteString KEY = ByteString.copyFromUtf8("k");
 
     private final NodeFixture.SimulatedHome home = new NodeFixture.SimulatedHome();
     private final NodeFixture member = new NodeFixture(FeatureOptions.DEFAULT, AuditHook.NONE, home);
@@ -48,6 +55,28 @@ class EtcdMemberTest {
         }
         addEtcd("3.7.1");
         assertThat(checkpoint()).isZero();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"3.6.14,false", "3.7.1,true"})
+    void writingTransactionReadsAtRevisionOnlyWithEtcd37(String version, boolean served) {
+        addEtcd(version);
+        assertThat(member.call(EtcdMethods.KV_TXN, putAnd(range().setRevision(1)))
+                        .isOk())
+                .isEqualTo(served);
+        assertThat(member.call(EtcdMethods.KV_TXN, putAnd(range())).isOk()).isTrue();
+    }
+
+    private static RangeRequest.Builder range() {
+        return RangeRequest.newBuilder().setKey(KEY);
+    }
+
+    private static TxnRequest putAnd(RangeRequest.Builder range) {
+        return TxnRequest.newBuilder()
+                .addSuccess(RequestOp.newBuilder()
+                        .setRequestPut(PutRequest.newBuilder().setKey(KEY)))
+                .addSuccess(RequestOp.newBuilder().setRequestRange(range))
+                .build();
     }
 
     private void addEtcd(String version) {

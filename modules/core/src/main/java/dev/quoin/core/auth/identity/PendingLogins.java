@@ -2,6 +2,7 @@ package dev.quoin.core.auth.identity;
 
 import dev.quoin.api.host.Agent;
 import dev.quoin.api.host.Host;
+import dev.quoin.api.internal.RareBranch;
 import dev.quoin.api.transport.Call;
 import java.util.ArrayList;
 import java.util.List;
@@ -39,7 +40,8 @@ public final class PendingLogins implements AutoCloseable {
 
     /** Returns true if the call's token refers to a log entry that this member has not applied yet. */
     public boolean isLoginPending(Call call) {
-        return Long.compareUnsigned(authentication.requiredIndex(call), applied.getAsLong()) > 0;
+        long required = authentication.requiredIndex(call);
+        return required != 0 && Long.compareUnsigned(required, applied.getAsLong()) > 0;
     }
 
     /**
@@ -48,6 +50,7 @@ public final class PendingLogins implements AutoCloseable {
      * @return false if too many calls are waiting; the task then does not run
      */
     public boolean await(Call call, Runnable task) {
+        RareBranch.LOGIN_AWAITED.reached();
         Waiting one = new Waiting(
                 call, authentication.requiredIndex(call), host.clock().nanoTime() + timeoutNanos, task);
         synchronized (this) {

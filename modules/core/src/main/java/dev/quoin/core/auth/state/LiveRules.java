@@ -18,6 +18,11 @@ import org.jspecify.annotations.Nullable;
 public final class LiveRules {
     private volatile Rules rules;
 
+    /** Creates rules that permit nothing until {@link #reload} is called. */
+    public LiveRules() {
+        this.rules = Rules.empty(true, 0);
+    }
+
     /** Loads the rules from the stored state. */
     public LiveRules(ReadView view) {
         this.rules = read(view);

@@ -9,6 +9,10 @@ import dev.quoin.tests.harness.NodeSpec;
 import dev.quoin.tests.harness.Poll;
 import dev.quoin.tests.harness.ServerProgram;
 import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -55,14 +59,16 @@ class LocalTroubleIT {
         List<NodeSpec> specs = cluster(mounted.get().directory().resolve("data"));
         try (SmallDisk disk = mounted.get();
                 Node troubled = specs.get(0).launch();
-                Node second = specs.get(1).launch();
-                Node third = specs.get(2).launch()) {
+                Node second = specs.get(1).flag("--leader-priority", "50").launch();
+                Node third = specs.get(2).flag("--leader-priority", "50").launch()) {
             List.of(troubled, second, third).forEach(Node::awaitReady);
+            awaitMetric(troubled, "etcd_server_is_leader", 1);
 
             disk.takeAll();
 
             awaitMetric(troubled, "quoin_volume_full", 1);
             awaitMetric(troubled, "etcd_server_is_leader", 0);
+            awaitReadiness(troubled, "a volume of this member is nearly full");
             awaitWritable(second);
             try (ApiClient client = second.client()) {
                 assertThat(ledger.put(client, 1000)).isNull();
@@ -70,8 +76,7 @@ class LocalTroubleIT {
 
             disk.free();
 
-            awaitMetric(troubled, "quoin_volume_full", 0);
-            awaitWritable(troubled);
+            awaitReadiness(troubled, "linearizable_read ok");
             try (ApiClient client = troubled.client()) {
                 ledger.check(client);
             }
@@ -92,6 +97,20 @@ class LocalTroubleIT {
                 name,
                 TIMEOUT,
                 () -> assertThat(Metrics.of(node.ports().client()).sum(name)).isEqualTo(value));
+    }
+
+    private static void awaitReadiness(Node node, String text) {
+        HttpRequest request = HttpRequest.newBuilder(URI.create(node.ports().clientUrl() + "/readyz?verbose"))
+                .version(HttpClient.Version.HTTP_1_1)
+                .timeout(TIMEOUT)
+                .build();
+        try (HttpClient http = HttpClient.newHttpClient()) {
+            Poll.untilSuccess(
+                    text,
+                    TIMEOUT,
+                    () -> assertThat(http.send(request, BodyHandlers.ofString()).body())
+                            .contains(text));
+        }
     }
 
     private List<NodeSpec> cluster(Path firstDataDir) {
