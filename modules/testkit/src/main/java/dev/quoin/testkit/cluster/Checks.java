@@ -8,6 +8,8 @@ import dev.quoin.api.consensus.SnapshotMeta;
 import dev.quoin.api.storage.ReadView;
 import dev.quoin.api.storage.Table;
 import dev.quoin.protocol.internal.InternalRaftRequest;
+import dev.quoin.protocol.rpc.AlarmRequest;
+import dev.quoin.protocol.rpc.AlarmType;
 import dev.quoin.testkit.history.LeaseHistory;
 import dev.quoin.testkit.history.Ledger;
 import dev.quoin.testkit.history.Operations;
@@ -15,8 +17,12 @@ import dev.quoin.testkit.history.StateHistory;
 import dev.quoin.testkit.history.Violations;
 import dev.quoin.testkit.host.Simulation;
 import java.util.List;
+import java.util.NavigableMap;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /** Runs all safety checks on a running cluster, using the events that its members report. */
 final class Checks implements Violations {
@@ -30,11 +36,22 @@ final class Checks implements Violations {
     final Operations operations = new Operations(ledger, this);
     final LeaseHistory leases = new LeaseHistory(this);
     final StateHistory states = new StateHistory(this);
+    private final boolean hasSmallQuota;
+
+    /** Replays each entry of the ledger into the checks of a recovered cluster. */
+    private final NavigableMap<Long, Consumer<Checks>> replays = new TreeMap<>();
+
+    /** The checks of the cluster whose log this cluster continues. */
+    private @Nullable Checks predecessor;
+
+    private long revoking;
+    private boolean restored;
     private long snapshots;
     private long changes;
     private BiConsumer<MemberChange, Long> onChange = (change, index) -> {};
 
-    Checks(Simulation simulation, Trace trace, List<Table> tables) {
+    Checks(Simulation simulation, Trace trace, List<Table> tables, boolean hasSmallQuota) {
+        this.hasSmallQuota = hasSmallQuota;
         this.simulation = simulation;
         this.trace = trace;
         this.tables = tables;
@@ -52,12 +69,70 @@ final class Checks implements Violations {
         simulation.runFailed(new AssertionError(what));
     }
 
-    private void firstApplied(InternalRaftRequest request) {
-        require(!request.hasAlarm(), () -> "members raise an alarm: " + oneLine(request));
-        if (request.hasLeaseRevoke()
-                && ledger.store().leases().contains(request.getLeaseRevoke().getID())) {
-            leases.ended(request.getLeaseRevoke().getID(), simulation.now());
+    /** Adopts the entries of a lost cluster up to an index. */
+    void inherit(Checks lost, long index) {
+        predecessor = lost;
+        if (index > ledger.lastIndex()) {
+            lost.replays.subMap(ledger.lastIndex(), false, index, true).values().forEach(replay -> replay.accept(this));
         }
+    }
+
+    /** Begins the log of a restored cluster. */
+    void restored() {
+        restored = true;
+        ledger.restartLog();
+    }
+
+    private void command(String member, Entry entry) {
+        replays.putIfAbsent(entry.index(), heir -> heir.command(member, entry));
+        revoking = 0;
+        ledger.command(member, entry.index(), entry.term(), entry.command());
+        // An alarm or a missing permission can make a revocation fail.
+        if (revoking != 0 && !ledger.store().leases().contains(revoking)) {
+            leases.ended(revoking, simulation.now());
+        }
+    }
+
+    private void change(String member, long index, long term, MemberChange change, boolean accepted) {
+        if (restored && term == 1) {
+            // An empty member that found no restored peer applies a founder's entries, until a snapshot replaces them.
+            return;
+        }
+        replays.putIfAbsent(index, heir -> heir.change(member, index, term, change, accepted));
+        if (ledger.change(member, index, term, change, accepted) && accepted) {
+            changes++;
+            onChange.accept(change, index);
+        }
+    }
+
+    private void membership(String member, long index, long term) {
+        replays.putIfAbsent(index, heir -> heir.membership(member, index, term));
+        ledger.membership(member, index, term);
+    }
+
+    /**
+     * Checks that a starting member would campaign with a configuration that is at most one change behind its log. The
+     * majorities of configurations that are further apart need not overlap (Raft thesis, section 4.1).
+     */
+    void quorumsOverlap(ClusterMember member, List<Long> loggedChanges) {
+        ConsensusStatus status = member.running().status();
+        long known = Math.max(status.commitIndex(), status.appliedIndex());
+        List<Long> ahead = loggedChanges.stream().filter(index -> index > known).toList();
+        require(
+                ahead.size() <= 1,
+                () -> member.name() + " could be elected by an outdated majority: it knows the commit index " + known
+                        + ", and has membership changes at " + ahead);
+    }
+
+    private void firstApplied(InternalRaftRequest request) {
+        AlarmRequest alarm = request.getAlarm();
+        require(
+                !request.hasAlarm()
+                        || alarm.getMemberID() == MaintenanceClient.ALARM_OWNER
+                        || hasSmallQuota && alarm.getAlarm() == AlarmType.NOSPACE,
+                () -> "members raise an alarm: " + oneLine(request));
+        long lease = request.getLeaseRevoke().getID();
+        revoking = ledger.store().leases().contains(lease) ? lease : 0;
         trace.add(
                 "log",
                 () -> "index " + ledger.lastIndex() + ", after revision "
@@ -111,7 +186,7 @@ final class Checks implements Violations {
         @Override
         public void applying(List<Entry> entries) {
             for (Entry entry : entries) {
-                ledger.command(member.name(), entry.index(), entry.term(), entry.command());
+                command(member.name(), entry);
             }
         }
 
@@ -121,19 +196,17 @@ final class Checks implements Violations {
                     member.name(),
                     () -> "applied at index " + index + " " + change.kind() + " " + Long.toHexString(change.memberId())
                             + (accepted ? "" : ", rejected"));
-            if (ledger.change(member.name(), index, term, change, accepted) && accepted) {
-                changes++;
-                onChange.accept(change, index);
-            }
+            change(member.name(), index, term, change, accepted);
         }
 
         @Override
         public void movedOn(long index, long term) {
-            ledger.membership(member.name(), index, term);
+            membership(member.name(), index, term);
         }
 
         @Override
         public void applied(long index) {
+            member.highestApplied = Math.max(member.highestApplied, index);
             if (index % STATE_EVERY == 0 && member.isRunning()) {
                 try (ReadView state = member.running().openState()) {
                     states.state(member.name(), index, StateDigest.of(state, tables));
@@ -154,6 +227,12 @@ final class Checks implements Violations {
         @Override
         public void installed(SnapshotMeta meta) {
             snapshots++;
+            member.loadedIndex = meta.index();
+            member.hasInstalled = true;
+            if (predecessor != null && member.site().forcesNewCluster()) {
+                // The survivor had received this snapshot before the disaster.
+                inherit(predecessor, meta.index());
+            }
             trace.add(member.name(), () -> "installed a snapshot of index " + meta.index() + ", " + meta.membership());
         }
     }

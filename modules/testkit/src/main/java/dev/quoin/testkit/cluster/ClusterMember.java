@@ -9,6 +9,7 @@ import dev.quoin.api.transport.StatusCode;
 import dev.quoin.protocol.method.EtcdMethods;
 import java.nio.ByteBuffer;
 import java.util.LinkedHashSet;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -24,13 +25,24 @@ final class ClusterMember {
 
     private final MemberSite site;
     private final Opener opener;
+    private final RootSession root;
     private final RandomGenerator random;
     private final RandomGenerator upgrades;
     private boolean spoolsSnapshots;
     private @Nullable MemberProcess process;
     private @Nullable StateMachine machine;
     private boolean retired;
+    private boolean hasServed;
     private boolean paused;
+
+    /** The index of the state that the current process loaded last, at its start or from a snapshot. */
+    long loadedIndex;
+
+    /** The highest index that any process of this member has applied. */
+    long highestApplied;
+
+    /** True if the current process has installed a snapshot. */
+    boolean hasInstalled;
 
     /** Assembles a new process. */
     interface Opener {
@@ -51,7 +63,8 @@ final class ClusterMember {
         }
     }
 
-    ClusterMember(MemberSite site, Opener opener) {
+    ClusterMember(MemberSite site, RootSession root, Opener opener) {
+        this.root = root;
         this.site = site;
         this.opener = opener;
         this.random = site.host().simulation().random(site.name() + " store");
@@ -86,6 +99,11 @@ final class ClusterMember {
         return retired;
     }
 
+    /** Returns true if any process of this member has become ready. */
+    boolean hasServed() {
+        return hasServed;
+    }
+
     boolean isPaused() {
         return paused;
     }
@@ -110,6 +128,8 @@ final class ClusterMember {
 
     void setMachine(StateMachine opened) {
         machine = opened;
+        loadedIndex = opened.appliedIndex();
+        hasInstalled = false;
     }
 
     /** Returns the configuration in the store of the running process. */
@@ -125,7 +145,10 @@ final class ClusterMember {
         RunningMember member = opener.open(site);
         MemberProcess started = new MemberProcess(member, site.host().startAgent(LOOP, LOOP_INBOX, () -> {}));
         process = started;
-        member.whenReady(() -> started.ready = true);
+        member.whenReady(() -> {
+            started.ready = true;
+            hasServed = true;
+        });
         member.start();
     }
 
@@ -205,41 +228,58 @@ final class ClusterMember {
         return process;
     }
 
-    /** Calls a unary method. */
+    /** Calls a unary method as root. */
     void call(EtcdMethods method, Message request, Consumer<Reply> reply) {
-        MemberProcess to = process;
-        if (to == null) {
-            reply.accept(new Reply(StatusCode.UNAVAILABLE, "connection refused", new byte[0]));
-            return;
-        }
-        SimCall[] self = new SimCall[1];
-        SimCall call = new SimCall(method.path(), task -> execute(to, task), message -> {}, ended -> {
-            to.calls.remove(self[0]);
-            reply.accept(ended);
-        });
-        self[0] = call;
-        to.calls.add(call);
-        ApiMethod.Unary unary = (ApiMethod.Unary) method(to, method);
-        byte[] bytes = request.toByteArray();
-        execute(to, () -> unary.handler().handle(call, ByteBuffer.wrap(bytes)));
+        call(method, root.headers(), request, message -> {}, reply);
     }
 
-    /** Opens a stream. Returns null if no process is running. */
+    /** Calls a method that takes one request. Returns null if no process is running. */
+    @Nullable
+    SimCall call(
+            EtcdMethods method,
+            Map<String, String> headers,
+            Message request,
+            Consumer<byte[]> messages,
+            Consumer<Reply> end) {
+        MemberProcess to = process;
+        if (to == null) {
+            end.accept(new Reply(StatusCode.UNAVAILABLE, "connection refused", new byte[0]));
+            return null;
+        }
+        SimCall call = open(to, method, headers, messages, end);
+        byte[] bytes = request.toByteArray();
+        if (method(to, method) instanceof ApiMethod.Unary unary) {
+            execute(to, () -> unary.handler().handle(call, ByteBuffer.wrap(bytes)));
+        } else {
+            call.message(bytes);
+        }
+        return call;
+    }
+
+    /** Opens a stream as root. Returns null if no process is running. */
     @Nullable
     SimCall stream(EtcdMethods method, Consumer<byte[]> messages, Consumer<Reply> end) {
         MemberProcess to = process;
-        if (to == null) {
-            return null;
-        }
+        return to == null ? null : open(to, method, root.headers(), messages, end);
+    }
+
+    private SimCall open(
+            MemberProcess to,
+            EtcdMethods method,
+            Map<String, String> headers,
+            Consumer<byte[]> messages,
+            Consumer<Reply> end) {
         SimCall[] self = new SimCall[1];
-        SimCall call = new SimCall(method.path(), task -> execute(to, task), messages, ended -> {
+        SimCall call = new SimCall(method.path(), headers, task -> execute(to, task), messages, ended -> {
             to.calls.remove(self[0]);
+            root.onError(headers, ended.text());
             end.accept(ended);
         });
         self[0] = call;
         to.calls.add(call);
-        ApiMethod.Streaming streaming = (ApiMethod.Streaming) method(to, method);
-        execute(to, () -> call.listener(streaming.handler().open(call)));
+        if (method(to, method) instanceof ApiMethod.Streaming streaming) {
+            execute(to, () -> call.listener(streaming.handler().open(call)));
+        }
         return call;
     }
 

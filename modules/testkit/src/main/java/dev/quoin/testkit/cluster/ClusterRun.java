@@ -1,19 +1,16 @@
 package dev.quoin.testkit.cluster;
 
-import com.google.protobuf.ByteString;
-import com.google.protobuf.Message;
-import dev.quoin.api.peer.MemberIdentity;
 import dev.quoin.protocol.method.EtcdMethods;
-import dev.quoin.protocol.rpc.HashKVRequest;
-import dev.quoin.protocol.rpc.HashKVResponse;
-import dev.quoin.protocol.rpc.RangeRequest;
-import dev.quoin.protocol.rpc.RangeResponse;
+import dev.quoin.protocol.rpc.AlarmMember;
+import dev.quoin.testkit.history.WatchHistory;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.random.RandomGenerator;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,6 +24,8 @@ public final class ClusterRun {
     private static final int LEASE_CLIENTS = 2;
     private static final int LONG_LEASE_CLIENTS = 12;
     private static final int WATCH_CLIENTS = 4;
+    private static final int MAX_OPERATORS = 3;
+    private static final int CONTENDERS = 3;
     private static final Duration CONFIGURATION_CHECK_INTERVAL = Duration.ofMillis(50);
 
     private final long seed;
@@ -35,16 +34,17 @@ public final class ClusterRun {
     private final Roster roster;
     private final Nemesis nemesis;
     private @Nullable LostDisks lostDisks;
-    private int founders;
+    private final int founders;
     private final List<WatchClient> watchers = new ArrayList<>();
     private final List<Client> users = new ArrayList<>();
     private final List<LongLeaseClient> longLeases = new ArrayList<>();
 
-    private ClusterRun(long seed, MemberFactory factory, int traceLines) {
-        this.seed = seed;
-        this.world = new World(seed, factory, traceLines);
-        this.random = world.simulation.random("run");
-        this.roster = bootstrap();
+    private ClusterRun(World world, Roster roster) {
+        this.seed = world.simulation.seed();
+        this.world = world;
+        this.random = world.simulation.random("run" + world.suffix);
+        this.roster = roster;
+        this.founders = world.founders.size();
         this.nemesis = new Nemesis(world, roster);
     }
 
@@ -54,7 +54,8 @@ public final class ClusterRun {
      * @param traceLines the number of trace lines to keep, or 0 for none
      */
     public static SeedResult run(long seed, MemberFactory factory, int traceLines) {
-        ClusterRun run = new ClusterRun(seed, factory, traceLines);
+        World world = new World(seed, factory, traceLines);
+        ClusterRun run = new ClusterRun(world, bootstrap(world));
         @Nullable String violation = null;
         try {
             run.runAllPhases();
@@ -76,10 +77,12 @@ public final class ClusterRun {
                 checks.ledger.lastIndex(),
                 checks.operations.answered(),
                 watchers.stream()
-                        .mapToLong(watcher -> watcher.history().events())
+                        .flatMap(WatchClient::histories)
+                        .mapToLong(WatchHistory::events)
                         .sum(),
                 watchers.stream()
-                        .mapToLong(watcher -> watcher.history().cancelled())
+                        .flatMap(WatchClient::histories)
+                        .mapToLong(WatchHistory::cancelled)
                         .sum(),
                 checks.ledger.terms(),
                 checks.snapshots(),
@@ -90,26 +93,20 @@ public final class ClusterRun {
         return new SeedResult(seed, violation, world.simulation.fingerprint(), world.trace.lines(), stats);
     }
 
-    private Roster bootstrap() {
+    private static Roster bootstrap(World world) {
+        RandomGenerator random = world.simulation.random("founders");
         int size = switch (world.scenario) {
             case SOLE_VOTER -> 1;
             case SLOW_LINKS -> random.nextBoolean() ? 5 : 3;
-            case MIXED, LARGE_REQUESTS -> random.nextInt(8) == 0 ? 1 : random.nextInt(4) == 0 ? 5 : 3;
-            default -> random.nextInt(4) == 0 ? 5 : 3;
+            case MIXED, LARGE_REQUESTS -> random.nextBoolean() ? 3 : random.nextInt(1, 6);
+            default -> random.nextBoolean() ? 3 : random.nextInt(3, 6);
         };
-        List<KnownPeer> founders = new ArrayList<>();
-        for (int i = 1; i <= size; i++) {
-            founders.add(KnownPeer.named("m" + i));
-        }
-        this.founders = size;
-        long clusterId = 0;
-        for (KnownPeer founder : founders) {
-            MemberIdentity identity = world.factory.founder(founders, founder.name());
-            clusterId = identity.clusterId();
-            world.network.locate(founder.url(), identity.memberId());
-            world.add(new MemberSite(founder.name(), identity, founders, List.of(), world.simulation, world.network));
-        }
-        return new Roster(world, clusterId);
+        world.trace.add(
+                "plan",
+                () -> size + " founders, "
+                        + Stream.of(Feature.values()).filter(world::has).toList());
+        world.punctual(world.founders(size), random).forEach(world::add);
+        return new Roster(world, world.members.getFirst().site().identity().clusterId());
     }
 
     private void runAllPhases() {
@@ -126,22 +123,37 @@ public final class ClusterRun {
         }
         checkConfigurations();
         nemesis.start();
-        if (world.factory.repairs() && world.scenario.losesDisks()) {
+        if (world.has(Feature.REPAIR) && !world.scenario.hasFixedMembers()) {
             lostDisks = new LostDisks(world, roster, users.stream().anyMatch(MembershipClient.class::isInstance));
             lostDisks.start();
         }
-        world.simulation.runFor(Duration.ofMillis(faultMillis()));
+        world.simulation.runFor(Duration.ofMillis(faultMillis() / (world.has(Feature.RECOVERY) ? 2 : 1)));
+        world.ended = world.has(Feature.RECOVERY) && world.suffix.isEmpty();
         nemesis.stop();
         if (lostDisks != null) {
             lostDisks.stop();
         }
+        if (world.ended) {
+            recover();
+            return;
+        }
         world.simulation.runFor(Duration.ofMillis(random.nextInt(1500)));
+        // Each change of a user or role invalidates the requests in flight, so constant changes could starve a client.
+        users.stream().filter(AuthAdmin.class::isInstance).forEach(Client::stop);
         if (world.scenario == Scenario.FAULTY_MEMBER) {
             serveWithFaultyMember();
         } else if (world.scenario == Scenario.SLOW_LINKS) {
             new Liveness(world, "the links are slow").check(roster.members());
         }
         settle();
+    }
+
+    private void recover() {
+        World next = new World(world);
+        Roster members = new Recovery(world, next).run(roster.members());
+        if (members != null) {
+            new ClusterRun(next, members).runAllPhases();
+        }
     }
 
     private int faultMillis() {
@@ -185,9 +197,13 @@ public final class ClusterRun {
         ClusterMember faulty = random.nextInt(4) == 0 ? any : world.leaderOr(any);
         List<PermanentFault> faults = List.of(PermanentFault.values());
         PermanentFault fault = faults.get(random.nextInt(faults.size()));
+        Liveness liveness = new Liveness(world, faulty.name() + " is faulty (" + fault + ")");
+        Runnable watchEnds = fault == PermanentFault.ISOLATED && world.factory.needsPeers()
+                ? liveness.watchWithLeader(faulty)
+                : () -> {};
         fault.inflict(world, faulty);
-        new Liveness(world, faulty.name() + " is faulty (" + fault + ")")
-                .check(world.members.stream().filter(member -> member != faulty).toList());
+        liveness.check(world.members.stream().filter(member -> member != faulty).toList());
+        watchEnds.run();
         PermanentFault.reset(world, faulty);
         roster.start(faulty);
     }
@@ -196,34 +212,59 @@ public final class ClusterRun {
         users.forEach(Client::stop);
         longLeases.forEach(LongLeaseClient::release);
         watchers.forEach(WatchClient::settle);
-        world.simulation.runUntil("all members agree", this::agree, TIMEOUT);
+        // Requests in flight may still change the cluster until they time out.
+        world.simulation.runFor(Duration.ofSeconds(3));
+        awaitAgreement();
+        if (roster.hasLostMajority()) {
+            // Together, wiped disks and operators have gone beyond the failure model. Only the safety checks apply.
+            return;
+        }
+        for (AlarmMember alarm : world.checks.ledger.store().alarms()) {
+            new Liveness(world, "an alarm is active")
+                    .await(
+                            Objects.requireNonNull(world.byId(roster.voters().getFirst())),
+                            EtcdMethods.MAINTENANCE_ALARM,
+                            MaintenanceClient.disarm(alarm).build());
+        }
         world.simulation.runUntil(
                 "all leases have ended",
                 () -> world.checks.ledger.store().leases().isEmpty(),
                 TIMEOUT);
-        world.simulation.runUntil("all members agree", this::agree, TIMEOUT);
         world.simulation.runUntil(
                 "all watches are complete",
-                () -> watchers.stream().allMatch(watcher -> watcher.history().isComplete()),
+                () -> watchers.stream().flatMap(WatchClient::histories).allMatch(WatchHistory::isComplete),
                 TIMEOUT);
-        compare();
+        awaitAgreement();
+        new FinalComparison(world, roster).run();
     }
 
     private void startClients() {
-        for (int i = 0; i < KEY_CLIENTS; i++) {
+        for (int i = random.nextInt(KEY_CLIENTS); i >= 0; i--) {
             users.add(new KeyClient(world, i));
         }
         for (int i = 0; i < LEASE_CLIENTS; i++) {
             users.add(new LeaseClient(world, i));
         }
         boolean changesMembers = switch (world.scenario) {
-            case MIXED -> random.nextBoolean();
             case OVERTAKING_SNAPSHOTS, SOLE_VOTER -> true;
-            default -> false;
+            default -> !world.scenario.hasFixedMembers() && random.nextBoolean();
         };
-        if (changesMembers) {
-            users.add(new MembershipClient(world, roster));
+        for (int i = random.nextInt(MAX_OPERATORS); changesMembers && i >= 0; i--) {
+            users.add(new MembershipClient(world, roster, i));
         }
+        for (boolean election : new boolean[] {false, true}) {
+            for (int i = random.nextInt(3) == 0 ? CONTENDERS : 0; i > 0; i--) {
+                users.add(new LockClient(world, i, election));
+            }
+        }
+        if (world.has(Feature.AUTHENTICATION)) {
+            world.root.start();
+            for (int i = 0; i < AuthAdmin.USERS; i++) {
+                users.add(new AuthAdmin(world, i));
+                users.add(new UserClient(world, i));
+            }
+        }
+        users.add(new MaintenanceClient(world));
         for (int i = 0; world.scenario == Scenario.LONG_LEASES && i < LONG_LEASE_CLIENTS; i++) {
             longLeases.add(new LongLeaseClient(world, LEASE_CLIENTS + i));
         }
@@ -233,6 +274,17 @@ public final class ClusterRun {
         users.forEach(Client::start);
         longLeases.forEach(Client::start);
         watchers.forEach(Client::start);
+    }
+
+    /** Polls, because the condition is too expensive to evaluate after every task. */
+    private void awaitAgreement() {
+        long deadline = world.simulation.now() + TIMEOUT.toNanos() * world.scenario.timeoutFactor();
+        while (!agree() && !roster.hasLostMajority()) {
+            if (world.simulation.now() > deadline) {
+                throw new AssertionError("the members do not agree in time" + roster.describe());
+            }
+            world.simulation.runFor(Duration.ofMillis(7));
+        }
     }
 
     private boolean agree() {
@@ -249,50 +301,5 @@ public final class ClusterRun {
                 && members.stream()
                         .map(member -> member.running().status())
                         .allMatch(status -> status.appliedIndex() == last && status.lastIndex() == last);
-    }
-
-    /** Checks that every member serves the state that results from the log. */
-    private void compare() {
-        RangeRequest everything = RangeRequest.newBuilder()
-                .setKey(ByteString.copyFrom(new byte[1]))
-                .setRangeEnd(ByteString.copyFrom(new byte[1]))
-                .build();
-        for (ClusterMember member : roster.members()) {
-            long began = world.checks.operations.begin();
-            RangeResponse here = callAndAwait(
-                            member,
-                            EtcdMethods.KV_RANGE,
-                            everything.toBuilder().setSerializable(true).build())
-                    .as(RangeResponse.parser());
-            world.checks.operations.range(began, everything, here);
-            if (!roster.learners().contains(member.id())) {
-                compareAsVoter(member, began, everything);
-            }
-            try (var state = member.running().openState()) {
-                long digest = StateDigest.of(state, world.factory.replicatedTables());
-                world.checks.states.state(member.name(), world.checks.ledger.lastIndex(), digest);
-            }
-        }
-        // A recorded violation is thrown only at the next step of the simulation.
-        world.simulation.runFor(Duration.ofMillis(1));
-    }
-
-    /** Runs the checks that apply only to voters. As in etcd, a learner serves only serializable reads. */
-    private void compareAsVoter(ClusterMember member, long began, RangeRequest everything) {
-        RangeResponse response =
-                callAndAwait(member, EtcdMethods.KV_RANGE, everything).as(RangeResponse.parser());
-        world.checks.operations.range(began, everything, response);
-        Reply hash = callAndAwait(member, EtcdMethods.MAINTENANCE_HASH_KV, HashKVRequest.getDefaultInstance());
-        world.checks.states.hash(member.name(), hash.as(HashKVResponse.parser()));
-    }
-
-    private Reply callAndAwait(ClusterMember member, EtcdMethods method, Message request) {
-        Reply[] replies = new Reply[1];
-        member.call(method, request, reply -> replies[0] = reply);
-        world.simulation.runUntil(method + " on " + member.name() + " is answered", () -> replies[0] != null, TIMEOUT);
-        if (!replies[0].isOk()) {
-            throw new AssertionError(method + " on " + member.name() + ": " + replies[0].text());
-        }
-        return replies[0];
     }
 }

@@ -13,12 +13,18 @@ import dev.quoin.protocol.rpc.PutRequest;
 import dev.quoin.protocol.rpc.PutResponse;
 import dev.quoin.protocol.rpc.RangeRequest;
 import dev.quoin.protocol.rpc.RangeResponse;
+import dev.quoin.protocol.rpc.RangeStreamResponse;
 import dev.quoin.protocol.rpc.RequestOp;
 import dev.quoin.protocol.rpc.TxnRequest;
 import dev.quoin.protocol.rpc.TxnResponse;
 import dev.quoin.testkit.history.Operations;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
+import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -35,11 +41,27 @@ final class KeyClient extends Client {
 
     private final Operations operations;
     private final Map<String, Long> seen = new HashMap<>();
+    private final TxnShapes shapes = new TxnShapes(random, this::value);
+    private final List<Consumer<ClusterMember>> mix = new ArrayList<>();
     private int puts;
 
     KeyClient(World world, int number) {
         super(world, "kv" + number);
         this.operations = world.checks.operations;
+        // All key clients of a run draw the same mix.
+        RandomGenerator weights = world.simulation.random("request mix");
+        mix.add(this::put);
+        addToMix(weights, 32, this::put);
+        addToMix(weights, 10, this::delete);
+        addToMix(weights, 14, this::txn);
+        addToMix(weights, 14, this::anyTxn);
+        addToMix(weights, 28, this::range);
+        addToMix(weights, 4, this::compact);
+        addToMix(weights, 6, this::hash);
+    }
+
+    private void addToMix(RandomGenerator weights, int usual, Consumer<ClusterMember> operation) {
+        mix.addAll(Collections.nCopies(usual * weights.nextInt(5) / 2, operation));
     }
 
     @Override
@@ -49,20 +71,7 @@ final class KeyClient extends Client {
             scheduleNext();
             return;
         }
-        int dice = random.nextInt(100);
-        if (dice < 32) {
-            put(member);
-        } else if (dice < 42) {
-            delete(member);
-        } else if (dice < 60) {
-            txn(member);
-        } else if (dice < 88) {
-            range(member);
-        } else if (dice < 92) {
-            compact(member);
-        } else {
-            hash(member);
-        }
+        mix.get(random.nextInt(mix.size())).accept(member);
     }
 
     private ByteString key() {
@@ -122,7 +131,7 @@ final class KeyClient extends Client {
         return ByteString.copyFromUtf8(key((key.byteAt(1) - 'a' + distance) % KEYS));
     }
 
-    private static ByteString rangeEnd(ByteString key, int width) {
+    static ByteString rangeEnd(ByteString key, int width) {
         return ByteString.copyFrom(new byte[] {key.byteAt(0), (byte) (key.byteAt(1) + width)});
     }
 
@@ -167,6 +176,16 @@ final class KeyClient extends Client {
         });
     }
 
+    private void anyTxn(ClusterMember member) {
+        TxnRequest request = shapes.next(world.checks.ledger.store());
+        long began = TxnShapes.isSerializable(request) ? member.seenRevision() : operations.begin();
+        send(member, EtcdMethods.KV_TXN, request, reply -> {
+            if (reply.isOk()) {
+                operations.anyTxn(began, request, reply.as(TxnResponse.parser()));
+            }
+        });
+    }
+
     private void recordModRevision(ByteString key, TxnResponse response) {
         long revision = response.getSucceeded()
                 ? response.getHeader().getRevision()
@@ -189,9 +208,15 @@ final class KeyClient extends Client {
                 .build();
         long began = request.getSerializable() ? member.seenRevision() : operations.begin();
         Object process = member.processKey();
-        send(member, EtcdMethods.KV_RANGE, request, reply -> {
+        boolean streamed = random.nextInt(8) == 0;
+        RangeResponse.Builder merged = RangeResponse.newBuilder();
+        Consumer<byte[]> merge = message -> merged.mergeFrom(
+                streamed
+                        ? Reply.parse(RangeStreamResponse.parser(), message).getRangeResponse()
+                        : Reply.parse(RangeResponse.parser(), message));
+        send(member, streamed ? EtcdMethods.KV_RANGE_STREAM : EtcdMethods.KV_RANGE, request, merge, reply -> {
             if (reply.isOk()) {
-                RangeResponse response = reply.as(RangeResponse.parser());
+                RangeResponse response = merged.build();
                 operations.range(began, request, response);
                 recordRevision(member, process, response.getHeader().getRevision());
             }

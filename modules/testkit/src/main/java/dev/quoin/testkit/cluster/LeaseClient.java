@@ -6,11 +6,19 @@ import dev.quoin.protocol.rpc.LeaseGrantRequest;
 import dev.quoin.protocol.rpc.LeaseGrantResponse;
 import dev.quoin.protocol.rpc.LeaseKeepAliveRequest;
 import dev.quoin.protocol.rpc.LeaseKeepAliveResponse;
+import dev.quoin.protocol.rpc.LeaseLeasesRequest;
+import dev.quoin.protocol.rpc.LeaseLeasesResponse;
 import dev.quoin.protocol.rpc.LeaseRevokeRequest;
+import dev.quoin.protocol.rpc.LeaseStatus;
+import dev.quoin.protocol.rpc.LeaseTimeToLiveRequest;
+import dev.quoin.protocol.rpc.LeaseTimeToLiveResponse;
 import dev.quoin.protocol.rpc.PutRequest;
 import dev.quoin.protocol.rpc.PutResponse;
 import dev.quoin.testkit.history.LeaseHistory;
 import java.time.Duration;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
 
 /**
  * A client that holds one lease at a time. It attaches keys to the lease, renews it for a while, and then revokes it or
@@ -25,7 +33,6 @@ class LeaseClient extends Client {
     private final int number;
     private long lease;
     private int puts;
-    private int grants;
 
     LeaseClient(World world, int number) {
         super(world, "lease" + number);
@@ -46,10 +53,12 @@ class LeaseClient extends Client {
         } else if (lease == 0 || history.endOf(lease) != null) {
             grant(member);
         } else {
-            switch (random.nextInt(10)) {
+            switch (random.nextInt(12)) {
                 case 0 -> revoke(member);
                 case 1 -> abandonLease();
                 case 2, 3, 4 -> put(member);
+                case 5 -> list(member);
+                case 6 -> checkTimeToLive(member, lease);
                 default -> renew(member, lease);
             }
         }
@@ -61,7 +70,7 @@ class LeaseClient extends Client {
     }
 
     private void grant(ClusterMember member) {
-        long id = 1000L * (number + 1) + ++grants;
+        long id = world.newLeaseId();
         LeaseGrantRequest request = LeaseGrantRequest.newBuilder()
                 .setID(id)
                 .setTTL(1 + random.nextInt(MAX_TTL_SECONDS))
@@ -82,6 +91,41 @@ class LeaseClient extends Client {
                 LeaseRevokeRequest.newBuilder().setID(lease).build();
         lease = 0;
         send(member, EtcdMethods.LEASE_REVOKE, request, reply -> {});
+    }
+
+    /** Checks that the list has every lease that existed throughout the call, and none that had ended before it. */
+    private void list(ClusterMember member) {
+        Set<Long> before = new TreeSet<>(world.checks.ledger.store().leases());
+        long began = world.simulation.now();
+        send(member, EtcdMethods.LEASE_LEASES, LeaseLeasesRequest.getDefaultInstance(), reply -> {
+            if (reply.isOk()) {
+                List<Long> listed = reply.as(LeaseLeasesResponse.parser()).getLeasesList().stream()
+                        .map(LeaseStatus::getID)
+                        .toList();
+                before.retainAll(world.checks.ledger.store().leases());
+                world.checks.require(
+                        listed.containsAll(before)
+                                && listed.stream().map(history::endOf).allMatch(end -> end == null || end >= began),
+                        () -> member.name() + " lists the leases " + listed + ", expected " + before);
+            }
+        });
+    }
+
+    final void checkTimeToLive(ClusterMember member, long id) {
+        long until = history.promisedUntil(id);
+        LeaseTimeToLiveRequest request = LeaseTimeToLiveRequest.newBuilder()
+                .setID(id)
+                .setKeys(random.nextBoolean())
+                .build();
+        send(member, EtcdMethods.LEASE_TIME_TO_LIVE, request, reply -> {
+            if (reply.isOk()) {
+                history.remaining(
+                        id,
+                        until,
+                        world.simulation.now(),
+                        reply.as(LeaseTimeToLiveResponse.parser()).getTTL());
+            }
+        });
     }
 
     private void put(ClusterMember member) {
@@ -112,7 +156,7 @@ class LeaseClient extends Client {
                 scheduleNext();
             }
         };
-        world.trace.add(name, () -> "to " + member.name() + ": keep alive " + id);
+        world.trace.add(name, () -> "to " + member.name() + ": " + EtcdMethods.LEASE_KEEP_ALIVE + " " + id);
         call[0] = member.stream(
                 EtcdMethods.LEASE_KEEP_ALIVE,
                 message -> {

@@ -11,6 +11,7 @@ import java.util.random.RandomGenerator;
 final class LinkFaults {
     private final World world;
     private final RandomGenerator random;
+    private boolean stopped;
 
     LinkFaults(World world, RandomGenerator random) {
         this.world = world;
@@ -77,11 +78,16 @@ final class LinkFaults {
 
     /** Removes all link faults. */
     void healAll() {
+        stopped = true;
         world.network.heal();
         resetDelay();
     }
 
     private void healLinks() {
+        // A late timer must not end a permanent fault.
+        if (stopped) {
+            return;
+        }
         world.fault("restores the links");
         world.network.mend();
     }

@@ -8,15 +8,17 @@ import dev.quoin.protocol.rpc.PutRequest;
 import dev.quoin.protocol.rpc.PutResponse;
 import dev.quoin.protocol.rpc.RangeRequest;
 import dev.quoin.protocol.rpc.RangeResponse;
+import dev.quoin.protocol.rpc.WatchRequest;
 import dev.quoin.testkit.history.Operations;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Supplier;
 
 /** Checks that the healthy voters serve requests while a fault persists. Runs the simulation until they do. */
 final class Liveness {
     private static final ByteString KEY = ByteString.copyFromUtf8("probe");
-    private static final long FIRST_LEASE = 1_000_000;
+
     private static final Duration RETRY_PAUSE = Duration.ofMillis(100);
 
     private final World world;
@@ -57,13 +59,31 @@ final class Liveness {
                 healthy.getFirst(),
                 EtcdMethods.LEASE_GRANT,
                 () -> LeaseGrantRequest.newBuilder()
-                        .setID(FIRST_LEASE + attempts)
+                        .setID(world.newLeaseId())
                         .setTTL(1)
                         .build());
         world.simulation.runUntil(
                 "a lease expires while " + fault,
                 () -> world.checks.leases.endOf(grant.request().getID()) != null,
                 limit);
+    }
+
+    /** Repeats a call until it succeeds, and returns its reply. */
+    Reply await(ClusterMember member, EtcdMethods method, Message request) {
+        return retry(member, method, () -> request).reply();
+    }
+
+    /** Opens a watch that requires a leader. The returned check waits until the member has closed that watch. */
+    Runnable watchWithLeader(ClusterMember member) {
+        boolean[] closed = new boolean[1];
+        member.call(
+                EtcdMethods.WATCH,
+                Map.of("hasleader", "true"),
+                WatchRequest.getDefaultInstance(),
+                message -> {},
+                reply -> closed[0] = true);
+        return () ->
+                world.simulation.runUntil("a watch that requires a leader ends while " + fault, () -> closed[0], limit);
     }
 
     private <T extends Message> Success<T> retry(ClusterMember member, EtcdMethods method, Supplier<T> requests) {

@@ -4,8 +4,6 @@ import dev.quoin.protocol.method.EtcdMethods;
 import dev.quoin.protocol.rpc.LeaseGrantRequest;
 import dev.quoin.protocol.rpc.LeaseGrantResponse;
 import dev.quoin.protocol.rpc.LeaseRevokeRequest;
-import dev.quoin.protocol.rpc.LeaseTimeToLiveRequest;
-import dev.quoin.protocol.rpc.LeaseTimeToLiveResponse;
 import dev.quoin.testkit.history.LeaseHistory;
 import java.time.Duration;
 
@@ -26,7 +24,7 @@ final class LongLeaseClient extends LeaseClient {
     LongLeaseClient(World world, int number) {
         super(world, number);
         this.history = world.checks.leases;
-        this.id = 1000L * (number + 1);
+        this.id = world.newLeaseId();
     }
 
     /** Revokes the lease, unless it has expired. */
@@ -50,7 +48,7 @@ final class LongLeaseClient extends LeaseClient {
         } else if (world.clientsIdleUntil == 0) {
             grantOnce(member, exists);
         } else if (history.promisedUntil(id) > grantedUntil) {
-            checkTimeToLive(member);
+            checkTimeToLive(member, id);
         } else if (random.nextInt(8) == 0) {
             renew(member, id);
         } else {
@@ -73,18 +71,6 @@ final class LongLeaseClient extends LeaseClient {
                 history.promised(
                         id, requestedAt, reply.as(LeaseGrantResponse.parser()).getTTL());
                 grantedUntil = history.promisedUntil(id);
-            }
-        });
-    }
-
-    private void checkTimeToLive(ClusterMember member) {
-        long until = history.promisedUntil(id);
-        LeaseTimeToLiveRequest request =
-                LeaseTimeToLiveRequest.newBuilder().setID(id).build();
-        send(member, EtcdMethods.LEASE_TIME_TO_LIVE, request, reply -> {
-            if (reply.isOk()) {
-                long seconds = reply.as(LeaseTimeToLiveResponse.parser()).getTTL();
-                history.remaining(id, until, world.simulation.now(), seconds);
             }
         });
     }

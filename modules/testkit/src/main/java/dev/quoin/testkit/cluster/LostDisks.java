@@ -5,6 +5,7 @@ import dev.quoin.api.peer.MemberIdentity;
 import dev.quoin.testkit.host.SimHost;
 import java.net.URI;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -28,7 +29,9 @@ final class LostDisks {
     private @Nullable Machine underRepair;
 
     private boolean stopped;
-    private int processes;
+
+    /** Ends each process that was started to wait for a repair. */
+    private final List<Runnable> waiting = new ArrayList<>();
 
     /** A machine that has lost its disk at least once. */
     private static final class Machine {
@@ -56,6 +59,9 @@ final class LostDisks {
 
     void stop() {
         stopped = true;
+        if (world.ended) {
+            waiting.forEach(Runnable::run);
+        }
     }
 
     /** Returns true if every machine is a member again, in its former role, unless the operator has removed it. */
@@ -116,7 +122,7 @@ final class LostDisks {
     }
 
     private void startProcess(Machine machine) {
-        long address = - ++processes;
+        long address = world.newAddress();
         SimHost host = new SimHost(world.simulation, machine.peer.name() + address);
         boolean[] ended = new boolean[1];
         world.network.locate(machine.peer.url(), address);
@@ -125,13 +131,14 @@ final class LostDisks {
             host.kill();
             world.network.disconnect(address);
         };
+        waiting.add(end);
         world.factory.rejoin(
                 host,
                 world.network.connect(address),
                 machine.peer,
                 roster.peersOtherThan(machine.peer.url()),
                 identity -> world.simulation.after(Duration.ZERO, () -> {
-                    if (!ended[0]) {
+                    if (!ended[0] && !world.ended) {
                         end.run();
                         admitted(machine, identity, host.name());
                     }

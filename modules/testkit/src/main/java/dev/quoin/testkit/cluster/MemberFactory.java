@@ -5,7 +5,11 @@ import dev.quoin.api.host.Host;
 import dev.quoin.api.peer.MemberIdentity;
 import dev.quoin.api.peer.PeerTransport;
 import dev.quoin.api.storage.Table;
+import dev.quoin.testkit.host.SimHost;
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 
@@ -39,6 +43,57 @@ public interface MemberFactory {
      * @param tap wraps the state machine before it is passed to the consensus engine
      */
     RunningMember open(MemberSite site, UnaryOperator<StateMachine> tap);
+
+    /** Returns true if a member that cannot reach its peers loses its leader. */
+    default boolean needsPeers() {
+        return false;
+    }
+
+    /**
+     * Returns the features that seeds may draw. {@link #open} must configure those that {@link Feature#isOn} reports.
+     */
+    default Set<Feature> features() {
+        return Set.of();
+    }
+
+    /**
+     * Fills the empty machine of a founder from a snapshot file. Called only with {@link Feature#RECOVERY}.
+     *
+     * @return the index of the last entry that the snapshot includes
+     */
+    default long restore(MemberSite site, byte[] snapshot) {
+        throw new UnsupportedOperationException("these members cannot be restored");
+    }
+
+    /**
+     * Returns the indexes of the membership changes that leaders have appended to a member's own log, in order. Returns
+     * none if the engine's elections do not depend on them.
+     */
+    default List<Long> loggedChanges(MemberSite site) {
+        return List.of();
+    }
+
+    /**
+     * The permission to start on an empty disk.
+     *
+     * @param founds true if the member starts with the founders' log
+     * @param known the members that its peers have listed
+     * @param awaitsRestore true if it must get its first data from a restored member
+     */
+    record Admitted(MemberIdentity identity, boolean founds, List<KnownPeer> known, boolean awaitsRestore) {}
+
+    /**
+     * Starts the first process of a machine, as the launcher does. Called only with {@link Feature#ADMISSION}.
+     *
+     * @param transport a transport without a member ID
+     * @param initial the members in the process's configuration, including {@code self}
+     * @param existing true if the process is configured to join a cluster, and false if it may found one
+     * @return the verdict, which is empty if the process refuses to start
+     */
+    default CompletableFuture<Optional<Admitted>> enroll(
+            SimHost host, PeerTransport transport, KnownPeer self, List<KnownPeer> initial, boolean existing) {
+        throw new UnsupportedOperationException("these members do not enroll themselves");
+    }
 
     /** Returns true if members repair themselves. The simulator then wipes disks, and calls {@link #rejoin}. */
     default boolean repairs() {

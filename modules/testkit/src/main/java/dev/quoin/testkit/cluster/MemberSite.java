@@ -21,6 +21,8 @@ public final class MemberSite {
     private final SimNetwork network;
     private final MemoryMedium medium = new MemoryMedium();
     private List<KnownPeer> known;
+    private boolean forcesNewCluster;
+    private boolean awaitsRestore;
     private int store = 1;
     private int lastStore = 1;
 
@@ -75,6 +77,24 @@ public final class MemberSite {
         List<KnownPeer> taken = known;
         known = List.of();
         return taken;
+    }
+
+    /** Returns true if the process must continue its log as the only member, as with {@code --force-new-cluster}. */
+    public boolean forcesNewCluster() {
+        return forcesNewCluster;
+    }
+
+    void forceNewCluster(boolean on) {
+        forcesNewCluster = on;
+    }
+
+    /** Returns true if the member must get its first data from a restored member. */
+    public boolean awaitsRestore() {
+        return awaitsRestore;
+    }
+
+    void awaitRestore(boolean on) {
+        awaitsRestore = on;
     }
 
     /** Returns the scenario of the run. */

@@ -1,129 +1,109 @@
 package dev.quoin.testkit.cluster;
 
 import dev.quoin.protocol.method.EtcdMethods;
+import dev.quoin.protocol.rpc.Member;
 import dev.quoin.protocol.rpc.MemberAddRequest;
+import dev.quoin.protocol.rpc.MemberListRequest;
+import dev.quoin.protocol.rpc.MemberListResponse;
 import dev.quoin.protocol.rpc.MemberPromoteRequest;
 import dev.quoin.protocol.rpc.MemberRemoveRequest;
+import dev.quoin.protocol.rpc.MemberUpdateRequest;
 import dev.quoin.protocol.rpc.MoveLeaderRequest;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
- * A client that adds, promotes and removes members, and transfers leadership. The {@link Roster} learns the outcome of
- * each change from the log.
+ * An operator who adds, promotes, updates and removes members, and transfers leadership. Operators do not coordinate,
+ * and leave it to the cluster to refuse a dangerous change. The {@link Roster} learns each outcome from the log.
  */
 final class MembershipClient extends Client {
-    private static final int MAX_VOTERS = 5;
-    private static final int MIN_VOTERS = 3;
+    private static final int MAX_MEMBERS = 6;
 
     private final Roster roster;
-    private int added;
 
-    MembershipClient(World world, Roster roster) {
-        super(world, "admin");
+    /** The number of voters that all operators of a run tend toward. */
+    private final int preferredVoters;
+
+    private final long maxPause;
+
+    MembershipClient(World world, Roster roster, int number) {
+        super(world, "admin" + number);
         this.roster = roster;
+        this.preferredVoters = world.scenario == Scenario.SOLE_VOTER
+                ? 1
+                : world.simulation.random("size").nextInt(1, 6);
+        this.maxPause = world.scenario == Scenario.MIXED ? oneOf(300, 1500) : 400;
     }
 
     @Override
     long maxPauseMillis() {
-        return world.scenario == Scenario.MIXED ? 1500 : 400;
+        return maxPause;
     }
 
     @Override
     void next() {
         forgetMember();
         ClusterMember member = member();
-        if (member == null) {
-            scheduleNext();
-            return;
-        }
         List<Long> learners = roster.learners();
-        int voters = roster.voters().size();
-        int dice = random.nextInt(10);
-        if (world.scenario == Scenario.SOLE_VOTER) {
-            alternate(learners);
-        } else if (dice < 3) {
-            moveLeader();
-        } else if (!learners.isEmpty() && dice < 7) {
-            promote(member, learners.getFirst());
-        } else if (voters < MAX_VOTERS && learners.isEmpty() && dice < 9) {
-            add(member, random.nextInt(3) > 0);
-        } else if (voters > MIN_VOTERS || !learners.isEmpty()) {
-            remove(member, learners, voters);
-        } else {
-            scheduleNext();
-        }
-    }
-
-    /**
-     * Takes the next step in a cycle: add a learner, promote it, then remove the voter that is not the leader. The
-     * leader is never removed, because the remaining follower might not learn of the removal.
-     */
-    private void alternate(List<Long> learners) {
-        ClusterMember leader = world.leader();
-        if (leader == null) {
-            scheduleNext();
-            return;
-        }
-        List<Long> others =
-                roster.voters().stream().filter(id -> id != leader.id()).toList();
-        if (!learners.isEmpty()) {
-            promote(leader, learners.getFirst());
-        } else if (others.isEmpty()) {
-            add(leader, true);
-        } else {
-            remove(leader, others.getFirst());
-        }
-    }
-
-    private void moveLeader() {
-        ClusterMember leader = world.leader();
         List<Long> voters = roster.voters();
-        if (leader == null || voters.isEmpty()) {
+        List<Long> all = Stream.concat(voters.stream(), learners.stream()).toList();
+        int dice = random.nextInt(12);
+        if (member == null || voters.isEmpty()) {
             scheduleNext();
-            return;
+        } else if (dice < 2) {
+            send(
+                    world.leaderOr(member),
+                    EtcdMethods.MAINTENANCE_MOVE_LEADER,
+                    MoveLeaderRequest.newBuilder().setTargetID(any(all)));
+        } else if (dice == 2) {
+            list(member);
+        } else if (dice == 3) {
+            long id = any(all);
+            send(
+                    member,
+                    EtcdMethods.MEMBER_UPDATE,
+                    MemberUpdateRequest.newBuilder().setID(id).addPeerURLs(String.valueOf(roster.url(id))));
+        } else if (dice < 8 && !learners.isEmpty()) {
+            send(
+                    member,
+                    EtcdMethods.MEMBER_PROMOTE,
+                    MemberPromoteRequest.newBuilder().setID(any(learners)));
+        } else if (dice < 11 && all.size() < MAX_MEMBERS && all.size() <= preferredVoters) {
+            send(
+                    member,
+                    EtcdMethods.MEMBER_ADD,
+                    MemberAddRequest.newBuilder()
+                            .addPeerURLs(world.newPeer().url().toString())
+                            .setIsLearner(random.nextInt(3) > 0));
+        } else {
+            send(
+                    member,
+                    EtcdMethods.MEMBER_REMOVE,
+                    MemberRemoveRequest.newBuilder().setID(any(all)));
         }
-        long target = voters.get(random.nextInt(voters.size()));
-        send(
-                leader,
-                EtcdMethods.MAINTENANCE_MOVE_LEADER,
-                MoveLeaderRequest.newBuilder().setTargetID(target).build(),
-                reply -> {});
     }
 
-    private void add(ClusterMember member, boolean learner) {
-        KnownPeer fresh = KnownPeer.named("n" + ++added);
+    private long any(List<Long> ids) {
+        return ids.get(random.nextInt(ids.size()));
+    }
+
+    private void list(ClusterMember member) {
+        long changes = world.checks.changes();
         send(
                 member,
-                EtcdMethods.MEMBER_ADD,
-                MemberAddRequest.newBuilder()
-                        .addPeerURLs(fresh.url().toString())
-                        .setIsLearner(learner)
-                        .build(),
-                reply -> {});
-    }
-
-    private void promote(ClusterMember member, long id) {
-        send(
-                member,
-                EtcdMethods.MEMBER_PROMOTE,
-                MemberPromoteRequest.newBuilder().setID(id).build(),
-                reply -> {});
-    }
-
-    private void remove(ClusterMember member, List<Long> learners, int voters) {
-        long id = !learners.isEmpty() && (voters <= MIN_VOTERS || random.nextBoolean())
-                ? learners.getFirst()
-                : roster.voters().get(random.nextInt(voters));
-        // Removing a healthy voter while another has lost its disk could cost the cluster its quorum.
-        List<Long> lost = roster.lostVoters();
-        remove(member, lost.isEmpty() || learners.contains(id) ? id : lost.getFirst());
-    }
-
-    private void remove(ClusterMember member, long id) {
-        send(
-                member,
-                EtcdMethods.MEMBER_REMOVE,
-                MemberRemoveRequest.newBuilder().setID(id).build(),
-                reply -> {});
+                EtcdMethods.MEMBER_LIST,
+                MemberListRequest.newBuilder().setLinearizable(true).build(),
+                reply -> {
+                    if (reply.isOk() && changes == world.checks.changes()) {
+                        List<Long> listed = reply.as(MemberListResponse.parser()).getMembersList().stream()
+                                .filter(one -> !one.getIsLearner())
+                                .map(Member::getID)
+                                .sorted()
+                                .toList();
+                        world.checks.require(
+                                listed.equals(roster.voters()),
+                                () -> member.name() + " lists the voters " + listed + ", expected " + roster.voters());
+                    }
+                });
     }
 }

@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 
 /**
@@ -40,6 +41,7 @@ final class Nemesis {
         DISK_ERROR,
         CRASH,
         CRASH_MANY,
+        CRASH_IN_WRITE,
         STOP,
         SLOW_DISK,
         CLOCK,
@@ -54,10 +56,14 @@ final class Nemesis {
     Nemesis(World world, Roster roster) {
         this.world = world;
         this.roster = roster;
-        this.random = world.simulation.random("nemesis");
+        this.random = world.simulation.random("nemesis" + world.suffix);
         this.links = new LinkFaults(world, random);
         this.threads = new ThreadFaults(world, random);
-        this.faults = choose();
+        this.faults = new ArrayList<>(choose());
+        if (random.nextBoolean()) {
+            // Any fault can meet those of the scenario.
+            faults.add(Fault.values()[random.nextInt(Fault.values().length)]);
+        }
         this.maxPauseMillis = switch (world.scenario) {
             case LONG_LEASES, OVERTAKING_SNAPSHOTS, INSTALLING_LEADER, SLOW_LINKS -> 2500;
             case SOLE_VOTER, LARGE_REQUESTS -> 1000;
@@ -69,7 +75,13 @@ final class Nemesis {
     private List<Fault> choose() {
         return switch (world.scenario) {
             case MIXED, FAULTY_MEMBER, SLOW_LINKS -> chooseAtRandom();
-            case LARGE_REQUESTS -> List.of(Fault.KILL, Fault.CRASH, Fault.LAGGING_THREADS, Fault.OVERTAKING_SNAPSHOT);
+            case LARGE_REQUESTS ->
+                List.of(
+                        Fault.KILL,
+                        Fault.CRASH,
+                        Fault.CRASH_IN_WRITE,
+                        Fault.LAGGING_THREADS,
+                        Fault.OVERTAKING_SNAPSHOT);
             case LONG_LEASES -> List.of(Fault.LAGGING_SUCCESSOR, Fault.LAGGING_SUCCESSOR, Fault.CRASH);
             case OVERTAKING_SNAPSHOTS -> List.of(Fault.OVERTAKING_SNAPSHOT);
             case INSTALLING_LEADER -> List.of(Fault.INSTALLING_LEADER);
@@ -93,7 +105,15 @@ final class Nemesis {
     }
 
     void start() {
-        world.members.forEach(this::resetDiskLatency);
+        Consumer<ClusterMember> started = member -> {
+            resetDiskLatency(member);
+            // The first writes of a process create or repair its log, and catch up with the leader.
+            if (!stopped && faults.contains(Fault.CRASH_IN_WRITE) && random.nextInt(3) == 0) {
+                crashInWrite(member);
+            }
+        };
+        world.members.forEach(started);
+        roster.onStart(started);
         world.later(random, maxPauseMillis, this::next);
     }
 
@@ -139,6 +159,7 @@ final class Nemesis {
             case DISK_ERROR -> failDisk(member);
             case CRASH -> end(random.nextBoolean() ? member : world.leaderOr(member), true);
             case CRASH_MANY -> crashMany();
+            case CRASH_IN_WRITE -> crashInWrite(member);
             case STOP -> stop(member);
             case SLOW_DISK -> {
                 world.fault("slows the disk of " + member.name());
@@ -147,11 +168,7 @@ final class Nemesis {
             }
             case CLOCK -> member.site().host().skewWallClock(random.nextInt(-2000, 2000));
             case STALLED_SYNC -> stallSyncs(random.nextBoolean() ? member : world.leaderOr(member));
-            // In the SOLE_VOTER scenario, keep the stall too short to cause a leadership change; see MembershipClient.
-            case LAGGING_APPLY ->
-                threads.lagApply(
-                        random.nextBoolean() ? member : world.leaderOr(member),
-                        world.scenario == Scenario.SOLE_VOTER ? 1200 : 3000);
+            case LAGGING_APPLY -> threads.lagApply(random.nextBoolean() ? member : world.leaderOr(member), 3000);
             case LAGGING_THREADS -> threads.lagAny(member);
             case LAGGING_SUCCESSOR -> threads.electLaggingFollower();
             case OVERTAKING_SNAPSHOT -> threads.overtakeApply(member);
@@ -213,6 +230,24 @@ final class Nemesis {
         });
     }
 
+    /** Cuts the power while one of the member's next few writes to its log is in progress. */
+    private void crashInWrite(ClusterMember member) {
+        Object process = member.processKey();
+        int[] left = {random.nextInt(1 << random.nextInt(4))};
+        member.site().host().disk().inject((operation, path) -> {
+            boolean writes = operation == DiskOperation.WRITE
+                    || operation == DiskOperation.RENAME
+                    || operation == DiskOperation.DELETE;
+            if (writes && left[0]-- == 0) {
+                world.simulation.after(Duration.ZERO, () -> {
+                    if (!stopped && !world.ended && member.processKey() == process) {
+                        end(member, true);
+                    }
+                });
+            }
+        });
+    }
+
     private void crashMany() {
         boolean all = random.nextInt(3) == 0;
         for (ClusterMember member : List.copyOf(world.members)) {
@@ -230,7 +265,7 @@ final class Nemesis {
         }
         world.fault("stops " + member.name());
         Runnable stop = () -> {
-            if (member.processKey() == process && member.isRunning()) {
+            if (member.processKey() == process && member.isRunning() && !world.ended) {
                 // A graceful shutdown flushes the log.
                 member.site().host().disk().heal();
                 member.stop();

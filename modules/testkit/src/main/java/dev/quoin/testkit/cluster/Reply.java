@@ -4,6 +4,7 @@ import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.Message;
 import com.google.protobuf.Parser;
 import dev.quoin.api.transport.StatusCode;
+import dev.quoin.protocol.error.EtcdError;
 
 /**
  * The outcome of a call.
@@ -15,6 +16,20 @@ import dev.quoin.api.transport.StatusCode;
 record Reply(StatusCode code, String text, byte[] body) {
     boolean isOk() {
         return code == StatusCode.OK;
+    }
+
+    boolean is(EtcdError error) {
+        return text.startsWith(error.text());
+    }
+
+    /** Returns true if this error promises that a write was not applied. */
+    boolean isRejection() {
+        return is(EtcdError.NO_SPACE)
+                || is(EtcdError.CORRUPT)
+                || switch (code) {
+                    case INVALID_ARGUMENT, PERMISSION_DENIED, UNAUTHENTICATED, NOT_FOUND -> true;
+                    default -> false;
+                };
     }
 
     <T extends Message> T as(Parser<T> parser) {

@@ -1,19 +1,24 @@
 package dev.quoin.testkit.cluster;
 
 import com.google.protobuf.InvalidProtocolBufferException;
+import dev.quoin.api.consensus.ConsensusStatus;
 import dev.quoin.api.consensus.MemberChange;
 import dev.quoin.api.peer.MemberIdentity;
 import dev.quoin.protocol.rpc.Member;
+import dev.quoin.testkit.host.SimHost;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -30,10 +35,17 @@ final class Roster {
     private final RandomGenerator random;
     private final long clusterId;
     private final Map<Long, MemberEntry> entries = new TreeMap<>();
+    private final Set<Long> removed = new HashSet<>();
+    private final Set<Long> enrolling = new HashSet<>();
     /** The URLs of the machines that obtain their member IDs by themselves. */
     private final Set<URI> selfRepairing = new HashSet<>();
 
     private BiConsumer<MemberChange, URI> listener = (change, url) -> {};
+
+    private Consumer<ClusterMember> onStart = member -> {};
+
+    /** False while a forced cluster still lists the members that were lost. */
+    boolean startsNewMembers = true;
 
     /** A member's address and role. */
     record MemberEntry(KnownPeer peer, boolean learner) {}
@@ -62,7 +74,7 @@ final class Roster {
     /** Returns the machines of the current members. A member that was just added may not have one yet. */
     List<ClusterMember> members() {
         return world.members.stream()
-                .filter(member -> entries.containsKey(member.id()) && !member.isRetired())
+                .filter(member -> !removed.contains(member.id()) && !member.isRetired())
                 .toList();
     }
 
@@ -71,6 +83,11 @@ final class Roster {
         return voters().stream()
                 .filter(id -> world.members.stream().anyMatch(member -> member.id() == id && member.isRetired()))
                 .toList();
+    }
+
+    /** Returns true if the voters that still have their disks are no majority. */
+    boolean hasLostMajority() {
+        return !lostVoters().isEmpty() && lostVoters().size() * 2 >= voters().size();
     }
 
     /** Returns the address of a current member, or null. */
@@ -98,6 +115,17 @@ final class Roster {
         listener = wanted;
     }
 
+    /** Sets a listener that is called after a process has started. */
+    void onStart(Consumer<ClusterMember> wanted) {
+        onStart = wanted;
+    }
+
+    /** Records a founder of a restored cluster, whose log has no entry that adds it. */
+    void restored(KnownPeer founder, long id) {
+        entries.put(id, new MemberEntry(new KnownPeer(id, founder.name(), founder.url()), false));
+        world.later(random, 800, () -> ensure(id));
+    }
+
     /** Stops creating machines for new members with this URL. */
     void leaveToRepair(URI url) {
         selfRepairing.add(url);
@@ -118,6 +146,8 @@ final class Roster {
             case ADD_VOTER, ADD_LEARNER -> added(change);
             case REMOVE -> {
                 entries.remove(change.memberId());
+                removed.add(change.memberId());
+                world.checks.require(!voters().isEmpty(), () -> "the last voter was removed");
                 ClusterMember member = world.byId(change.memberId());
                 if (member != null) {
                     world.simulation.after(pause(3000), () -> retireIfRemoved(member));
@@ -162,15 +192,60 @@ final class Roster {
 
     private void ensure(long id) {
         MemberEntry entry = entries.get(id);
-        if (entry == null) {
+        if (entry == null || world.ended || !startsNewMembers) {
             return;
         }
         ClusterMember member = world.byId(id);
-        if (member != null) {
-            start(member);
-        } else if (!selfRepairing.contains(entry.peer.url())) {
-            startAs(id, entry.peer.name());
+        if (member == null && !selfRepairing.contains(entry.peer.url())) {
+            if (!world.has(Feature.ADMISSION)) {
+                startAs(id, entry.peer.name());
+            } else if (enrolling.add(id)) {
+                enroll(id);
+            }
         }
+    }
+
+    /**
+     * Starts a process on an empty machine. Restarts it with current flags if it refuses to start or waits too long.
+     */
+    private void enroll(long id) {
+        KnownPeer peer = peer(id);
+        if (peer == null) {
+            return;
+        }
+        boolean founder = world.founders.contains(KnownPeer.named(peer.name()));
+        List<KnownPeer> initial = founder
+                ? world.founders
+                : entries.values().stream().map(MemberEntry::peer).toList();
+        long address = world.newAddress();
+        SimHost host = new SimHost(world.simulation, peer.name() + address);
+        world.network.locate(peer.url(), address);
+        var verdict = world.factory.enroll(host, world.network.connect(address), peer, initial, !founder);
+        world.simulation.after(Duration.ofSeconds(5), () -> verdict.complete(Optional.empty()));
+        verdict.thenAccept(admitted -> world.later(random, 1, () -> {
+            host.kill();
+            world.network.disconnect(address);
+            admitted.ifPresentOrElse(
+                    granted -> startAdmitted(peer, granted), () -> world.later(random, 300, () -> enroll(id)));
+        }));
+    }
+
+    private void startAdmitted(KnownPeer peer, MemberFactory.Admitted admitted) {
+        world.checks.require(
+                admitted.identity().equals(new MemberIdentity(clusterId, peer.id())),
+                () -> peer.name() + " was admitted under a wrong identity: " + admitted.identity());
+        world.network.locate(peer.url(), peer.id());
+        MemberSite site = new MemberSite(
+                peer.name(),
+                admitted.identity(),
+                admitted.founds() ? world.founders : List.of(),
+                admitted.known(),
+                world.simulation,
+                world.network);
+        site.awaitRestore(admitted.awaitsRestore());
+        ClusterMember member = world.add(site);
+        start(member);
+        retireIfRemoved(member);
     }
 
     /** Starts a new member on an empty disk. Returns null if the member has been removed in the meantime. */
@@ -191,16 +266,35 @@ final class Roster {
 
     /** Starts a member, unless it is running or retired. */
     void start(ClusterMember member) {
-        if (!member.isRunning() && !member.isRetired()) {
+        if (!member.isRunning() && !member.isRetired() && !world.ended) {
             world.trace.add("op", () -> "starts " + member.name());
             member.site().host().disk().heal();
             member.start();
-            member.running().whenRemoved(() -> world.simulation.after(Duration.ZERO, () -> retireIfRemoved(member)));
+            world.checks.quorumsOverlap(member, world.factory.loggedChanges(member.site()));
+            onStart.accept(member);
+            member.running().whenRemoved(() -> world.simulation.after(Duration.ZERO, () -> retire(member)));
         }
     }
 
+    /** Shuts down the machine of a removed member, as soon as the member list of the leader confirms the removal. */
     private void retireIfRemoved(ClusterMember member) {
-        if (!entries.containsKey(member.id()) && !member.isRetired()) {
+        if (member.isRetired() || !removed.contains(member.id())) {
+            return;
+        }
+        ClusterMember leader = world.leader();
+        if (leader != null
+                && leader != member
+                && Set.copyOf(voters()).equals(leader.storedMembership().voters())) {
+            retire(member);
+        } else {
+            world.later(random, 500, () -> retireIfRemoved(member));
+        }
+    }
+
+    private void retire(ClusterMember member) {
+        if (!member.isRetired() && !world.ended) {
+            world.checks.require(
+                    removed.contains(member.id()), () -> member.name() + " exits, although it is a member");
             world.trace.add("op", () -> "retires " + member.name());
             member.retire();
         }
@@ -208,5 +302,33 @@ final class Roster {
 
     private Duration pause(int maxMillis) {
         return Duration.ofMillis(random.nextInt(maxMillis));
+    }
+
+    /** Describes the membership, and the view of each running member, for a violation message. */
+    String describe() {
+        StringBuilder text = new StringBuilder(
+                "\nvoters " + names(voters()) + ", learners " + names(learners()) + ", wiped " + names(lostVoters()));
+        for (ClusterMember member :
+                world.members.stream().filter(ClusterMember::isRunning).toList()) {
+            ConsensusStatus status = member.running().status();
+            text.append("\n%s: ready %s, term %d, leader %s, applied %d, committed %d, last %d, voters %s"
+                    .formatted(
+                            member.name(),
+                            member.isReady(),
+                            status.term(),
+                            names(List.of(status.leaderId())),
+                            status.appliedIndex(),
+                            status.commitIndex(),
+                            status.lastIndex(),
+                            names(status.membership().voters())));
+        }
+        return text.toString();
+    }
+
+    private List<String> names(Collection<Long> ids) {
+        return ids.stream()
+                .map(id -> Optional.ofNullable(world.byId(id)).map(ClusterMember::name).orElse(Long.toHexString(id)))
+                .sorted()
+                .toList();
     }
 }

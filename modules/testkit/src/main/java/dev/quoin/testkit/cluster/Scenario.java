@@ -27,7 +27,7 @@ public enum Scenario {
     OVERTAKING_SNAPSHOTS,
     /** Last digit 8: a member is asked to lead before it has installed a snapshot. */
     INSTALLING_LEADER,
-    /** Last digit 9: a cluster alternates between one and two voters while apply threads lag. */
+    /** Last digit 9: a cluster starts with one voter and changes its members often, while apply threads lag. */
     SOLE_VOTER;
 
     /** Returns the scenario that a seed runs. */
@@ -52,9 +52,9 @@ public enum Scenario {
         return new Simulation(seed).random("snapshot files").nextInt(4) == 0;
     }
 
-    /** Returns true if disks are wiped when members repair themselves. The other scenarios need fixed members. */
-    boolean losesDisks() {
-        return this == MIXED || this == LARGE_REQUESTS || this == OVERTAKING_SNAPSHOTS || this == INSTALLING_LEADER;
+    /** Returns true if the scenario's own checks need the founders to remain the only members, and to accept writes. */
+    boolean hasFixedMembers() {
+        return this == FAULTY_MEMBER || this == SLOW_LINKS || this == LONG_LEASES;
     }
 
     /** Returns the factor by which members must raise their heartbeat interval and their timeouts. */

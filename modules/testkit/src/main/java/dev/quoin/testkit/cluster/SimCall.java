@@ -4,6 +4,9 @@ import dev.quoin.api.transport.CallListener;
 import dev.quoin.api.transport.StatusCode;
 import dev.quoin.testkit.transport.MemoryCall;
 import java.nio.ByteBuffer;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.Map;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -12,9 +15,12 @@ import org.jspecify.annotations.Nullable;
 final class SimCall extends MemoryCall {
     private final Consumer<byte[]> onMessage;
     private final Consumer<Reply> onEnd;
+    private final Map<String, String> headers;
     private @Nullable CallListener listener;
     private byte[] last = new byte[0];
     private @Nullable ByteBuffer largeMessage;
+    private final Deque<byte[]> unread = new ArrayDeque<>();
+    private long demand;
     private boolean slow;
     private boolean cancelled;
     private boolean ended;
@@ -25,10 +31,21 @@ final class SimCall extends MemoryCall {
      * @param onMessage receives each message; a unary call has one, which is also in the reply
      * @param onEnd receives the outcome, exactly once
      */
-    SimCall(String method, Executor loop, Consumer<byte[]> onMessage, Consumer<Reply> onEnd) {
+    SimCall(
+            String method,
+            Map<String, String> headers,
+            Executor loop,
+            Consumer<byte[]> onMessage,
+            Consumer<Reply> onEnd) {
         super(method, loop);
         this.onMessage = onMessage;
         this.onEnd = onEnd;
+        this.headers = headers;
+    }
+
+    @Override
+    public @Nullable String header(String name) {
+        return headers.get(name);
     }
 
     /** Sets the server's listener for a stream. Runs on the server's event loop. */
@@ -38,19 +55,24 @@ final class SimCall extends MemoryCall {
 
     /** Sends a message on a stream. */
     void message(byte[] bytes) {
-        loop().execute(() -> {
-            if (listener != null && !ended) {
-                listener.onMessage(ByteBuffer.wrap(bytes));
-            }
-        });
+        unread.add(bytes);
+        loop().execute(this::deliverRequests);
+    }
+
+    private void deliverRequests() {
+        while (listener != null && !ended && demand > 0 && !unread.isEmpty()) {
+            demand--;
+            listener.onMessage(ByteBuffer.wrap(unread.remove()));
+        }
     }
 
     /** Cancels the call, as if the client had disconnected. */
     void cancel() {
         loop().execute(() -> {
+            boolean wasOpen = !ended;
             cancelled = true;
             ended = true;
-            if (listener != null) {
+            if (listener != null && wasOpen) {
                 listener.onCancel();
             }
         });
@@ -120,7 +142,8 @@ final class SimCall extends MemoryCall {
 
     @Override
     public void request(int messages) {
-        // Simulated clients never send more than a few messages ahead, so they need no flow control.
+        demand += messages;
+        loop().execute(this::deliverRequests);
     }
 
     @Override

@@ -2,39 +2,73 @@ package dev.quoin.testkit.cluster;
 
 import com.google.protobuf.ByteString;
 import dev.quoin.protocol.method.EtcdMethods;
+import dev.quoin.protocol.mvcc.Event;
 import dev.quoin.protocol.rpc.WatchCreateRequest;
 import dev.quoin.protocol.rpc.WatchProgressRequest;
 import dev.quoin.protocol.rpc.WatchRequest;
 import dev.quoin.protocol.rpc.WatchResponse;
 import dev.quoin.testkit.history.KeySpan;
 import dev.quoin.testkit.history.WatchHistory;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A client that watches keys from the first revision on, and sometimes reads slowly. The client resumes its watch on
- * another member when its stream ends. It also switches members at random times.
+ * A client with one or two watches on one stream, from the first revision on. It sometimes reads slowly. The client
+ * resumes its watches on another member when its stream ends. It also switches members at random times.
  */
 final class WatchClient extends Client {
     private static final KeySpan[] SPANS = {
         new KeySpan("\0", "\0"), new KeySpan("k", "l"), new KeySpan("m", "n"), new KeySpan(KeyClient.key(1), "")
     };
 
-    private final KeySpan span;
-    private final boolean previous;
-    private final WatchHistory history;
+    private final List<Watch> watches = new ArrayList<>();
     private @Nullable SimCall stream;
+    private final List<Event> fragments = new ArrayList<>();
     private boolean slow;
     private boolean settling;
 
-    WatchClient(World world, int number) {
-        super(world, "watch" + number);
-        this.span = SPANS[number % SPANS.length];
-        this.previous = number % 2 == 1;
-        this.history = new WatchHistory(name, world.checks.ledger, world.checks, span, 1, previous);
+    /** A watch, and its state on the current stream. */
+    private static final class Watch {
+        final WatchCreateRequest request;
+        final WatchHistory history;
+        boolean created;
+
+        Watch(WatchCreateRequest request, WatchHistory history) {
+            this.request = request;
+            this.history = history;
+        }
     }
 
-    WatchHistory history() {
-        return history;
+    WatchClient(World world, int number) {
+        super(world, "watch" + number);
+        addWatch(SPANS[number % SPANS.length], number % 2 == 1, List.of());
+        if (random.nextBoolean()) {
+            addWatch(
+                    oneOf(SPANS),
+                    random.nextBoolean(),
+                    List.of(oneOf(WatchCreateRequest.FilterType.NOPUT, WatchCreateRequest.FilterType.NODELETE)));
+        }
+    }
+
+    private void addWatch(KeySpan span, boolean previous, List<WatchCreateRequest.FilterType> filters) {
+        WatchHistory history = new WatchHistory(name, world.checks.ledger, world.checks, span, 1, previous);
+        history.setFilters(filters);
+        WatchCreateRequest request = WatchCreateRequest.newBuilder()
+                .setWatchId(watches.size() + 1L)
+                .setKey(ByteString.copyFromUtf8(span.from()))
+                .setRangeEnd(ByteString.copyFromUtf8(span.end()))
+                .setProgressNotify(true)
+                .setPrevKv(previous)
+                .setFragment(random.nextBoolean())
+                .addAllFilters(filters)
+                .build();
+        watches.add(new Watch(request, history));
+    }
+
+    Stream<WatchHistory> histories() {
+        return watches.stream().map(watch -> watch.history);
     }
 
     @Override
@@ -97,33 +131,53 @@ final class WatchClient extends Client {
         SimCall opened = self[0];
         stream = opened;
         if (opened != null) {
-            world.trace.add(name, () -> "watches " + span + " from " + history.next() + " on " + member.name());
-            opened.message(WatchRequest.newBuilder()
-                    .setCreateRequest(WatchCreateRequest.newBuilder()
-                            .setKey(ByteString.copyFromUtf8(span.from()))
-                            .setRangeEnd(ByteString.copyFromUtf8(span.end()))
-                            .setStartRevision(history.next())
-                            .setProgressNotify(true)
-                            .setPrevKv(previous))
-                    .build()
-                    .toByteArray());
+            fragments.clear();
+            for (Watch watch : watches) {
+                WatchCreateRequest create = watch.request.toBuilder()
+                        .setStartRevision(watch.history.next())
+                        .build();
+                world.trace.add(
+                        name, () -> "to " + member.name() + ": " + EtcdMethods.WATCH + " " + Checks.oneLine(create));
+                watch.created = false;
+                opened.message(WatchRequest.newBuilder()
+                        .setCreateRequest(create)
+                        .build()
+                        .toByteArray());
+            }
         }
     }
 
     private void received(@Nullable SimCall[] from, byte[] message) {
         WatchResponse response = Reply.parse(WatchResponse.parser(), message);
         world.trace.add(name, () -> "got " + Checks.oneLine(response));
-        if (from[0] != stream || response.getCreated() && !response.getCanceled()) {
-            // Ignore creation responses, and responses on a stream that this client has abandoned.
+        if (from[0] != stream) {
+            // This client has abandoned the stream.
             return;
         }
-        history.received(response);
+        if (RootSession.needsLogin(response.getCancelReason())) {
+            world.root.onError(headers(), response.getCancelReason());
+        } else if (response.getWatchId() < 0) {
+            watches.stream().filter(watch -> watch.created).forEach(watch -> watch.history.received(response));
+        } else {
+            received(watches.get((int) response.getWatchId() - 1), response);
+        }
         if (response.getCanceled()) {
             SimCall open = stream;
             stream = null;
             if (open != null) {
                 open.cancel();
             }
+        }
+    }
+
+    private void received(Watch watch, WatchResponse response) {
+        fragments.addAll(response.getEventsList());
+        if (response.getCreated() && !response.getCanceled()) {
+            watch.created = true;
+        } else if (!response.getFragment()) {
+            watch.history.received(
+                    response.toBuilder().clearEvents().addAllEvents(fragments).build());
+            fragments.clear();
         }
     }
 

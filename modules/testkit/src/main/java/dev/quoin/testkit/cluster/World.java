@@ -1,12 +1,15 @@
 package dev.quoin.testkit.cluster;
 
+import com.google.protobuf.ByteString;
 import dev.quoin.api.consensus.StateMachine;
+import dev.quoin.api.peer.MemberIdentity;
 import dev.quoin.testkit.host.Simulation;
 import dev.quoin.testkit.sim.SimNetwork;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.random.RandomGenerator;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /** The state that clients and faults act on: one cluster, its network, virtual time, and the checks. */
@@ -22,21 +25,94 @@ final class World {
     /** Clients begin no operation before this virtual time. */
     long clientsIdleUntil;
 
+    /** Distinguishes the clients of a recovered cluster from those of the original one. */
+    final String suffix;
+
+    final RootSession root;
+
+    /** True after a disaster has ended this cluster. Its clients, operators and faults then do nothing. */
+    boolean ended;
+
+    /** The last snapshot file that an operator has saved; empty if there is none. */
+    ByteString savedSnapshot = ByteString.EMPTY;
+
+    private long lastLeaseId = 1000;
+    private int addedPeers;
+    private long lastAddress;
+
+    /** The members in the configuration of the founders. */
+    List<KnownPeer> founders = List.of();
+
     World(long seed, MemberFactory factory, int traceLines) {
         this.scenario = Scenario.of(seed);
         this.simulation = new Simulation(seed);
         this.network = new SimNetwork(simulation);
         this.factory = factory;
         this.trace = new Trace(simulation, traceLines);
-        this.checks = new Checks(simulation, trace, factory.replicatedTables());
+        this.suffix = "";
+        this.checks = new Checks(simulation, trace, factory.replicatedTables(), has(Feature.QUOTAS));
+        this.root = new RootSession(this);
         network.requireDialling();
         network.orderByDeparture();
+    }
+
+    /** Creates the cluster that replaces a lost one, on the same network. */
+    World(World lost) {
+        this.scenario = lost.scenario;
+        this.simulation = lost.simulation;
+        this.network = lost.network;
+        this.factory = lost.factory;
+        this.trace = lost.trace;
+        this.suffix = "r";
+        this.lastLeaseId = lost.lastLeaseId;
+        this.addedPeers = lost.addedPeers;
+        this.lastAddress = lost.lastAddress;
+        this.checks = new Checks(simulation, trace, factory.replicatedTables(), has(Feature.QUOTAS));
+        this.root = new RootSession(this);
+    }
+
+    boolean has(Feature feature) {
+        return feature.isOn(simulation.seed(), factory);
+    }
+
+    /** Creates the empty machines of a new cluster. */
+    List<MemberSite> founders(int count) {
+        founders = IntStream.rangeClosed(1, count)
+                .mapToObj(i -> KnownPeer.named("m" + i))
+                .toList();
+        List<MemberSite> sites = new ArrayList<>();
+        for (KnownPeer founder : founders) {
+            MemberIdentity identity = factory.founder(founders, founder.name());
+            network.locate(founder.url(), identity.memberId());
+            sites.add(new MemberSite(founder.name(), identity, founders, List.of(), simulation, network));
+        }
+        return sites;
+    }
+
+    /** Returns a network address for a process that has no member ID. */
+    long newAddress() {
+        return --lastAddress;
+    }
+
+    /** Returns the founders that are ready from the start. The {@link Roster} starts a remaining one later, empty. */
+    List<MemberSite> punctual(List<MemberSite> sites, RandomGenerator random) {
+        boolean oneIsLate =
+                has(Feature.ADMISSION) && !scenario.hasFixedMembers() && sites.size() >= 3 && random.nextInt(3) == 0;
+        return sites.subList(0, sites.size() - (oneIsLate ? 1 : 0));
+    }
+
+    long newLeaseId() {
+        return ++lastLeaseId;
+    }
+
+    KnownPeer newPeer() {
+        return KnownPeer.named("n" + ++addedPeers);
     }
 
     ClusterMember add(MemberSite site) {
         ClusterMember[] self = new ClusterMember[1];
         ClusterMember member =
-                new ClusterMember(site, here -> factory.open(here, machine -> observe(self[0], machine)));
+                new ClusterMember(site, root, here -> factory.open(here, machine -> observe(self[0], machine)));
         self[0] = member;
         site.medium().betweenSteps(new InterleavedReader(this, member));
         members.add(member);
@@ -83,7 +159,11 @@ final class World {
 
     /** Runs an action after a random delay of up to about the given number of milliseconds. */
     void later(RandomGenerator random, int maxMillis, Runnable action) {
-        simulation.after(Duration.ofNanos(random.nextLong(1_000_000, 1_000_000L * maxMillis + 1_000_001)), action);
+        simulation.after(Duration.ofNanos(random.nextLong(1_000_000, 1_000_000L * maxMillis + 1_000_001)), () -> {
+            if (!ended) {
+                action.run();
+            }
+        });
     }
 
     /** Cuts all links of a member. */

@@ -1,5 +1,6 @@
 package dev.quoin.testkit.history;
 
+import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
 import dev.quoin.api.consensus.MemberChange;
 import dev.quoin.protocol.internal.InternalRaftRequest;
@@ -17,7 +18,8 @@ import java.util.function.Consumer;
  * The single log on which all members of a cluster must agree. The first member to apply an index determines the entry
  * at that index. If that member skipped earlier indexes, the ledger marks them as empty. Every other member must apply
  * the same entry with the same term at each index. The ledger applies each new request to a {@link ReferenceStore}. It
- * also checks that no put is applied twice; for this check, all puts must have distinct values.
+ * also checks that no put is applied twice; for this check, all puts must have distinct values, except those of locks,
+ * elections and quota rules.
  */
 public final class Ledger {
     private final Violations violations;
@@ -27,6 +29,8 @@ public final class Ledger {
     private final Map<Long, Holder> leaders = new HashMap<>();
     private final Map<Long, Object> lives = new HashMap<>();
     private Consumer<InternalRaftRequest> onRequest = request -> {};
+    private final Set<ByteString> rejected = new HashSet<>();
+    private final Set<ByteString> stored = new HashSet<>();
     private long lastTerm;
 
     private record Entry(long term, byte[] content, String member) {}
@@ -66,7 +70,30 @@ public final class Ledger {
         InternalRaftRequest request = parse(command);
         once(request);
         onRequest.accept(request);
+        long before = store.revision();
         store.apply(request);
+        for (Change change : store.changes(before + 1)) {
+            stored.add(change.kv().getValue());
+            requireNotBoth(change.kv().getValue());
+        }
+    }
+
+    /** Records that a put got an error that promises that it was not applied, and never will be. */
+    public void rejected(PutRequest put) {
+        rejected.add(put.getValue());
+        requireNotBoth(put.getValue());
+    }
+
+    private void requireNotBoth(ByteString value) {
+        violations.require(
+                !rejected.contains(value) || !stored.contains(value),
+                () -> "a rejected put was applied: " + value.toStringUtf8());
+    }
+
+    /** Begins the log of a restored cluster, which keeps the store but numbers its entries and terms anew. */
+    public void restartLog() {
+        entries.clear();
+        lastTerm = 0;
     }
 
     /**
@@ -155,6 +182,13 @@ public final class Ledger {
     }
 
     private void once(PutRequest put) {
+        String key = put.getKey().toStringUtf8();
+        // Members build these puts themselves, so a client cannot make them unique.
+        if (put.getIgnoreValue()
+                || key.endsWith("/" + Long.toHexString(put.getLease())) && put.getLease() != 0
+                || key.startsWith("__quoin/")) {
+            return;
+        }
         String value = put.getValue().toStringUtf8();
         violations.require(values.add(value), () -> "a request is in the log twice: the put of " + value);
     }

@@ -10,6 +10,7 @@ import dev.quoin.protocol.rpc.PutResponse;
 import dev.quoin.protocol.rpc.RangeRequest;
 import dev.quoin.protocol.rpc.RangeResponse;
 import dev.quoin.protocol.rpc.RequestOp;
+import dev.quoin.protocol.rpc.ResponseOp;
 import dev.quoin.protocol.rpc.TxnRequest;
 import dev.quoin.protocol.rpc.TxnResponse;
 import java.util.Comparator;
@@ -103,6 +104,46 @@ public final class Operations {
                 request.getFailure(0).getRequestRange(),
                 response.getResponses(0).getResponseRange(),
                 revision);
+    }
+
+    /**
+     * Checks the response to a transaction of any shape, whose ranges read the current revision. If all of its
+     * operations are serializable ranges, {@code began} has the same meaning as for a serializable {@link #range}.
+     */
+    public void anyTxn(long began, TxnRequest request, TxnResponse response) {
+        long revision = response.getHeader().getRevision();
+        boolean changed = changesKeys(response);
+        if (changed) {
+            wrote(began, revision, request);
+        } else {
+            read(began, revision, request);
+        }
+        ReferenceTxn txn = ledger.store().evaluateAt(changed ? revision - 1 : revision);
+        TxnResponse expected = txn.run(request);
+        violations.require(
+                expected.equals(withoutHeaders(response.toBuilder()).build())
+                        && txn.changes().equals(changed ? ledger.store().changes(revision) : List.of()),
+                () -> "the response to a transaction is wrong: " + request + response + ", expected: " + expected);
+    }
+
+    private static boolean changesKeys(TxnResponse response) {
+        return response.getResponsesList().stream()
+                .anyMatch(op -> op.hasResponsePut()
+                        || op.getResponseDeleteRange().getDeleted() > 0
+                        || changesKeys(op.getResponseTxn()));
+    }
+
+    private static TxnResponse.Builder withoutHeaders(TxnResponse.Builder response) {
+        for (ResponseOp.Builder op : response.getResponsesBuilderList()) {
+            switch (op.getResponseCase()) {
+                case RESPONSE_PUT -> op.getResponsePutBuilder().clearHeader();
+                case RESPONSE_RANGE -> op.getResponseRangeBuilder().clearHeader();
+                case RESPONSE_DELETE_RANGE -> op.getResponseDeleteRangeBuilder().clearHeader();
+                case RESPONSE_TXN -> withoutHeaders(op.getResponseTxnBuilder());
+                case RESPONSE_NOT_SET -> {}
+            }
+        }
+        return response.clearHeader();
     }
 
     /**

@@ -1,13 +1,16 @@
 package dev.quoin.testkit.history;
 
+import com.google.protobuf.ByteString;
 import dev.quoin.protocol.internal.InternalRaftRequest;
 import dev.quoin.protocol.mvcc.KeyValue;
-import dev.quoin.protocol.rpc.Compare;
+import dev.quoin.protocol.rpc.AlarmMember;
+import dev.quoin.protocol.rpc.AlarmRequest;
+import dev.quoin.protocol.rpc.AlarmType;
 import dev.quoin.protocol.rpc.DeleteRangeRequest;
-import dev.quoin.protocol.rpc.PutRequest;
 import dev.quoin.protocol.rpc.RequestOp;
 import dev.quoin.protocol.rpc.TxnRequest;
-import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -16,13 +19,15 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A minimal model of the store, which computes the expected state after the requests of a log. It supports the requests
- * that the simulator's clients send: puts with a value, deletions, non-nested transactions over single keys, leases and
- * compactions. All other requests change no keys.
+ * A minimal model of the store, which computes the expected state after the requests of a log. It supports puts,
+ * deletions, transactions, leases, compactions, alarms and {@linkplain ReferenceAuth permissions}. All other requests
+ * change no keys.
  */
 public final class ReferenceStore {
     private final KeyHistory keys = new KeyHistory();
     private final Map<Long, Set<String>> leases = new TreeMap<>();
+    private final ReferenceAuth auth = new ReferenceAuth();
+    private final Set<AlarmMember> alarms = new LinkedHashSet<>();
     private long compacted;
 
     /** Creates an empty store at revision 1. */
@@ -68,117 +73,105 @@ public final class ReferenceStore {
         keys.forget(revision);
     }
 
+    /** Returns the users and roles. */
+    public ReferenceAuth auth() {
+        return auth;
+    }
+
+    /** Returns the active alarms. */
+    public List<AlarmMember> alarms() {
+        return List.copyOf(alarms);
+    }
+
+    /** Returns the key that holds a lock or leads an election at a revision, or null if there is none. */
+    public @Nullable KeyValue owner(String name, long revision) {
+        return range(new KeySpan(name + "/", name + "0"), revision).stream()
+                .min(Comparator.comparingLong(KeyValue::getCreateRevision))
+                .orElse(null);
+    }
+
     /** Applies a request. */
     void apply(InternalRaftRequest request) {
-        List<Change> changes = new ArrayList<>();
+        auth.apply(request);
+        if (request.hasAlarm()) {
+            alarm(request.getAlarm());
+        }
+        if (isBlocked(request) || !isPermitted(request)) {
+            return;
+        }
+        ReferenceTxn txn = new ReferenceTxn(keys, revision(), leases::containsKey);
         if (request.hasPut()) {
-            put(request.getPut(), changes);
+            txn.put(request.getPut());
         } else if (request.hasDeleteRange()) {
-            delete(request.getDeleteRange(), changes);
+            txn.delete(request.getDeleteRange());
         } else if (request.hasTxn()) {
-            txn(request.getTxn(), changes);
+            txn.run(request.getTxn());
         } else if (request.hasLeaseGrant()) {
             leases.putIfAbsent(request.getLeaseGrant().getID(), new TreeSet<>());
         } else if (request.hasLeaseRevoke()) {
-            revoke(request.getLeaseRevoke().getID(), changes);
+            for (String key : keysOf(request.getLeaseRevoke().getID())) {
+                txn.delete(DeleteRangeRequest.newBuilder()
+                        .setKey(ByteString.copyFromUtf8(key))
+                        .build());
+            }
+            leases.remove(request.getLeaseRevoke().getID());
         } else if (request.hasCompaction()) {
             long upTo = request.getCompaction().getRevision();
             compacted = upTo <= revision() ? Math.max(compacted, upTo) : compacted;
         }
-        keys.add(changes);
+        txn.changes().forEach(this::attach);
+        keys.add(txn.changes());
     }
 
-    private void put(PutRequest put, List<Change> changes) {
-        Set<String> attached = leases.get(put.getLease());
-        if (put.getLease() != 0 && attached == null) {
-            return;
-        }
-        String key = put.getKey().toStringUtf8();
-        KeyValue before = keys.at(key, revision());
-        long makes = revision() + 1;
-        detach(before);
-        if (attached != null) {
-            attached.add(key);
-        }
-        KeyValue kv = KeyValue.newBuilder()
-                .setKey(put.getKey())
-                .setValue(put.getValue())
-                .setCreateRevision(before == null ? makes : before.getCreateRevision())
-                .setModRevision(makes)
-                .setVersion(before == null ? 1 : before.getVersion() + 1)
-                .setLease(put.getLease())
+    private void alarm(AlarmRequest request) {
+        AlarmMember alarm = AlarmMember.newBuilder()
+                .setMemberID(request.getMemberID())
+                .setAlarm(request.getAlarm())
                 .build();
-        changes.add(new Change(makes, false, kv, before));
-    }
-
-    private void delete(DeleteRangeRequest delete, List<Change> changes) {
-        keys.range(KeySpan.of(delete.getKey(), delete.getRangeEnd()), revision())
-                .forEach(kv -> remove(kv, changes));
-    }
-
-    private void remove(KeyValue kv, List<Change> changes) {
-        detach(kv);
-        long makes = revision() + 1;
-        KeyValue tombstone =
-                KeyValue.newBuilder().setKey(kv.getKey()).setModRevision(makes).build();
-        changes.add(new Change(makes, true, tombstone, kv));
-    }
-
-    private void detach(@Nullable KeyValue kv) {
-        if (kv != null && leases.containsKey(kv.getLease())) {
-            leases.get(kv.getLease()).remove(kv.getKey().toStringUtf8());
+        if (request.getAction() == AlarmRequest.AlarmAction.ACTIVATE) {
+            alarms.add(alarm);
+        } else if (request.getAction() == AlarmRequest.AlarmAction.DEACTIVATE) {
+            alarms.remove(alarm);
         }
     }
 
-    private void revoke(long id, List<Change> changes) {
-        for (String key : new TreeSet<>(leases.getOrDefault(id, Set.of()))) {
-            KeyValue kv = keys.at(key, revision());
-            if (kv != null) {
-                remove(kv, changes);
-            }
-        }
-        leases.remove(id);
+    private boolean isBlocked(InternalRaftRequest request) {
+        return alarms.stream()
+                .anyMatch(alarm -> alarm.getAlarm() == AlarmType.CORRUPT
+                        || request.hasPut()
+                        || request.hasLeaseGrant()
+                        || ReferenceTxn.operations(request.getTxn()).anyMatch(RequestOp::hasRequestPut));
     }
 
-    private void txn(TxnRequest txn, List<Change> changes) {
-        for (RequestOp op : holds(txn, revision()) ? txn.getSuccessList() : txn.getFailureList()) {
-            if (op.hasRequestPut()) {
-                put(op.getRequestPut(), changes);
-            } else if (op.hasRequestDeleteRange()) {
-                delete(op.getRequestDeleteRange(), changes);
-            }
+    private boolean isPermitted(InternalRaftRequest request) {
+        if (request.hasLeaseRevoke()) {
+            return auth.isAdmin(request.getHeader())
+                    || keysOf(request.getLeaseRevoke().getID()).isEmpty();
         }
+        boolean writes = request.hasPut() || request.hasDeleteRange() || request.hasTxn();
+        ByteString key = request.hasPut()
+                ? request.getPut().getKey()
+                : request.getDeleteRange().getKey();
+        return !writes || auth.mayWrite(request.getHeader(), key);
+    }
+
+    private void attach(Change change) {
+        KeyValue before = change.previous();
+        if (before != null && leases.containsKey(before.getLease())) {
+            keysOf(before.getLease()).remove(change.key());
+        }
+        if (leases.containsKey(change.kv().getLease())) {
+            keysOf(change.kv().getLease()).add(change.key());
+        }
+    }
+
+    /** Begins to evaluate a transaction on an earlier revision. Its leases are assumed to exist. */
+    ReferenceTxn evaluateAt(long revision) {
+        return new ReferenceTxn(keys, revision, lease -> true);
     }
 
     /** Returns true when all comparisons of a transaction held at a revision. */
     boolean holds(TxnRequest txn, long revision) {
-        return txn.getCompareList().stream().allMatch(compare -> holds(compare, revision));
-    }
-
-    private boolean holds(Compare compare, long revision) {
-        KeyValue kv = keys.at(compare.getKey().toStringUtf8(), revision);
-        if (compare.getTarget() == Compare.CompareTarget.VALUE) {
-            return kv != null && kv.getValue().equals(compare.getValue());
-        }
-        long found = kv == null ? 0 : target(compare, kv);
-        long wanted = compare.getTarget() == Compare.CompareTarget.VERSION
-                ? compare.getVersion()
-                : compare.getTarget() == Compare.CompareTarget.CREATE
-                        ? compare.getCreateRevision()
-                        : compare.getModRevision();
-        return switch (compare.getResult()) {
-            case EQUAL -> found == wanted;
-            case GREATER -> found > wanted;
-            case LESS -> found < wanted;
-            default -> found != wanted;
-        };
-    }
-
-    private static long target(Compare compare, KeyValue kv) {
-        return switch (compare.getTarget()) {
-            case VERSION -> kv.getVersion();
-            case CREATE -> kv.getCreateRevision();
-            default -> kv.getModRevision();
-        };
+        return evaluateAt(revision).holds(txn);
     }
 }

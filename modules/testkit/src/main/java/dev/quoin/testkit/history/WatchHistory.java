@@ -2,6 +2,7 @@ package dev.quoin.testkit.history;
 
 import dev.quoin.protocol.mvcc.Event;
 import dev.quoin.protocol.mvcc.KeyValue;
+import dev.quoin.protocol.rpc.WatchCreateRequest;
 import dev.quoin.protocol.rpc.WatchResponse;
 import java.util.ArrayList;
 import java.util.List;
@@ -19,6 +20,7 @@ public final class WatchHistory {
     private final Violations violations;
     private final KeySpan span;
     private final boolean previous;
+    private List<WatchCreateRequest.FilterType> filters = List.of();
     private long next;
     private long events;
     private long cancelled;
@@ -35,6 +37,11 @@ public final class WatchHistory {
         this.span = span;
         this.next = from;
         this.previous = previous;
+    }
+
+    /** Sets the filters with which the watch was created. */
+    public void setFilters(List<WatchCreateRequest.FilterType> wanted) {
+        filters = List.copyOf(wanted);
     }
 
     /** Returns the first revision that the watch has not seen, which is where it must resume. */
@@ -107,7 +114,10 @@ public final class WatchHistory {
         List<Change> due = new ArrayList<>();
         for (long revision = next; revision <= through; revision++) {
             for (Change change : ledger.store().changes(revision)) {
-                if (span.contains(change.key())) {
+                var filter = change.deletion()
+                        ? WatchCreateRequest.FilterType.NODELETE
+                        : WatchCreateRequest.FilterType.NOPUT;
+                if (span.contains(change.key()) && !filters.contains(filter)) {
                     due.add(change);
                 }
             }

@@ -159,10 +159,11 @@ final class FileContent {
 
     private static void apply(Change change, int number, Bytes target, Cutoffs cutoffs) {
         long end = change.from + change.length;
+        long tear = cutoffs.tear(number, change);
         target.setSize(Math.max(target.size(), end));
         for (long at = change.from; at < end; ) {
             long next = Math.min(end, (at / SECTOR + 1) * SECTOR);
-            if (number < cutoffs.of(at / SECTOR)) {
+            if (number < cutoffs.of(at / SECTOR) || next <= tear) {
                 target.put(at, change.bytes, (int) (at - change.from), next - at);
             }
             at = next;
@@ -170,8 +171,8 @@ final class FileContent {
     }
 
     /**
-     * Decides for each sector how many of the unsynced changes reached the disk before a crash. In 50% of crashes, all
-     * sectors get the same number of changes.
+     * Decides for each sector how many of the unsynced changes reached the disk before a crash. In 50% of crashes, the
+     * changes arrive in order, and the first incomplete change may leave its leading sectors.
      */
     private static final class Cutoffs {
         private final Map<Long, Integer> bySector = new HashMap<>();
@@ -187,6 +188,11 @@ final class FileContent {
 
         int draw() {
             return common >= 0 ? common : random.nextInt(changes + 1);
+        }
+
+        /** Returns the position up to which a change that was in progress reached the disk, or 0. */
+        long tear(int number, Change change) {
+            return number == common && random.nextBoolean() ? change.from + random.nextLong(change.length + 1) : 0;
         }
 
         int of(long sector) {

@@ -7,6 +7,7 @@ import dev.quoin.testkit.host.Simulation;
 import dev.quoin.testkit.log.SimulatedLog;
 import java.time.Duration;
 import java.util.Map;
+import java.util.random.RandomGenerator;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.TypeConversionException;
 
@@ -20,13 +21,20 @@ enum Engine {
         }
 
         @Override
-        Map<String, String> config(int timeoutFactor) {
+        Map<String, String> config(int timeoutFactor, int retained, RandomGenerator process) {
             return Map.of(
-                    "heartbeat-interval", String.valueOf(50 * timeoutFactor),
-                    "election-timeout", String.valueOf(300 * timeoutFactor),
-                    "snapshot-count", "20",
-                    "snapshot-catchup-entries", "10",
-                    "segment-bytes", "64KiB");
+                    "heartbeat-interval",
+                    String.valueOf(50 * timeoutFactor),
+                    "election-timeout",
+                    String.valueOf(300 * timeoutFactor),
+                    "snapshot-count",
+                    "20",
+                    "snapshot-catchup-entries",
+                    String.valueOf(retained),
+                    "log-compression",
+                    process.nextBoolean() ? "zstd" : "none",
+                    "segment-bytes",
+                    "64KiB");
         }
     },
     /** The shared-log engine, on an external log that has occasional outages. */
@@ -45,14 +53,14 @@ enum Engine {
         }
 
         @Override
-        Map<String, String> config(int timeoutFactor) {
+        Map<String, String> config(int timeoutFactor, int retained, RandomGenerator process) {
             return Map.of(
                     "heartbeat-interval",
                     String.valueOf(50 * timeoutFactor),
                     "election-timeout",
                     String.valueOf(300 * timeoutFactor),
                     "snapshot-catchup-entries",
-                    "10");
+                    String.valueOf(retained));
         }
     };
 
@@ -74,7 +82,13 @@ enum Engine {
     /** Returns the engine for the members of one cluster. */
     abstract ConsensusProvider within(Simulation simulation);
 
-    abstract Map<String, String> config(int timeoutFactor);
+    /**
+     * Returns the configuration of a process.
+     *
+     * @param retained the number of entries that the log keeps for lagging members
+     * @param process draws the settings that may change at each restart
+     */
+    abstract Map<String, String> config(int timeoutFactor, int retained, RandomGenerator process);
 
     /** Returns the command-line flag that selects this engine, or an empty string for the default. */
     String flag() {

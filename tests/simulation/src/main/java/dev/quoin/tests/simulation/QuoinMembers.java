@@ -4,44 +4,69 @@ import dev.quoin.api.consensus.Bootstrap;
 import dev.quoin.api.consensus.ConsensusContext;
 import dev.quoin.api.consensus.ConsensusNode;
 import dev.quoin.api.consensus.ConsensusProvider;
+import dev.quoin.api.consensus.LogReader;
 import dev.quoin.api.consensus.StateMachine;
+import dev.quoin.api.host.Disk;
+import dev.quoin.api.host.DiskFile;
 import dev.quoin.api.host.Host;
 import dev.quoin.api.peer.MemberIdentity;
 import dev.quoin.api.peer.PeerTransport;
+import dev.quoin.api.storage.StorageBackend;
 import dev.quoin.api.storage.Table;
+import dev.quoin.core.admission.Applicant;
+import dev.quoin.core.admission.Verdict;
+import dev.quoin.core.auth.password.PasswordOptions;
 import dev.quoin.core.cluster.InitialMembers;
 import dev.quoin.core.cluster.KnownMember;
 import dev.quoin.core.cluster.MemberInfo;
 import dev.quoin.core.corruption.CorruptionOptions;
+import dev.quoin.core.etcdformat.Backup;
+import dev.quoin.core.etcdformat.EtcdFile;
+import dev.quoin.core.etcdformat.Restored;
+import dev.quoin.core.etcdformat.SnapshotChecksum;
 import dev.quoin.core.lease.LeaseOptions;
 import dev.quoin.core.maintenance.CompactionOptions;
 import dev.quoin.core.maintenance.StoreOptions;
 import dev.quoin.core.membership.ClusterOptions;
 import dev.quoin.core.membership.LeaderPriority;
+import dev.quoin.core.node.AuthOptions;
 import dev.quoin.core.node.FeatureOptions;
 import dev.quoin.core.node.Node;
 import dev.quoin.core.node.NodeConfig;
 import dev.quoin.core.node.NodeEnvironment;
 import dev.quoin.core.peer.PeerHub;
-import dev.quoin.core.repair.Admission;
-import dev.quoin.core.repair.Applicant;
-import dev.quoin.core.repair.Rejoin;
+import dev.quoin.core.repair.Enrollment;
+import dev.quoin.core.rpc.MeteringOptions;
 import dev.quoin.core.rpc.RequestOptions;
 import dev.quoin.core.watch.WatchOptions;
+import dev.quoin.testkit.cluster.Feature;
 import dev.quoin.testkit.cluster.KnownPeer;
 import dev.quoin.testkit.cluster.MemberFactory;
 import dev.quoin.testkit.cluster.MemberSite;
 import dev.quoin.testkit.cluster.RunningMember;
+import dev.quoin.testkit.cluster.Scenario;
+import dev.quoin.testkit.host.SimHost;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.URI;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import java.util.random.RandomGenerator;
+import java.util.stream.Stream;
 
 /**
  * Assembles members as the server does, but with short timeouts and small limits, so that a short run covers many
@@ -49,6 +74,7 @@ import java.util.random.RandomGenerator;
  */
 public final class QuoinMembers implements MemberFactory {
     private static final String TOKEN = "simulation";
+    private static final String API_VERSION = "3.7.1";
 
     /**
      * The tables whose contents may differ between members. Each member compacts its store at its own pace, and records
@@ -58,6 +84,9 @@ public final class QuoinMembers implements MemberFactory {
 
     /** With repair, the limits leave room for the operator's learners and for repeated wipes. */
     private static final int REPAIR_LIMIT = 100;
+
+    private static final Path KEY_FILE = Path.of("/member/jwt.key");
+    private static final Path SNAPSHOT_FILE = Path.of("/member/snapshot.db");
 
     private final Engine engine;
     private final boolean repairs;
@@ -77,6 +106,70 @@ public final class QuoinMembers implements MemberFactory {
     }
 
     @Override
+    public Set<Feature> features() {
+        return engine == Engine.RAFT
+                ? EnumSet.allOf(Feature.class)
+                : EnumSet.complementOf(EnumSet.of(Feature.REPAIR, Feature.RECOVERY));
+    }
+
+    private boolean has(MemberSite site, Feature feature) {
+        return feature.isOn(site.host().simulation().seed(), this);
+    }
+
+    @Override
+    public boolean needsPeers() {
+        return engine == Engine.RAFT;
+    }
+
+    @Override
+    public List<Long> loggedChanges(MemberSite site) {
+        List<Long> indexes = new ArrayList<>();
+        if (engine == Engine.RAFT) {
+            try (LogReader log =
+                    engine.within(site.host().simulation()).openLog(site.host().disk(), MemberSite.LOG)) {
+                log.forEach(entry -> {
+                    // The entries that add the founders have term 1, which has no leader.
+                    if (!entry.changes().isEmpty() && entry.term() > 1) {
+                        indexes.add(entry.index());
+                    }
+                });
+            }
+        }
+        return indexes;
+    }
+
+    @Override
+    public long restore(MemberSite site, byte[] snapshot) {
+        Disk disk = site.host().disk();
+        InitialMembers founders = founding(site.founders());
+        write(site, SNAPSHOT_FILE, snapshot);
+        try (DiskFile content = disk.openForRead(SNAPSHOT_FILE);
+                EtcdFile file = EtcdFile.open(SNAPSHOT_FILE, content, Backup.TRAILER);
+                StorageBackend store = new SiteStores(site).open()) {
+            Restored.fill(file, store, founders, 0, bytes -> {});
+            Restored.history(
+                            file,
+                            SnapshotChecksum.of(SNAPSHOT_FILE, content),
+                            site.identity().clusterId(),
+                            0)
+                    .assignTo(store);
+            engine.within(site.host().simulation())
+                    .createLog(disk, MemberSite.LOG, site.identity(), Restored.seed(store, founders, false));
+            return file.consistentIndex();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private static void write(MemberSite site, Path path, byte[] content) {
+        try (DiskFile file = site.host().disk().open(path)) {
+            file.write(ByteBuffer.wrap(content), 0);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    @Override
     public boolean repairs() {
         return repairs;
     }
@@ -89,20 +182,56 @@ public final class QuoinMembers implements MemberFactory {
             KnownPeer self,
             List<KnownPeer> others,
             Consumer<MemberIdentity> admitted) {
-        Applicant applicant = new Applicant(
-                List.of(self.url().toString()),
-                others.stream().map(other -> List.of(other.url())).toList(),
-                Applicant.State.NEW,
-                null,
-                "the disk is empty",
-                () -> null);
-        new Rejoin(host, transport, applicant).result().thenAccept(admission -> {
-            if (admission instanceof Admission.Join join) {
+        List<KnownPeer> initial =
+                Stream.concat(others.stream(), Stream.of(self)).toList();
+        ask(host, transport, self, initial, true, Applicant.State.NEW).thenAccept(verdict -> {
+            if (verdict instanceof Verdict.Join join) {
                 admitted.accept(join.identity());
-            } else {
-                host.fatal("an empty member did not join its cluster", new AssertionError(admission));
+            } else if (verdict instanceof Verdict.Found) {
+                host.fatal("a wiped member founds a cluster", new AssertionError(verdict));
             }
         });
+    }
+
+    @Override
+    public CompletableFuture<Optional<Admitted>> enroll(
+            SimHost host, PeerTransport transport, KnownPeer self, List<KnownPeer> initial, boolean existing) {
+        boolean repairing = Feature.REPAIR.isOn(host.simulation().seed(), this);
+        return ask(host, transport, self, initial, repairing, existing ? Applicant.State.EXISTING : Applicant.State.NEW)
+                .thenApply(verdict -> switch (verdict) {
+                    case Verdict.Found found -> Optional.of(new Admitted(found.identity(), true, List.of(), false));
+                    case Verdict.Join join ->
+                        Optional.of(new Admitted(
+                                join.identity(),
+                                false,
+                                join.others().stream().map(QuoinMembers::peer).toList(),
+                                join.awaitsRestore()));
+                    default -> Optional.empty();
+                });
+    }
+
+    private static KnownPeer peer(KnownMember member) {
+        URI url = URI.create(member.peerUrls().getFirst());
+        return new KnownPeer(member.id(), url.getHost(), url);
+    }
+
+    private static CompletableFuture<Verdict> ask(
+            Host host,
+            PeerTransport transport,
+            KnownPeer self,
+            List<KnownPeer> initial,
+            boolean repairing,
+            Applicant.State state) {
+        Applicant applicant = new Applicant(
+                self.name(),
+                List.of(self.url().toString()),
+                founding(initial),
+                API_VERSION,
+                repairing,
+                state,
+                null,
+                "the disk is empty");
+        return new Enrollment(host, transport, applicant, () -> null).result();
     }
 
     @Override
@@ -133,14 +262,23 @@ public final class QuoinMembers implements MemberFactory {
         Bootstrap bootstrap = new Bootstrap(
                 site.founders().isEmpty()
                         ? List.of()
-                        : founding(site.founders()).changes());
-        PeerHub peers = new PeerHub(site.network().connect(site.identity().memberId()));
+                        : founding(site.founders()).changes(),
+                site.forcesNewCluster()
+                        ? InitialMembers.addition(
+                                site.identity().memberId(), List.of("http://" + site.name() + ":2380"))
+                        : null);
+        PeerHub peers = new PeerHub(site.network().connect(site.identity().memberId()), site.awaitsRestore());
         SiteStores stores = new SiteStores(site);
         ConsensusProvider consensus = engine.within(site.host().simulation());
         AtomicReference<ConsensusNode> member = new AtomicReference<>();
         Node node = new Node(config(site), new NodeEnvironment(site.host(), stores, peers, known(site)), machine -> {
             ConsensusNode opened = consensus.open(
-                    consensus.configSpec().read(engine.config(site.scenario().timeoutFactor())),
+                    consensus
+                            .configSpec()
+                            .read(engine.config(
+                                    site.scenario().timeoutFactor(),
+                                    retained(site),
+                                    site.host().random("engine"))),
                     new ConsensusContext(
                             site.host(), MemberSite.LOG, site.identity(), bootstrap, tap.apply(machine), peers));
             member.set(opened);
@@ -167,28 +305,64 @@ public final class QuoinMembers implements MemberFactory {
                 : new WatchOptions(progressInterval, 1L << random.nextInt(10, 18));
     }
 
+    /** Draws the log retention. With a long one, members catch up from the log instead of from snapshots. */
+    private static int retained(MemberSite site) {
+        boolean needsSnapshots =
+                site.scenario() == Scenario.OVERTAKING_SNAPSHOTS || site.scenario() == Scenario.INSTALLING_LEADER;
+        return List.of(10, 10, 100, 5000)
+                .get(site.host().simulation().random("retention").nextInt(needsSnapshots ? 2 : 4));
+    }
+
+    private AuthOptions authOptions(MemberSite site) {
+        boolean signed = has(site, Feature.AUTHENTICATION) && has(site, Feature.SIGNED_TOKENS);
+        if (signed) {
+            write(site, KEY_FILE, "k".repeat(32).getBytes(StandardCharsets.US_ASCII));
+        }
+        return AuthOptions.of(
+                signed ? "jwt,sign-method=HS256,priv-key=" + KEY_FILE : "simple",
+                Duration.ZERO,
+                PasswordOptions.MIN_COST,
+                1);
+    }
+
+    private ClusterOptions clusterOptions(MemberSite site) {
+        RandomGenerator cluster = site.host().simulation().random("cluster options");
+        RandomGenerator member = site.host().simulation().random("options of " + site.name());
+        boolean repairing = has(site, Feature.REPAIR);
+        int maxLearners = repairing ? REPAIR_LIMIT : cluster.nextInt(1, 4);
+        boolean strict = cluster.nextInt(4) != 0;
+        int priority = cluster.nextInt(3) == 0 ? member.nextInt(3) * LeaderPriority.MAX / 2 : LeaderPriority.MAX;
+        boolean replica = member.nextBoolean();
+        return new ClusterOptions(
+                maxLearners,
+                strict,
+                Duration.ofMillis(300L * site.scenario().timeoutFactor()),
+                repairing ? REPAIR_LIMIT : 0,
+                priority,
+                replica);
+    }
+
     private NodeConfig config(MemberSite site) {
+        long quota = has(site, Feature.QUOTAS)
+                ? 4096L << site.host().simulation().random("quota").nextInt(6)
+                : 2L << 30;
         return new NodeConfig(
                 new MemberInfo(
                         site.identity(),
                         site.name(),
                         List.of("http://" + site.name() + ":2379"),
-                        "3.7.1",
+                        API_VERSION,
                         site.identity().memberId()),
                 new FeatureOptions(
                         new RequestOptions(
                                 Duration.ofSeconds(2L * site.scenario().timeoutFactor()), 1_572_864, 128, 1),
                         new LeaseOptions(Duration.ofSeconds(1), true, true),
                         watchOptions(site),
-                        new StoreOptions(2L << 30, 25, 64L << 10, Duration.ofSeconds(1), Duration.ZERO),
-                        new ClusterOptions(
-                                repairs ? REPAIR_LIMIT : 1,
-                                true,
-                                Duration.ofMillis(300L * site.scenario().timeoutFactor()),
-                                repairs ? REPAIR_LIMIT : 0,
-                                LeaderPriority.MAX,
-                                false),
+                        new StoreOptions(quota, 25, 64L << 10, Duration.ofSeconds(1), Duration.ZERO),
+                        clusterOptions(site),
                         new CorruptionOptions(Duration.ofSeconds(1), Duration.ofMillis(800)),
-                        CompactionOptions.OFF));
+                        CompactionOptions.OFF,
+                        authOptions(site),
+                        MeteringOptions.DEFAULT));
     }
 }

@@ -1,9 +1,14 @@
 package dev.quoin.tests.simulation;
 
+import dev.quoin.api.config.ConfigException;
+import dev.quoin.api.config.ConfigType;
+import dev.quoin.api.internal.RareBranch;
 import dev.quoin.testkit.cluster.ClusterRun;
 import dev.quoin.testkit.cluster.MemberFactory;
 import dev.quoin.testkit.cluster.SeedResult;
 import java.io.PrintStream;
+import java.security.SecureRandom;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -13,6 +18,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.LongPredicate;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -38,8 +44,17 @@ public final class Sim implements Callable<Integer> {
     @Option(names = "--seeds", paramLabel = "N", description = "Number of seeds (default: ${DEFAULT-VALUE}).")
     private long seeds = 100;
 
-    @Option(names = "--first-seed", paramLabel = "S", description = "The first seed (default: ${DEFAULT-VALUE}).")
-    private long first = 1;
+    @Option(
+            names = "--first-seed",
+            paramLabel = "S",
+            description = "The first seed (default: 1, or a random one with --time).")
+    private @Nullable Long firstSeed;
+
+    @Option(
+            names = "--time",
+            paramLabel = "DURATION",
+            description = "Runs new seeds for this long, such as 90s or 1h, and requires every coverage mark.")
+    private @Nullable String time;
 
     @Option(
             names = "--consensus",
@@ -48,7 +63,9 @@ public final class Sim implements Callable<Integer> {
             description = "The consensus engine: raft or shared-log (default: raft).")
     private Engine engine = Engine.RAFT;
 
-    @Option(names = "--auto-repair", description = "Turns automatic repair on, and wipes the disks of members.")
+    @Option(
+            names = "--auto-repair",
+            description = "Turns automatic repair on in every seed, not only in those that draw it.")
     private boolean repair;
 
     @Option(
@@ -104,25 +121,66 @@ public final class Sim implements Callable<Integer> {
             throw new CommandLine.ParameterException(
                     Objects.requireNonNull(spec).commandLine(), "--auto-repair needs --consensus raft");
         }
+        Duration limit = timeLimit();
+        long first = firstSeed != null ? firstSeed : limit == null ? 1 : new SecureRandom().nextLong(1L << 48);
+        long began = System.nanoTime();
+        LongPredicate wanted =
+                limit == null ? seed -> seed - first < seeds : seed -> System.nanoTime() - began < limit.toNanos();
+        if (limit != null) {
+            out.println("first seed " + first);
+        }
         AtomicLong next = new AtomicLong(first);
         AtomicLong violations = new AtomicLong();
         try (ExecutorService workers = Executors.newFixedThreadPool(threads)) {
             List<Future<?>> ends = new ArrayList<>();
             for (int i = 0; i < threads; i++) {
-                ends.add(workers.submit(() -> work(next, violations)));
+                ends.add(workers.submit(() -> work(next, wanted, violations)));
             }
             for (Future<?> end : ends) {
                 end.get();
             }
         }
-        out.println("seeds " + seeds + ", violations " + violations);
-        return violations.get() == 0 ? 0 : 1;
+        boolean covered = limit == null || reportMarks();
+        // Each worker has drawn one seed that it did not run.
+        out.println("seeds " + (next.get() - first - threads) + ", violations " + violations);
+        return violations.get() == 0 && covered ? 0 : 1;
     }
 
-    private void work(AtomicLong next, AtomicLong violations) {
+    private @Nullable Duration timeLimit() {
+        if (time == null) {
+            return null;
+        }
+        CommandLine line = Objects.requireNonNull(spec).commandLine();
+        if (line.getParseResult().hasMatchedOption("--seeds")) {
+            throw new CommandLine.ParameterException(line, "--time and --seeds exclude each other");
+        }
+        Duration limit;
+        try {
+            limit = (Duration) ConfigType.DURATION.parse("time", time, List.of());
+        } catch (ConfigException e) {
+            throw new CommandLine.ParameterException(line, e.getMessage(), e);
+        }
+        if (!limit.isPositive()) {
+            throw new CommandLine.ParameterException(line, "--time must be positive, not " + time);
+        }
+        return limit;
+    }
+
+    /** Prints the count of each mark that the engine can reach. Returns true if all of them were reached. */
+    private boolean reportMarks() {
+        boolean all = true;
+        for (RareBranch mark : RareBranch.values()) {
+            if (engine == Engine.RAFT || !mark.name().startsWith("RAFT_")) {
+                out.println("mark " + mark + ": " + (mark.count() == 0 ? "never reached" : mark.count()));
+                all &= mark.count() > 0;
+            }
+        }
+        return all;
+    }
+
+    private void work(AtomicLong next, LongPredicate wanted, AtomicLong violations) {
         MemberFactory members = new QuoinMembers(engine, repair);
-        long seed;
-        while ((seed = next.getAndIncrement()) < first + seeds) {
+        for (long seed = next.getAndIncrement(); wanted.test(seed); seed = next.getAndIncrement()) {
             SeedResult result = ClusterRun.run(seed, members, trace ? traceLines : 0);
             if (result.violation() != null) {
                 violations.incrementAndGet();

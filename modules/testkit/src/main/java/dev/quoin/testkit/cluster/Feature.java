@@ -1,0 +1,35 @@
+package dev.quoin.testkit.cluster;
+
+import dev.quoin.testkit.host.Simulation;
+
+/** An optional part of a run. Each seed draws its features from those that the {@link MemberFactory} supports. */
+public enum Feature {
+    /** Empty members ask their peers for their identity, through {@link MemberFactory#enroll}. */
+    ADMISSION,
+    /** Administrators manage users and roles, and clients log in. Passwords must be cheap to hash. */
+    AUTHENTICATION,
+    /** Members issue signed tokens instead of simple ones. */
+    SIGNED_TOKENS,
+    /** Members have a small storage quota, and operators set prefix quotas and raise alarms. */
+    QUOTAS,
+    /** Members repair themselves, and disks are wiped. */
+    REPAIR,
+    /** The run includes a disaster, after which an operator restores a snapshot or forces a new cluster. */
+    RECOVERY;
+
+    /** Returns true if the run of a seed has this feature. */
+    public boolean isOn(long seed, MemberFactory factory) {
+        if (this == REPAIR && factory.repairs()) {
+            return true;
+        }
+        if (this == ADMISSION) {
+            return factory.features().contains(this);
+        }
+        boolean fits = this == AUTHENTICATION
+                || this == SIGNED_TOKENS
+                || !Scenario.of(seed).hasFixedMembers();
+        return fits
+                && factory.features().contains(this)
+                && new Simulation(seed).random("feature " + name()).nextInt(this == AUTHENTICATION ? 3 : 4) == 0;
+    }
+}
