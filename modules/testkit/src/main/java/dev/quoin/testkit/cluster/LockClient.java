@@ -16,6 +16,7 @@ import dev.quoin.protocol.method.EtcdMethods;
 import dev.quoin.protocol.mvcc.KeyValue;
 import dev.quoin.protocol.rpc.LeaseGrantRequest;
 import dev.quoin.testkit.history.ReferenceStore;
+import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
@@ -160,7 +161,7 @@ final class LockClient extends Client {
             KeyValue leader = Reply.parse(LeaderResponse.parser(), message).getKv();
             world.checks.require(
                     LongStream.rangeClosed(began, store.revision())
-                            .anyMatch(revision -> leader.equals(store.owner(lock.toStringUtf8(), revision))),
+                            .anyMatch(revision -> Objects.equals(leader, store.owner(lock.toStringUtf8(), revision))),
                     () -> member.name() + " reports a wrong leader of the election: " + Checks.oneLine(leader));
         };
         send(

@@ -327,7 +327,9 @@ final class Roster {
 
     private List<String> names(Collection<Long> ids) {
         return ids.stream()
-                .map(id -> Optional.ofNullable(world.byId(id)).map(ClusterMember::name).orElse(Long.toHexString(id)))
+                .map(id -> Optional.ofNullable(world.byId(id))
+                        .map(ClusterMember::name)
+                        .orElse(Long.toHexString(id)))
                 .sorted()
                 .toList();
     }

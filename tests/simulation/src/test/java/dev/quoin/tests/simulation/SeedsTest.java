@@ -2,6 +2,7 @@ package dev.quoin.tests.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.quoin.protocol.method.EtcdMethods;
 import dev.quoin.testkit.cluster.ClusterRun;
 import dev.quoin.testkit.cluster.SeedResult;
 import dev.quoin.testkit.cluster.SeedResult.Figures;
@@ -10,6 +11,9 @@ import java.io.PrintStream;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.charset.StandardCharsets;
+import java.util.EnumSet;
+import java.util.Set;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -44,7 +48,12 @@ class SeedsTest {
 
     @Test
     void automaticRepairReplacesWipedMembers() {
-        SeedResult result = ClusterRun.run(8, new QuoinMembers(Engine.RAFT, true), Integer.MAX_VALUE);
+        SeedResult result = LongStream.rangeClosed(1, 20)
+                .mapToObj(seed -> ClusterRun.run(seed, new QuoinMembers(Engine.RAFT, true), Integer.MAX_VALUE))
+                .filter(run ->
+                        run.violation() != null || run.trace().stream().anyMatch(line -> line.contains("rejoins as")))
+                .findFirst()
+                .orElseThrow();
         assertThat(result.violation()).isNull();
         assertThat(result.trace())
                 .anyMatch(line -> line.contains("wipes the disk of"))
@@ -78,6 +87,19 @@ class SeedsTest {
     void sharedLogRegressionSeedPasses() {
         assertThat(ClusterRun.run(33, new QuoinMembers(Engine.SHARED_LOG), 0).violation())
                 .isNull();
+    }
+
+    @Test
+    @Tag("full")
+    void everyMethodHasAGenerator() {
+        Set<EtcdMethods> missing = EnumSet.allOf(EtcdMethods.class);
+        for (long seed = 1; seed <= 100 && !missing.isEmpty(); seed++) {
+            String trace = String.join(
+                    "\n",
+                    ClusterRun.run(seed, new QuoinMembers(), Integer.MAX_VALUE).trace());
+            missing.removeIf(method -> trace.contains(": " + method + " "));
+        }
+        assertThat(missing).as("methods that no simulated client calls").isEmpty();
     }
 
     @Test

@@ -3,9 +3,11 @@ package dev.quoin.tests.simulation.planted;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quoin.testkit.cluster.ClusterRun;
+import dev.quoin.testkit.cluster.Feature;
 import dev.quoin.testkit.cluster.MemberFactory;
 import dev.quoin.testkit.cluster.Scenario;
 import dev.quoin.testkit.cluster.SeedResult;
+import dev.quoin.tests.simulation.QuoinMembers;
 import java.util.function.LongPredicate;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
@@ -174,6 +176,70 @@ class PlantedBugsTest {
     }
 
     @Test
+    void commitOfMembershipChangeLostInTornWrite() {
+        find(
+                PlantedBug.of("a torn write leaves the configuration two changes behind the log")
+                        .inConsensus("runtime/RaftMember", "LoggedChanges.inferCommit(log);", ""),
+                Scenario.LARGE_REQUESTS,
+                "an outdated majority");
+    }
+
+    @Test
+    void snapshotDoesNotEnableTokens() {
+        find(
+                PlantedBug.of("only a start enables tokens, and a snapshot does not")
+                        .inCore(
+                                "node/AuthParts",
+                                "tokens.disabled();",
+                                "tokens.disabled(); if (rules.now().enabled()) { tokens.enabled(); }")
+                        .inCore(
+                                "node/AuthParts",
+                                "if (AuthRows.enabled(state)) {",
+                                "if (AuthRows.enabled(state) && rules.now().revision() == 0) {"),
+                PlantedBugsTest::hasSimpleTokens,
+                "valid");
+    }
+
+    @Test
+    void snapshotKeepsRevokedTokens() {
+        find(
+                PlantedBug.of("a snapshot keeps revoked tokens").inCore("node/AuthParts", "tokens.disabled();", ""),
+                PlantedBugsTest::hasSimpleTokens,
+                "accepted a revoked token");
+    }
+
+    @Test
+    void lateCleanupDeletesKeyOfWinner() {
+        find(
+                PlantedBug.of("a cancelled call deletes the key of its retry, which wins without it")
+                        .inCore(
+                                "concurrency/Contender",
+                                "Requests.modifiedAt(key, written)",
+                                "Requests.createdAt(key, created)")
+                        .inCore("concurrency/Contender", "range(Requests.get(key), this::confirm);", "win(entered);"),
+                seed -> true,
+                "is not the oldest");
+    }
+
+    @Test
+    void comparisonsReadStaleState() {
+        find(
+                PlantedBug.of("a transaction with only comparisons needs no read barrier")
+                        .inCore("kv/TxnExecution", "txn.getSuccessCount() + txn.getFailureCount() > 0", "true"),
+                seed -> true,
+                "a response at revision");
+    }
+
+    @Test
+    void lastVoterRemoved() {
+        find(
+                PlantedBug.of("simultaneous removals remove the last voter")
+                        .inConsensus("algorithm/confchange/ConfChange", "config.voters().size() == 1", "false"),
+                Scenario.SOLE_VOTER,
+                "would leave no voter");
+    }
+
+    @Test
     void nothingIsFoundInCleanCopy() {
         MemberFactory members = BuggyMembers.members(java.util.Map.of());
         for (long seed = 1; seed <= CLEAN_SEEDS; seed++) {
@@ -213,5 +279,10 @@ class PlantedBugsTest {
             }
         }
         throw new AssertionError(bug + ": not found in " + MAX_SEEDS + " seeds");
+    }
+
+    private static boolean hasSimpleTokens(long seed) {
+        return Feature.AUTHENTICATION.isOn(seed, new QuoinMembers())
+                && !Feature.SIGNED_TOKENS.isOn(seed, new QuoinMembers());
     }
 }
