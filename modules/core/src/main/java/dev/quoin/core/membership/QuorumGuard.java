@@ -26,7 +26,8 @@ public final class QuorumGuard {
     /**
      * Creates a guard.
      *
-     * @param strict if false, only the removal of the last voter and the promotion of a lagging learner are rejected
+     * @param strict if false, only the removal of the last started voter and the promotion of a lagging learner are
+     *     rejected
      */
     public QuorumGuard(PeerTransport peers, long ownId, boolean strict) {
         this.peers = peers;
@@ -66,7 +67,7 @@ public final class QuorumGuard {
         List<Member> voters = voters(members);
         List<Member> rest =
                 voters.stream().filter(member -> member.getID() != id).toList();
-        if (learner || !strict && !rest.isEmpty()) {
+        if (learner || !strict && started(rest) > 0) {
             return;
         }
         if (started(rest) < quorum(rest.size())) {
