@@ -233,7 +233,12 @@ class PlantedBugsTest {
     @Test
     void lastVoterRemoved() {
         find(
-                PlantedBug.of("simultaneous removals remove the last voter")
+                PlantedBug.of("a removal is checked only once, and the last voter is not protected")
+                        .inCore(
+                                "membership/ChangeQueue",
+                                "agent.schedule(RETRY, this);",
+                                "agent.schedule(RETRY, () -> consensus.change(change, this));")
+                        .inCore("membership/QuorumGuard", " && started(rest) > 0", "")
                         .inConsensus("algorithm/confchange/ConfChange", "config.voters().size() == 1", "false"),
                 Scenario.SOLE_VOTER,
                 "would leave no voter");
