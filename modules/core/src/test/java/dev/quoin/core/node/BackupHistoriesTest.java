@@ -75,6 +75,18 @@ class BackupHistoriesTest {
     }
 
     @Test
+    void trialRestoreDoesNotSupersedeAClusterThatRanForAnHour() throws IOException {
+        original.host.kill();
+        BackupMember successor = found(2, 1);
+        simulation.runFor(Duration.ofHours(1));
+        successor.write(1);
+        successor.host.kill();
+        restoreFrom(ranges().getFirst());
+
+        assertRefused(Target.LATEST);
+    }
+
+    @Test
     void trialRestoreDoesNotSupersedeARunningCluster() throws IOException {
         original.host.kill();
         found(2, 1);

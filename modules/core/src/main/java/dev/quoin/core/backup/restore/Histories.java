@@ -3,6 +3,7 @@ package dev.quoin.core.backup.restore;
 import dev.quoin.core.backup.History;
 import dev.quoin.core.store.Store;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -17,6 +18,9 @@ import org.jspecify.annotations.Nullable;
 public final class Histories {
     /** The time in a timeline's name is rounded down to this. */
     private static final long NAME_RESOLUTION_MILLIS = 1000;
+
+    /** A history that ran for this long may have been in real use. */
+    private static final Duration SHORT_HISTORY_LIMIT = Duration.ofHours(1);
 
     private Histories() {}
 
@@ -93,7 +97,7 @@ public final class Histories {
     }
 
     /**
-     * Returns the names of the histories that were founded after a cluster was lost, and that ended before it was
+     * Returns the names of the short histories that were founded after a cluster was lost, and that ended before it was
      * restored. By restoring the lost cluster, the operator has decided against them.
      */
     static Set<String> abandoned(List<TimelineRange> ranges) {
@@ -105,6 +109,7 @@ public final class Histories {
                     histories.forEach((name, other) -> {
                         if (!other.equals(parent)
                                 && isFoundedAndIntact(other)
+                                && isShort(other)
                                 && endedBefore(parent, other)
                                 && endedBefore(other, child)) {
                             names.add(name);
@@ -124,11 +129,20 @@ public final class Histories {
                         .allMatch(history -> history != null && history.restore() == null);
     }
 
-    private static boolean endedBefore(List<TimelineRange> earlier, List<TimelineRange> later) {
-        long began = later.stream()
+    private static boolean isShort(List<TimelineRange> ranges) {
+        long limit = began(ranges) + SHORT_HISTORY_LIMIT.toMillis();
+        return ranges.stream().allMatch(range -> range.end().time() < limit);
+    }
+
+    private static long began(List<TimelineRange> ranges) {
+        return ranges.stream()
                 .mapToLong(range -> range.timeline().started())
                 .min()
                 .orElseThrow();
+    }
+
+    private static boolean endedBefore(List<TimelineRange> earlier, List<TimelineRange> later) {
+        long began = began(later);
         return earlier.stream().allMatch(range -> range.end().time() < began + NAME_RESOLUTION_MILLIS);
     }
 
