@@ -26,6 +26,7 @@ public final class DataDirectory implements AutoCloseable {
     static final String IDENTITY_DRAFT = "identity.new";
     static final String LOCK = "lock";
     static final String JOINS_RESTORE = "joins-restore";
+    static final String LAST_COMMAND = "last-command";
 
     private final Path path;
     private final Path member;
@@ -216,6 +217,17 @@ public final class DataDirectory implements AutoCloseable {
     /** Returns true if the member was created without data in order to join a restored cluster. */
     public boolean joinsRestore() {
         return Files.exists(member.resolve(JOINS_RESTORE));
+    }
+
+    /** Durably deletes the record that lets a restarted member continue its backup timeline. */
+    public void forgetLastCommand() {
+        try {
+            if (Files.deleteIfExists(member.resolve(LAST_COMMAND))) {
+                Fsync.directory(member);
+            }
+        } catch (IOException e) {
+            throw DurableDirectories.cannotAccess(path, e);
+        }
     }
 
     /** Returns the subdirectory that holds all of Quoin's files. */

@@ -25,9 +25,9 @@ final class ForeignFiles {
     /** Matches the names of certificate and configuration files, which operators may keep in the data directory. */
     private static final Pattern SETTINGS = Pattern.compile(".+\\.(pem|crt|cer|key|csr|srl|conf|ya?ml|env)");
 
-    /** Files left by a startup that was interrupted before it wrote the identity. */
-    private static final Set<String> BEGINNINGS =
-            Set.of(DataDirectory.LOCK, DataDirectory.IDENTITY_DRAFT, DataDirectory.JOINS_RESTORE);
+    /** Files left by an interrupted first startup, or after a member's data was deleted. */
+    private static final Set<String> LEFTOVERS = Set.of(
+            DataDirectory.LOCK, DataDirectory.IDENTITY_DRAFT, DataDirectory.JOINS_RESTORE, DataDirectory.LAST_COMMAND);
 
     private ForeignFiles() {}
 
@@ -93,7 +93,7 @@ final class ForeignFiles {
     /** Returns true if the file cannot hold data: a hidden file, a settings file, or a directory of only such files. */
     static boolean isHarmless(Path file) throws IOException {
         String name = file.getFileName().toString();
-        if (name.startsWith(".") || HARMLESS.contains(name) || BEGINNINGS.contains(name)) {
+        if (name.startsWith(".") || HARMLESS.contains(name) || LEFTOVERS.contains(name)) {
             return true;
         }
         if (!Files.isDirectory(file)) {

@@ -55,6 +55,10 @@ record MemberHome(DataDirectory directory, BootstrapPlan plan, Path log, long di
                 plan.identity(), options.plugins().backend(), options.plugins().consensus()));
         requireSame(options, member);
         Path log = log(options, directory);
+        if (found.isEmpty() || options.joining().forceNew()) {
+            // The record belongs to a former member, or to the cluster from which this directory may have been copied.
+            directory.forgetLastCommand();
+        }
         if (found.isEmpty()) {
             directory.recordJoinsRestore(plan.joinsRestore());
             directory.record(member);

@@ -1,0 +1,50 @@
+package dev.quoin.server.node;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.quoin.core.cluster.InitialMembers;
+import dev.quoin.server.config.NodeKeys;
+import dev.quoin.server.config.NodeOptions;
+import dev.quoin.server.config.Settings;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class MemberHomeTest {
+    @TempDir
+    private Path dir;
+
+    @Test
+    void keepsTheLastCommandUnlessANewClusterIsForced() throws IOException {
+        open(false);
+        Path file = createLastCommand();
+        open(false);
+        assertThat(file).exists();
+        open(true);
+        assertThat(file).doesNotExist();
+    }
+
+    @Test
+    void deletesTheLastCommandOfAnEmptiedDirectory() throws IOException {
+        Path file = createLastCommand();
+        open(false);
+        assertThat(file).doesNotExist();
+    }
+
+    private Path createLastCommand() throws IOException {
+        return Files.createFile(Files.createDirectories(dir.resolve("member")).resolve("last-command"));
+    }
+
+    private void open(boolean forceNew) {
+        List<String> flags = List.of("--data-dir=" + dir, "--force-new-cluster=" + forceNew);
+        NodeOptions options = NodeOptions.of(
+                Settings.read(flags, Map.of(), NodeKeys.spec(), List.of()).node());
+        InitialMembers founders = new InitialMembers(options.joining().cluster().texts(), "token");
+        MemberHome.open(options, founders, () -> BootstrapPlan.founder(founders.identity("default"), founders))
+                .close();
+    }
+}
