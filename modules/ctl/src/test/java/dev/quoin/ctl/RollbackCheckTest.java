@@ -22,6 +22,7 @@ class RollbackCheckTest {
             delimiter = '|',
             value = {
                 "1000000000 | --to=etcd | true | with 1.4 GB free",
+                "1000000000 | --to=etcd | true | can be 10 times as large",
                 "2200000000 | --to=etcd | false | to at least 2750000000",
                 "2100000000 | --to=etcd | false | to at least 2625000000",
                 "2200000000 | --to=etcd --etcd-quota-backend-bytes=2300000000 | false | to at least 2750000000",
