@@ -271,7 +271,7 @@ public final class ClusterRun {
         for (int i = 0; i < WATCH_CLIENTS; i++) {
             watchers.add(new WatchClient(world, i));
         }
-        users.forEach(Client::start);
+        users.forEach(this::start);
         longLeases.forEach(Client::start);
         watchers.forEach(Client::start);
     }
@@ -284,6 +284,20 @@ public final class ClusterRun {
                 throw new AssertionError("the members do not agree in time" + roster.describe());
             }
             world.simulation.runFor(Duration.ofMillis(7));
+        }
+    }
+
+    /**
+     * Starts a client. A new member's snapshot stops the leader's log compaction for longer than a run lasts. If
+     * lagging members must need snapshots too, operators therefore begin with the first fault.
+     */
+    private void start(Client client) {
+        if (client instanceof MembershipClient
+                && world.scenario == Scenario.OVERTAKING_SNAPSHOTS
+                && nemesis.count() == 0) {
+            world.later(random, 20, () -> start(client));
+        } else {
+            client.start();
         }
     }
 

@@ -29,9 +29,11 @@ final class MembershipClient extends Client {
     MembershipClient(World world, Roster roster, int number) {
         super(world, "admin" + number);
         this.roster = roster;
-        this.preferredVoters = world.scenario == Scenario.SOLE_VOTER
-                ? 1
-                : world.simulation.random("size").nextInt(1, 6);
+        this.preferredVoters = switch (world.scenario) {
+            case SOLE_VOTER -> 1;
+            case OVERTAKING_SNAPSHOTS -> 5;
+            default -> world.simulation.random("size").nextInt(1, 6);
+        };
         this.maxPause = world.scenario == Scenario.MIXED ? oneOf(300, 1500) : 400;
     }
 
