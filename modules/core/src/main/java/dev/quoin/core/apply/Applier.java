@@ -240,13 +240,15 @@ public final class Applier implements StateMachine {
     public String applyChange(long index, long entryTerm, MemberChange change, Membership after) {
         StoreTxn txn = store.begin();
         recordTerm(txn, entryTerm);
+        boolean removesVoter = change.kind() == MemberChange.Kind.REMOVE
+                && ClusterTable.configuration(txn.backend()).voters().contains(change.memberId());
         MemberVeto veto = changes.apply(txn, change);
         if (veto == null) {
             ClusterTable.configuration(txn.tables(), after);
         }
         store.commit(txn, index);
         if (veto == null) {
-            if (change.kind() == MemberChange.Kind.REMOVE) {
+            if (removesVoter) {
                 syncRemoval();
             }
             listener.memberChanged(change);

@@ -77,9 +77,9 @@ public final class ForcedCluster {
                 // The state machine never accepts a removed ID again.
                 throw new ClusterException(
                         Reason.REJECTED,
-                        "cannot force a new cluster: entry " + entry.index()
-                                + " of the log removes this member; use another member, or save a snapshot"
-                                + " from this data directory and restore it");
+                        "cannot force a new cluster: the member has been permanently removed from the cluster"
+                                + " by entry " + entry.index()
+                                + " of its log; use another member, or restore a snapshot of this data directory");
             }
         }
         return members;
