@@ -1,5 +1,6 @@
 package dev.quoin.tests.compat.differential;
 
+import dev.quoin.protocol.method.EtcdMethods;
 import dev.quoin.protocol.rpc.AlarmRequest;
 import dev.quoin.protocol.rpc.HashKVRequest;
 import dev.quoin.protocol.rpc.MemberUpdateRequest;
@@ -62,6 +63,17 @@ record AcceptedDifference(Which steps, String notCompared, String reason) {
 
     static boolean avoids(Step step, Set<Long> compactions) {
         return TABLE.stream().anyMatch(row -> row.notCompared.isEmpty() && row.steps.includes(step, compactions));
+    }
+
+    /**
+     * Returns true if a step repeats a lock or campaign call from before a compaction. Quoin then cannot tell whether
+     * the earlier call has waited, so it rewrites the key to prevent two winners, and is one revision ahead of etcd.
+     */
+    static boolean rewritesLockKey(Step step, List<Step> earlier) {
+        return (step.method() == EtcdMethods.LOCK_LOCK || step.method() == EtcdMethods.ELECTION_CAMPAIGN)
+                && earlier.stream()
+                        .dropWhile(other -> !step.request().equals(other.request()))
+                        .anyMatch(other -> other.method() == EtcdMethods.KV_COMPACT);
     }
 
     static String without(Step step, String response) {

@@ -87,7 +87,9 @@ final class Pair implements AutoCloseable {
     /** Runs a step on both servers. */
     Optional<Difference> run(Step planned) {
         Step step = planned.at(head());
-        if (AcceptedDifference.avoids(step, compactions) || isNotServed(step.method())) {
+        if (AcceptedDifference.avoids(step, compactions)
+                || AcceptedDifference.rewritesLockKey(step, steps)
+                || isNotServed(step.method())) {
             return Optional.empty();
         }
         if (endsWatches(step)) {
