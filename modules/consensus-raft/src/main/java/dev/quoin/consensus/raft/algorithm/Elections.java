@@ -1,6 +1,5 @@
 package dev.quoin.consensus.raft.algorithm;
 
-import dev.quoin.api.internal.RareBranch;
 import dev.quoin.consensus.raft.algorithm.message.Entry;
 import dev.quoin.consensus.raft.algorithm.message.EntryType;
 import dev.quoin.consensus.raft.algorithm.message.TimeoutNow;
@@ -136,7 +135,6 @@ final class Elections {
         } else if (!raft.promotable()) {
             raft.trace.warn("%x does not campaign: it is not a voter, or it is installing a snapshot", raft.id);
         } else if (hasUnappliedConfChange()) {
-            RareBranch.RAFT_CAMPAIGN_AWAITS_CHANGE.reached();
             raft.trace.warn(
                     "%x does not campaign in term %d: a committed membership change is not applied yet",
                     raft.id, raft.term);
@@ -216,7 +214,6 @@ final class Elections {
                 && !raft.isLeader()
                 && raft.log.maybeCommit(response.commit(), response.commitTerm());
         if (advanced && raft.role != Role.FOLLOWER && hasUnappliedConfChange()) {
-            RareBranch.RAFT_COMMIT_LEARNED_FROM_VOTE.reached();
             becomeFollower(raft.term, RaftState.NONE);
         }
     }

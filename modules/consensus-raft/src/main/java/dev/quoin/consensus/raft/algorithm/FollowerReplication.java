@@ -1,6 +1,5 @@
 package dev.quoin.consensus.raft.algorithm;
 
-import dev.quoin.api.internal.RareBranch;
 import dev.quoin.consensus.raft.algorithm.log.Conflicts;
 import dev.quoin.consensus.raft.algorithm.log.RaftLog;
 import dev.quoin.consensus.raft.algorithm.message.Append;
@@ -102,9 +101,6 @@ final class FollowerReplication {
             throw raft.trace.fatal(
                     "the leader sent a different entry at index %d, but the commit index is %d",
                     first, log.committed());
-        }
-        if (first <= log.lastIndex()) {
-            RareBranch.RAFT_ENTRIES_OVERWRITTEN.reached();
         }
         log.append(known == 0 ? entries : entries.subList(known, entries.size()));
     }

@@ -1,6 +1,5 @@
 package dev.quoin.consensus.raft.algorithm;
 
-import dev.quoin.api.internal.RareBranch;
 import dev.quoin.consensus.raft.algorithm.log.Conflicts;
 import dev.quoin.consensus.raft.algorithm.log.Storage;
 import dev.quoin.consensus.raft.algorithm.message.Append;
@@ -239,7 +238,6 @@ final class LeaderReplication {
             return;
         }
         if (!delivered) {
-            RareBranch.RAFT_SNAPSHOT_FAILED.reached();
             follower.snapshotFailed();
         }
         follower.becomeProbe();

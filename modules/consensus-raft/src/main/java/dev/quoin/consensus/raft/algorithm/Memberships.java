@@ -1,6 +1,5 @@
 package dev.quoin.consensus.raft.algorithm;
 
-import dev.quoin.api.internal.RareBranch;
 import dev.quoin.consensus.raft.algorithm.confchange.Changer;
 import dev.quoin.consensus.raft.algorithm.confchange.ConfChange;
 import dev.quoin.consensus.raft.algorithm.confchange.ConfChangeCodec;
@@ -93,7 +92,6 @@ final class Memberships {
                     + applied + ")";
         }
         if (change.removesLastVoterOf(raft.tracker.config())) {
-            RareBranch.RAFT_LAST_VOTER_KEPT.reached();
             return "it would leave no voter";
         }
         if (joint && !leaves) {

@@ -228,6 +228,9 @@ final class RaftDriver {
     }
 
     void snapshotSent(long peer, boolean delivered) {
+        if (!delivered) {
+            RareBranch.RAFT_SNAPSHOT_FAILED.reached();
+        }
         snapshots.ended(peer, delivered, work.now());
         node.reportSnapshot(peer, delivered);
     }
