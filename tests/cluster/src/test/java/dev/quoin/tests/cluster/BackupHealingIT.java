@@ -132,6 +132,8 @@ class BackupHealingIT {
             Member first = members.leader();
             Member second = members.others(first).getFirst();
             putAndAwaitUpload(first.node(), "a");
+            // The restarted member may win the election, and upload a base with the new key at this revision.
+            putAndAwaitUpload(first.node(), "a");
             Files.writeString(keys, key(2) + key(1));
             second.stop();
             second.start();
