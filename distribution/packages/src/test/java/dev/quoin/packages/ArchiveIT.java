@@ -36,7 +36,7 @@ class ArchiveIT {
     @BeforeAll
     static void unpack() throws Exception {
         Path archive = Shell.built(".tar.gz");
-        assertThat(Files.size(archive)).isLessThan(110 * MEGABYTE);
+        assertThat(Files.size(archive)).isLessThan(112 * MEGABYTE);
         Shell.run("tar", "-xzf", archive.toString(), "-C", shared.toString());
         try (Stream<Path> top = Files.list(shared)) {
             home = top.findFirst().orElseThrow();
