@@ -106,4 +106,9 @@ public final class Restored {
         ImportMark.write(backend, etcd.lastIndex());
         return etcd.seed(configuration);
     }
+
+    /** Makes a state readable. Writes only if the state needs a recovery or a conversion. */
+    public static void recover(StorageBackend backend) {
+        Store.open(backend);
+    }
 }

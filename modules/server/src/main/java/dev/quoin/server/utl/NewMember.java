@@ -5,7 +5,9 @@ import dev.quoin.api.host.Sealing;
 import dev.quoin.api.peer.MemberIdentity;
 import dev.quoin.api.storage.StorageBackend;
 import dev.quoin.api.storage.StorageBackendProvider;
+import dev.quoin.api.storage.StorageException;
 import dev.quoin.cli.command.Flag;
+import dev.quoin.core.etcdformat.Restored;
 import dev.quoin.server.data.DataDirectory;
 import dev.quoin.server.data.MemberWriter;
 import dev.quoin.server.data.MemberWriter.Source;
@@ -72,6 +74,14 @@ final class NewMember implements AutoCloseable {
     static StorageBackend openForReading(
             DataDirectory directory, StorageBackendProvider provider, Sealing sealing, MemberIdentity owner) {
         StoreOpener opener = new StoreOpener(provider, provider.configSpec().read(Map.of()), sealing, owner);
-        return new StoreHome(directory.store(), opener::openForReading).openWithoutCleanup();
+        StorageBackend readOnly = new StoreHome(directory.store(), opener::openForReading).openWithoutCleanup();
+        try {
+            Restored.recover(readOnly);
+            return readOnly;
+        } catch (StorageException e) {
+            // A recovery or a conversion must write. Any other error occurs again.
+            readOnly.close();
+            return open(directory, provider, sealing, owner);
+        }
     }
 }
