@@ -22,8 +22,8 @@ final class NativeLibrary {
 
     private NativeLibrary() {}
 
-    /** Loads the library if necessary, and returns the RocksDB version. */
-    static String load(Optional<String> configured) {
+    /** Loads the library if necessary. */
+    static void load(Optional<String> configured) {
         String directory = configured.orElse(System.getProperty(DIRECTORY_PROPERTY));
         try {
             if (directory == null) {
@@ -31,8 +31,6 @@ final class NativeLibrary {
             } else {
                 RocksDB.loadLibrary(List.of(directory));
             }
-            RocksDB.Version version = RocksDB.rocksdbVersion();
-            return version.getMajor() + "." + version.getMinor() + "." + version.getPatch();
         } catch (UnsatisfiedLinkError | RuntimeException e) {
             String where =
                     directory == null ? "the temporary directory " + System.getProperty("java.io.tmpdir") : directory;

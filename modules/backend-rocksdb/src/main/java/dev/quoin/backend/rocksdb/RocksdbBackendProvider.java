@@ -2,7 +2,6 @@ package dev.quoin.backend.rocksdb;
 
 import dev.quoin.api.config.ConfigSpec;
 import dev.quoin.api.config.ConfigValues;
-import dev.quoin.api.host.KnobSettings;
 import dev.quoin.api.storage.StorageBackend;
 import dev.quoin.api.storage.StorageBackendContext;
 import dev.quoin.api.storage.StorageBackendProvider;
@@ -12,21 +11,6 @@ import java.util.Set;
 
 /** Provides the RocksDB backend. */
 public final class RocksdbBackendProvider implements StorageBackendProvider {
-    private final String scannedVersion;
-
-    public RocksdbBackendProvider() {
-        this(DirectScan.TESTED_VERSION);
-    }
-
-    /**
-     * Creates a provider for tests.
-     *
-     * @param scannedVersion the only RocksDB version with which {@link DirectScan} is used
-     */
-    RocksdbBackendProvider(String scannedVersion) {
-        this.scannedVersion = scannedVersion;
-    }
-
     @Override
     public String name() {
         return "rocksdb";
@@ -64,8 +48,7 @@ public final class RocksdbBackendProvider implements StorageBackendProvider {
 
     private StorageBackend open(ConfigValues config, StorageBackendContext context, boolean onlyReads) {
         RocksdbConfig read = RocksdbConfig.from(config);
-        String version = NativeLibrary.load(read.nativeLibraryDir());
-        Tuning tuning = Tuning.of(KnobSettings.ofProcess());
-        return StoreOpening.open(read, context, tuning.directScan() && version.equals(scannedVersion), onlyReads);
+        NativeLibrary.load(read.nativeLibraryDir());
+        return StoreOpening.open(read, context, onlyReads);
     }
 }

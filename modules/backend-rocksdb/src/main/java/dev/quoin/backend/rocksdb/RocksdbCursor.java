@@ -16,13 +16,6 @@ import org.rocksdb.Slice;
  * A cursor on a RocksDB iterator. The iterator enforces the bounds, so that it does not scan tombstones outside them.
  */
 final class RocksdbCursor implements Cursor {
-    /**
-     * The number of steps that a scan takes through JNI before it switches to direct calls. Loading {@link DirectScan}
-     * takes 30 ms. A member reads only short tables at startup, so this threshold keeps that delay out of the startup
-     * time.
-     */
-    private static final int FIRST_STEPS = 16;
-
     private final RocksdbView view;
     private final RocksdbStore store;
     private final NativeObjects natives = new NativeObjects();
@@ -31,20 +24,8 @@ final class RocksdbCursor implements Cursor {
     private final byte @Nullable [] to;
     private ByteBuffer key = ByteBuffer.allocate(64);
     private ByteBuffer value = ByteBuffer.allocate(512);
-    /** Created once a scan becomes long. Remains null for a cursor that only seeks. */
-    private @Nullable DirectScan scan;
-
-    private int steps;
-
     private boolean standing;
     private boolean closed;
-    /**
-     * True if the caller has read a value since the last prefetch. If so, the next step prefetches the next record's
-     * value.
-     */
-    private boolean valueWanted;
-    /** Length of the prefetched value, or -1 if there is none. */
-    private int fetched = -1;
 
     RocksdbCursor(
             RocksdbView view,
@@ -74,7 +55,7 @@ final class RocksdbCursor implements Cursor {
 
     @Override
     public boolean first() {
-        enterToMove();
+        enter();
         try {
             iterator.seekToFirst();
             return updatePosition();
@@ -85,7 +66,7 @@ final class RocksdbCursor implements Cursor {
 
     @Override
     public boolean last() {
-        enterToMove();
+        enter();
         try {
             iterator.seekToLast();
             return updatePosition();
@@ -96,7 +77,7 @@ final class RocksdbCursor implements Cursor {
 
     @Override
     public boolean seek(byte[] target) {
-        enterToMove();
+        enter();
         try {
             iterator.seek(Bytes.atLeast(target, from));
             return updatePosition();
@@ -107,7 +88,7 @@ final class RocksdbCursor implements Cursor {
 
     @Override
     public boolean seekBefore(byte[] target) {
-        enterToMove();
+        enter();
         try {
             iterator.seekForPrev(Bytes.atMost(target, to));
             if (iterator.isValid() && Bytes.compare(fetchKey(), target) == 0) {
@@ -122,20 +103,9 @@ final class RocksdbCursor implements Cursor {
     @Override
     public boolean next() {
         enterOnRecord();
-        fetched = -1;
         try {
-            DirectScan direct = steps < FIRST_STEPS ? null : scan();
-            if (direct == null) {
-                steps++;
-                iterator.next();
-                return updatePosition();
-            }
-            standing = direct.next();
-            if (standing && valueWanted) {
-                valueWanted = false;
-                fetched = fetchWholeValue();
-            }
-            return standing || updatePosition();
+            iterator.next();
+            return updatePosition();
         } finally {
             view.done();
         }
@@ -144,52 +114,21 @@ final class RocksdbCursor implements Cursor {
     @Override
     public boolean nextValues(ValueTaker taker) {
         enterOnRecord();
-        fetched = -1;
         try {
-            DirectScan direct = scan();
-            if (direct == null) {
-                return nextValuesByJni(taker);
-            }
-            direct.disablePerfCounters();
-            while (direct.next()) {
-                if (!taker.take(direct.value())) {
+            for (iterator.next(); updatePosition(); iterator.next()) {
+                if (!taker.take(fetchValue())) {
                     return true;
                 }
             }
-            return updatePosition();
+            return false;
         } finally {
             view.done();
         }
     }
 
-    private boolean nextValuesByJni(ValueTaker taker) {
-        iterator.next();
-        while (updatePosition()) {
-            int length = fetchWholeValue();
-            if (!taker.take(value.clear().limit(length))) {
-                return true;
-            }
-            iterator.next();
-        }
-        return false;
-    }
-
-    /** Returns true once the cursor has switched from JNI to direct calls. */
-    boolean isDirect() {
-        return scan != null;
-    }
-
-    private @Nullable DirectScan scan() {
-        if (scan == null && store.scansDirectly()) {
-            scan = DirectScan.on(iterator);
-        }
-        return scan;
-    }
-
     @Override
     public boolean previous() {
         enterOnRecord();
-        fetched = -1;
         try {
             iterator.prev();
             return updatePosition();
@@ -210,31 +149,21 @@ final class RocksdbCursor implements Cursor {
 
     @Override
     public ByteBuffer value() {
-        valueWanted = true;
-        if (fetched >= 0) {
-            view.requireOpen();
-            return value.clear().limit(fetched);
-        }
         enterOnRecord();
         try {
-            int length = fetchWholeValue();
-            return value.clear().limit(length);
+            return fetchValue();
         } finally {
             view.done();
         }
     }
 
-    private int fetchWholeValue() {
-        int length = fetchValue();
+    private ByteBuffer fetchValue() {
+        int length = iterator.value(value.array());
         if (length > value.capacity()) {
             value = ByteBuffer.allocate(bufferFor(length));
-            length = fetchValue();
+            length = iterator.value(value.array());
         }
-        return length;
-    }
-
-    private int fetchValue() {
-        return scan == null ? iterator.value(value.array()) : scan.value(value.array());
+        return value.clear().limit(length);
     }
 
     private ByteBuffer fetchKey() {
@@ -262,11 +191,6 @@ final class RocksdbCursor implements Cursor {
         return standing;
     }
 
-    private void enterToMove() {
-        enter();
-        fetched = -1;
-    }
-
     private void enterOnRecord() {
         enter();
         if (!standing) {
@@ -287,10 +211,6 @@ final class RocksdbCursor implements Cursor {
     void free() {
         if (!closed) {
             closed = true;
-            fetched = -1;
-            if (scan != null) {
-                scan.close();
-            }
             natives.close();
         }
     }

@@ -11,9 +11,8 @@ import org.rocksdb.RocksDBException;
  * @param db the database
  * @param families the column families
  * @param directory the database directory, for error messages
- * @param scansDirectly true if cursors may use {@link DirectScan}
  */
-record RocksdbStore(RocksDB db, Families families, Path directory, boolean scansDirectly) {
+record RocksdbStore(RocksDB db, Families families, Path directory) {
     StorageException error(RocksDBException e) {
         return Errors.of(directory, e);
     }

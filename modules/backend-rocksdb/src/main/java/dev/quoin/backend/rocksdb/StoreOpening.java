@@ -33,11 +33,9 @@ final class StoreOpening {
     /**
      * Opens the store in the context's directory.
      *
-     * @param scansDirectly true if cursors may use {@link DirectScan}
      * @param onlyReads true to change no file, unless a table must be created
      */
-    static StorageBackend open(
-            RocksdbConfig config, StorageBackendContext context, boolean scansDirectly, boolean onlyReads) {
+    static StorageBackend open(RocksdbConfig config, StorageBackendContext context, boolean onlyReads) {
         Path directory = context.directory().toAbsolutePath().normalize();
         // JNI passes modified UTF-8, which encodes these characters differently than the file system does.
         if (directory.toString().codePoints().anyMatch(Character::isSupplementaryCodePoint)) {
@@ -46,7 +44,7 @@ final class StoreOpening {
         }
         NativeObjects natives = new NativeObjects();
         try {
-            return open(config, directory, context.tables(), scansDirectly, onlyReads, natives);
+            return open(config, directory, context.tables(), onlyReads, natives);
         } catch (RocksDBException e) {
             natives.close();
             throw Errors.of(directory, e);
@@ -57,12 +55,7 @@ final class StoreOpening {
     }
 
     private static RocksdbBackend open(
-            RocksdbConfig config,
-            Path directory,
-            List<Table> tables,
-            boolean scansDirectly,
-            boolean onlyReads,
-            NativeObjects natives)
+            RocksdbConfig config, Path directory, List<Table> tables, boolean onlyReads, NativeObjects natives)
             throws RocksDBException {
         boolean present = isPresent(directory);
         DurableMark mark = natives.add(DurableMark.open(directory, present));
@@ -93,7 +86,7 @@ final class StoreOpening {
         if (!readOnly && onDisk.memtableSize() < config.memtableSize()) {
             growMemtables(db, handles, config.memtableSize());
         }
-        RocksdbStore store = new RocksdbStore(db, Families.of(families, handles, tables), directory, scansDirectly);
+        RocksdbStore store = new RocksdbStore(db, Families.of(families, handles, tables), directory);
         DenseMode dense = new DenseMode(store, onDisk, tables);
         return new RocksdbBackend(store, options, dense, mark, applied(store, mark), readOnly, natives);
     }

@@ -90,11 +90,11 @@ final class Services {
         requests = requestBudget(limits);
         hasher = parts.add(new Readers(host, "hasher", 1));
         state = new LocalState(storage.store, storage.headers, storage.tuning);
-        authorizer = new Authorizer(storage.auth.authentication, state.views(), log.reads);
+        authorizer = new Authorizer(storage.auth.authentication, storage.store, log.reads);
         PacedRejections rejections =
                 new PacedRejections(log.housekeeping, host.clock(), storage.tuning.pacedRejections());
         QuotaAdmission prefixes =
-                new QuotaAdmission(storage.quotas, state.views(), log.proposer, rejections, host.clock());
+                new QuotaAdmission(storage.quotas, storage.store, log.proposer, rejections, host.clock());
         writes = new WritePath(log.quota, storage.heap, authorizer, prefixes, log.proposer);
         leaderStreams = new LeaderStreams(
                 log.housekeeping,

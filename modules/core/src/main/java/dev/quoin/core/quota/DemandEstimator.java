@@ -3,6 +3,7 @@ package dev.quoin.core.quota;
 import com.google.protobuf.ByteString;
 import dev.quoin.core.kv.PutCommand;
 import dev.quoin.core.store.PrefixUsage;
+import dev.quoin.core.store.Store;
 import dev.quoin.core.store.StoreView;
 import dev.quoin.protocol.rpc.PutRequest;
 import dev.quoin.protocol.rpc.RequestOp;
@@ -12,7 +13,6 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Supplier;
 
 /**
  * Computes the {@link Demand} of one request on each quota. Comparisons are evaluated only when a transaction is
@@ -26,12 +26,12 @@ final class DemandEstimator {
     private static final int MISSING = -1;
 
     private final List<PrefixQuota> quotas;
-    private final Supplier<StoreView> view;
+    private final Store store;
     private final Map<ByteBuffer, Integer> lookups = new HashMap<>();
 
-    DemandEstimator(List<PrefixQuota> quotas, Supplier<StoreView> view) {
+    DemandEstimator(List<PrefixQuota> quotas, Store store) {
         this.quotas = quotas;
-        this.view = view;
+        this.store = store;
     }
 
     /** Returns the demands of an encoded put. */
@@ -105,8 +105,10 @@ final class DemandEstimator {
             return lookups.getOrDefault(ByteBuffer.wrap(key), MISSING);
         }
         return lookups.computeIfAbsent(ByteBuffer.wrap(key), _ -> {
-            ByteBuffer current = view.get().head(key);
-            return current == null ? MISSING : current.remaining();
+            try (StoreView view = store.openView()) {
+                ByteBuffer current = view.head(key);
+                return current == null ? MISSING : current.remaining();
+            }
         });
     }
 }

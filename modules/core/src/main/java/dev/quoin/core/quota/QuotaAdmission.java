@@ -6,8 +6,8 @@ import dev.quoin.api.transport.HeldRequest;
 import dev.quoin.core.propose.Proposal;
 import dev.quoin.core.propose.Proposer;
 import dev.quoin.core.propose.Waiter;
-import dev.quoin.core.read.LoopViews;
 import dev.quoin.core.response.Outcome;
+import dev.quoin.core.store.Store;
 import dev.quoin.protocol.error.EtcdError;
 import dev.quoin.protocol.rpc.TxnRequest;
 import java.nio.ByteBuffer;
@@ -23,15 +23,15 @@ import org.jspecify.annotations.Nullable;
  */
 public final class QuotaAdmission {
     private final PrefixQuotas quotas;
-    private final LoopViews views;
+    private final Store store;
     private final Proposer proposer;
     private final PacedRejections rejections;
     private final Clock clock;
 
     public QuotaAdmission(
-            PrefixQuotas quotas, LoopViews views, Proposer proposer, PacedRejections rejections, Clock clock) {
+            PrefixQuotas quotas, Store store, Proposer proposer, PacedRejections rejections, Clock clock) {
         this.quotas = quotas;
-        this.views = views;
+        this.store = store;
         this.proposer = proposer;
         this.rejections = rejections;
         this.clock = clock;
@@ -42,7 +42,7 @@ public final class QuotaAdmission {
         if (quotas.active().isEmpty()) {
             proposer.propose(put, waiter);
         } else {
-            admit(call, estimator(call).of(put.request()), put, waiter);
+            admit(call, estimator().of(put.request()), put, waiter);
         }
     }
 
@@ -51,12 +51,12 @@ public final class QuotaAdmission {
         if (quotas.active().isEmpty()) {
             proposer.propose(txn, waiter);
         } else {
-            admit(call, estimator(call).of(decoded), txn, waiter);
+            admit(call, estimator().of(decoded), txn, waiter);
         }
     }
 
-    private DemandEstimator estimator(Call call) {
-        return new DemandEstimator(quotas.active(), () -> views.current(call.loop()));
+    private DemandEstimator estimator() {
+        return new DemandEstimator(quotas.active(), store);
     }
 
     private void admit(Call call, Map<PrefixQuota, Demand> demands, Proposal proposal, Waiter waiter) {

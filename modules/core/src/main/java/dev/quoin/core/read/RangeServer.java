@@ -9,6 +9,7 @@ import dev.quoin.core.response.CallResponses;
 import dev.quoin.core.response.HeapBudget;
 import dev.quoin.core.response.RequestException;
 import dev.quoin.core.response.ResponseHeaders;
+import dev.quoin.core.store.Store;
 import dev.quoin.core.store.StoreView;
 import dev.quoin.core.tuning.Tuning;
 import dev.quoin.protocol.error.EtcdError;
@@ -29,7 +30,7 @@ public final class RangeServer {
     /** Small enough that a range notices in time that the transport is low on memory. */
     static final long SLICE_BYTES = 1 << 20;
 
-    private final LoopViews views;
+    private final Store store;
     private final Tuning tuning;
     private final Readers readers;
     private final ResponseHeaders headers;
@@ -41,7 +42,7 @@ public final class RangeServer {
     /** Creates a server that continues long ranges on {@code readers}. */
     public RangeServer(
             LocalState state, Readers readers, KvCounts counts, ReadRules rules, RangeTimes times, HeapBudget heap) {
-        this.views = state.views();
+        this.store = state.store();
         this.tuning = state.tuning();
         this.headers = state.headers();
         this.readers = readers;
@@ -68,21 +69,30 @@ public final class RangeServer {
     }
 
     private void serve(Call call, RangeQuery query, long begun) {
-        StoreView view = views.current(call.loop());
-        rules.requireRead(call, query.range());
-        RangeRead read = new RangeRead(view, query, headers.encode(view.revision()), call::allocate, heap);
-        // A scan at a past revision has to step over deleted keys, so it can do a lot of work even if it returns few
-        // keys.
-        boolean isBounded = query.range().single() || view.isHead(view.checkRevision(query.revision()));
-        if (isBounded && tuning.loopKeys() > 0 && stepOnLoop(read)) {
-            finish(call, query, read, begun);
-            return;
-        }
-        views.detach(view);
-        Slices slices = new Slices(call, query, view, read, begun);
-        if (!readers.offer(slices)) {
-            slices.close();
-            CallResponses.fail(call, EtcdError.REQUEST_TOO_MANY_REQUESTS);
+        StoreView view = store.openView();
+        boolean isHandedOver = false;
+        try {
+            rules.requireRead(call, query.range());
+            RangeRead read = new RangeRead(view, query, headers.encode(view.revision()), call::allocate, heap);
+            // A scan at a past revision has to step over deleted keys, so it can do a lot of work even if it returns
+            // few
+            // keys.
+            boolean isBounded = query.range().single() || view.isHead(view.checkRevision(query.revision()));
+            if (isBounded && tuning.loopKeys() > 0 && stepOnLoop(read)) {
+                finish(call, query, read, begun);
+                return;
+            }
+            view.holdForClient(store.clientViews());
+            Slices slices = new Slices(call, query, view, read, begun);
+            isHandedOver = true;
+            if (!readers.offer(slices)) {
+                slices.close();
+                CallResponses.fail(call, EtcdError.REQUEST_TOO_MANY_REQUESTS);
+            }
+        } finally {
+            if (!isHandedOver) {
+                view.close();
+            }
         }
     }
 

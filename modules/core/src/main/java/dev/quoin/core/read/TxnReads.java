@@ -9,6 +9,7 @@ import dev.quoin.core.response.CallResponses;
 import dev.quoin.core.response.HeapBudget;
 import dev.quoin.core.response.RequestException;
 import dev.quoin.core.response.ResponseHeaders;
+import dev.quoin.core.store.Store;
 import dev.quoin.core.store.StoreView;
 import dev.quoin.protocol.error.EtcdError;
 import dev.quoin.protocol.rpc.TxnRequest;
@@ -24,7 +25,7 @@ public final class TxnReads {
     /** The size above which a response is streamed. */
     private static final long SMALL_BYTES = 2 << 20;
 
-    private final LoopViews views;
+    private final Store store;
     private final ResponseHeaders headers;
     private final BiConsumer<Call, TxnRequest> permissions;
     private final Readers readers;
@@ -41,7 +42,7 @@ public final class TxnReads {
             LocalState state, BiConsumer<Call, TxnRequest> permissions, Readers readers, HeapBudget heap, Clock clock) {
         this.clock = clock;
         this.readers = readers;
-        this.views = state.views();
+        this.store = state.store();
         this.headers = state.headers();
         this.permissions = permissions;
         this.heap = heap;
@@ -54,17 +55,23 @@ public final class TxnReads {
      * @param scans the scans that need a trial run, or null
      */
     public void serve(Call call, TxnRequest txn, @Nullable TxnScans scans) {
-        StoreView view = views.current(call.loop());
-        permissions.accept(call, txn);
-        boolean isShort = scans == null && TxnExecution.readsSingleKeys(txn);
-        if (isShort && respond(call, txn, view, SMALL_BYTES)) {
-            return;
-        }
-        views.detach(view);
-        Slices slices = new Slices(call, txn, view, scans, !isShort);
-        if (!readers.offer(slices)) {
-            view.close();
-            CallResponses.fail(call, EtcdError.REQUEST_TOO_MANY_REQUESTS);
+        StoreView view = store.openView();
+        boolean isHandedOver = false;
+        try {
+            permissions.accept(call, txn);
+            boolean isShort = scans == null && TxnExecution.readsSingleKeys(txn);
+            if (isShort && respond(call, txn, view, SMALL_BYTES)) {
+                return;
+            }
+            view.holdForClient(store.clientViews());
+            isHandedOver = readers.offer(new Slices(call, txn, view, scans, !isShort));
+            if (!isHandedOver) {
+                CallResponses.fail(call, EtcdError.REQUEST_TOO_MANY_REQUESTS);
+            }
+        } finally {
+            if (!isHandedOver) {
+                view.close();
+            }
         }
     }
 
@@ -74,8 +81,8 @@ public final class TxnReads {
      * @param admitted runs on that loop unless the call has failed; an exception fails the call
      */
     public void admit(Call call, TxnScans scans, Runnable admitted) {
-        StoreView view = views.current(call.loop());
-        views.detach(view);
+        StoreView view = store.openView();
+        view.holdForClient(store.clientViews());
         boolean accepted = readers.offer(() -> {
             try (view) {
                 scans.requireWithinLimit(view, clock, call::isCancelled);

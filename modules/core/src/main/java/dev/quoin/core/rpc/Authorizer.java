@@ -9,10 +9,11 @@ import dev.quoin.core.auth.rules.KeysOfLease;
 import dev.quoin.core.auth.rules.RequestRules;
 import dev.quoin.core.caller.Caller;
 import dev.quoin.core.read.LinearizableReads;
-import dev.quoin.core.read.LoopViews;
 import dev.quoin.core.response.CallResponses;
 import dev.quoin.core.response.RequestException;
 import dev.quoin.core.store.LeaseKeys;
+import dev.quoin.core.store.Store;
+import dev.quoin.core.store.StoreView;
 import dev.quoin.protocol.error.EtcdError;
 import dev.quoin.protocol.rpc.TxnRequest;
 import java.nio.ByteBuffer;
@@ -28,14 +29,14 @@ public final class Authorizer {
     private static final int MAX_EARLY_KEYS = 256;
 
     private final Authentication authentication;
-    private final LoopViews views;
+    private final Store store;
     private final LinearizableReads reads;
     private final RequestCopies copies = new RequestCopies();
 
     /** Creates an authorizer. */
-    public Authorizer(Authentication authentication, LoopViews views, LinearizableReads reads) {
+    public Authorizer(Authentication authentication, Store store, LinearizableReads reads) {
         this.authentication = authentication;
-        this.views = views;
+        this.store = store;
         this.reads = reads;
     }
 
@@ -50,23 +51,24 @@ public final class Authorizer {
 
     /**
      * Returns a lookup that yields only the first keys of a lease. The lookup is used for the early permission check of
-     * a write, which runs on the call's event loop. All keys are checked later, when the write is applied. The lookup
-     * is valid until the caller returns to its loop.
+     * a write, which runs on the call's event loop. All keys are checked later, when the write is applied.
      */
-    KeysOfLease keysOfLease(Call call) {
+    KeysOfLease keysOfLease() {
         return (lease, visitor) -> {
             int[] left = {MAX_EARLY_KEYS};
-            LeaseKeys.forEach(views.current(call.loop()).backend(), lease, key -> {
-                visitor.accept(key);
-                return --left[0] > 0;
-            });
+            try (StoreView view = store.openView()) {
+                LeaseKeys.forEach(view.backend(), lease, key -> {
+                    visitor.accept(key);
+                    return --left[0] > 0;
+                });
+            }
         };
     }
 
     /** Throws if the caller may not run a read-only transaction. */
     public void requireTxn(Call call, TxnRequest txn) {
         if (isEnabled()) {
-            RequestRules.txn(authentication.access(call), txn, keysOfLease(call));
+            RequestRules.txn(authentication.access(call), txn, keysOfLease());
         }
     }
 

@@ -70,13 +70,14 @@ public final class ClusterService {
     }
 
     private void list(Call call) {
-        StoreView view = state.views().current(call.loop());
-        CallResponses.send(
-                call,
-                MemberListResponse.newBuilder()
-                        .setHeader(responses.header())
-                        .addAllMembers(ClusterTable.members(view.backend()))
-                        .build());
+        try (StoreView view = state.store().openView()) {
+            CallResponses.send(
+                    call,
+                    MemberListResponse.newBuilder()
+                            .setHeader(responses.header())
+                            .addAllMembers(ClusterTable.members(view.backend()))
+                            .build());
+        }
     }
 
     private void add(Call call, Caller caller, ByteBuffer message) {

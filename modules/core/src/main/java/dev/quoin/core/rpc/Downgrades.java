@@ -8,10 +8,10 @@ import dev.quoin.core.cluster.ClusterTable;
 import dev.quoin.core.propose.Proposal;
 import dev.quoin.core.propose.Proposer;
 import dev.quoin.core.read.LocalState;
-import dev.quoin.core.read.LoopViews;
 import dev.quoin.core.response.CallResponses;
 import dev.quoin.core.response.Decoding;
 import dev.quoin.core.response.ResponseHeaders;
+import dev.quoin.core.store.Store;
 import dev.quoin.core.store.StoreView;
 import dev.quoin.protocol.error.EtcdError;
 import dev.quoin.protocol.internal.InternalRaftRequest;
@@ -31,12 +31,12 @@ import java.util.regex.Pattern;
 final class Downgrades {
     private static final Pattern VERSION = Pattern.compile("\\d+\\.\\d+(\\.\\d+)?([-+][0-9A-Za-z.+-]+)?");
 
-    private final LoopViews views;
+    private final Store store;
     private final ResponseHeaders headers;
     private final Proposer proposer;
 
     Downgrades(LocalState state, Proposer proposer) {
-        this.views = state.views();
+        this.store = state.store();
         this.headers = state.headers();
         this.proposer = proposer;
     }
@@ -66,9 +66,11 @@ final class Downgrades {
     }
 
     private void cancel(Call call, Caller caller) {
-        if (ClusterTable.downgrade(views.current(call.loop()).backend()) == null) {
-            cancelled(call);
-            return;
+        try (StoreView view = store.openView()) {
+            if (ClusterTable.downgrade(view.backend()) == null) {
+                cancelled(call);
+                return;
+            }
         }
         byte[] end = DowngradeInfoSetRequest.getDefaultInstance().toByteArray();
         proposer.propose(
@@ -84,13 +86,15 @@ final class Downgrades {
     }
 
     private void cancelled(Call call) {
-        StoreView view = views.current(call.loop());
-        DowngradeResponse.Builder response = DowngradeResponse.newBuilder().setHeader(headers.message(view.revision()));
-        String version = ClusterTable.version(view.backend());
-        if (version != null) {
-            response.setVersion(version.substring(0, version.lastIndexOf('.')));
+        try (StoreView view = store.openView()) {
+            DowngradeResponse.Builder response =
+                    DowngradeResponse.newBuilder().setHeader(headers.message(view.revision()));
+            String version = ClusterTable.version(view.backend());
+            if (version != null) {
+                response.setVersion(version.substring(0, version.lastIndexOf('.')));
+            }
+            CallResponses.send(call, response.build());
         }
-        CallResponses.send(call, response.build());
     }
 
     private static EtcdError refusal(String version) {

@@ -110,7 +110,7 @@ public final class KvService {
         byte[] key = put.key();
         long lease = put.lease();
         boolean prevKv = put.prevKv();
-        KeysOfLease keys = authorizer.keysOfLease(call);
+        KeysOfLease keys = authorizer.keysOfLease();
         authorizer.check(
                 call,
                 caller,
@@ -164,7 +164,7 @@ public final class KvService {
         if (peers.hasEtcd()) {
             MixedClusterTxns.check(peers, authorizer.authentication().access(caller), txn);
         }
-        KeysOfLease keys = authorizer.keysOfLease(call);
+        KeysOfLease keys = authorizer.keysOfLease();
         authorizer.check(
                 call, caller, received.canonical(), access -> RequestRules.txn(access, txn, keys), (who, checked) -> {
                     if (scans == null) {

@@ -81,7 +81,7 @@ public final class LeaseService {
     private void revoke(Call call, Caller caller, ByteBuffer request) {
         long lease = Decoding.parse(() -> LeaseRevokeRequest.parseFrom(request.duplicate()))
                 .getID();
-        KeysOfLease keys = authorizer.keysOfLease(call);
+        KeysOfLease keys = authorizer.keysOfLease();
         authorizer.confirm(
                 call,
                 caller,

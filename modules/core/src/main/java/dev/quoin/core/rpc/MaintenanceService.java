@@ -103,17 +103,18 @@ public final class MaintenanceService {
     private void alarm(Call call, Caller caller, ByteBuffer message, PeriodicMaintenance maintenance) {
         AlarmRequest request = Decoding.parse(() -> AlarmRequest.parseFrom(message.duplicate()));
         if (request.getAction() == AlarmRequest.AlarmAction.GET) {
-            StoreView view = state.views().current(call.loop());
-            List<AlarmMember> alarms = Alarms.list(view.backend(), request.getAlarmValue());
-            CallResponses.send(
-                    call,
-                    AlarmResponse.newBuilder()
-                            .setHeader(state.headers().message(view.revision()))
-                            .addAllAlarms(alarms)
-                            .build());
+            try (StoreView view = state.store().openView()) {
+                List<AlarmMember> alarms = Alarms.list(view.backend(), request.getAlarmValue());
+                CallResponses.send(
+                        call,
+                        AlarmResponse.newBuilder()
+                                .setHeader(state.headers().message(view.revision()))
+                                .addAllAlarms(alarms)
+                                .build());
+            }
         } else if (request.getAction() == AlarmRequest.AlarmAction.ACTIVATE
                 && request.getAlarm() == AlarmType.UNRECOGNIZED
-                && mayHaveEtcd35(state.views().current(call.loop()))) {
+                && mayHaveEtcd35()) {
             // An etcd 3.5 member exits when it applies such an entry.
             call.fail(StatusCode.INVALID_ARGUMENT, "etcdserver: unknown alarm type " + request.getAlarmValue());
         } else {
@@ -127,8 +128,10 @@ public final class MaintenanceService {
         }
     }
 
-    private static boolean mayHaveEtcd35(StoreView view) {
-        String agreed = ClusterTable.version(view.backend());
-        return agreed == null || !ClusterVersion.isAbove(agreed, "3.5.0");
+    private boolean mayHaveEtcd35() {
+        try (StoreView view = state.store().openView()) {
+            String agreed = ClusterTable.version(view.backend());
+            return agreed == null || !ClusterVersion.isAbove(agreed, "3.5.0");
+        }
     }
 }

@@ -9,7 +9,6 @@ import dev.quoin.core.cluster.ClusterTable;
 import dev.quoin.core.cluster.MemberInfo;
 import dev.quoin.core.membership.MemberRole;
 import dev.quoin.core.read.LocalState;
-import dev.quoin.core.read.LoopViews;
 import dev.quoin.core.response.CallResponses;
 import dev.quoin.core.response.ResponseHeaders;
 import dev.quoin.core.store.DatabaseSize;
@@ -30,7 +29,6 @@ public final class StatusService {
     private static final String DIRECTORY_ID = "quoin-directory-id";
 
     private final Store store;
-    private final LoopViews views;
     private final ResponseHeaders headers;
     private final ConsensusNode consensus;
     private final MemberRole role;
@@ -40,7 +38,6 @@ public final class StatusService {
     public StatusService(
             LocalState state, ConsensusNode consensus, MemberRole role, MemberInfo info, LongSupplier quotaBytes) {
         this.store = state.store();
-        this.views = state.views();
         this.headers = state.headers();
         this.consensus = consensus;
         this.role = role;
@@ -53,37 +50,38 @@ public final class StatusService {
     }
 
     private void status(Call call, Caller caller, ByteBuffer request) {
-        StoreView view = views.current(call.loop());
-        ConsensusStatus raft = consensus.status();
-        long leader = role.hasLeader(raft) ? raft.leaderId() : 0;
-        DatabaseSize size = DatabaseSize.of(store);
-        String version = ClusterTable.version(view.backend());
-        StatusResponse.Builder response = StatusResponse.newBuilder()
-                .setHeader(headers.message(view.revision()))
-                .setVersion(info.apiVersion())
-                .setLeader(leader)
-                .setRaftIndex(raft.commitIndex())
-                .setRaftAppliedIndex(raft.appliedIndex())
-                .setRaftTerm(raft.term())
-                .setDbSize(size.totalBytes())
-                .setDbSizeInUse(size.inUseBytes())
-                .setDbSizeQuota(quotaBytes.getAsLong())
-                .setIsLearner(raft.learner())
-                .setStorageVersion(version == null ? "" : version)
-                .setDowngradeInfo(Downgrades.info(view.backend()));
-        if (leader == 0) {
-            response.addErrors(EtcdError.NO_LEADER.text());
+        try (StoreView view = store.openView()) {
+            ConsensusStatus raft = consensus.status();
+            long leader = role.hasLeader(raft) ? raft.leaderId() : 0;
+            DatabaseSize size = DatabaseSize.of(store);
+            String version = ClusterTable.version(view.backend());
+            StatusResponse.Builder response = StatusResponse.newBuilder()
+                    .setHeader(headers.message(view.revision()))
+                    .setVersion(info.apiVersion())
+                    .setLeader(leader)
+                    .setRaftIndex(raft.commitIndex())
+                    .setRaftAppliedIndex(raft.appliedIndex())
+                    .setRaftTerm(raft.term())
+                    .setDbSize(size.totalBytes())
+                    .setDbSizeInUse(size.inUseBytes())
+                    .setDbSizeQuota(quotaBytes.getAsLong())
+                    .setIsLearner(raft.learner())
+                    .setStorageVersion(version == null ? "" : version)
+                    .setDowngradeInfo(Downgrades.info(view.backend()));
+            if (leader == 0) {
+                response.addErrors(EtcdError.NO_LEADER.text());
+            }
+            for (AlarmMember alarm : Alarms.list(view.backend(), AlarmType.NONE)) {
+                // As in etcd's text format, an ID of 0 is omitted.
+                String member =
+                        alarm.getMemberID() == 0 ? "" : "memberID:" + Long.toUnsignedString(alarm.getMemberID()) + " ";
+                response.addErrors(member + "alarm:" + name(alarm));
+            }
+            if (call.header(DIRECTORY_ID) != null) {
+                response = PrivateFields.fixed64(response, info.directoryId());
+            }
+            CallResponses.send(call, response.build());
         }
-        for (AlarmMember alarm : Alarms.list(view.backend(), AlarmType.NONE)) {
-            // As in etcd's text format, an ID of 0 is omitted.
-            String member =
-                    alarm.getMemberID() == 0 ? "" : "memberID:" + Long.toUnsignedString(alarm.getMemberID()) + " ";
-            response.addErrors(member + "alarm:" + name(alarm));
-        }
-        if (call.header(DIRECTORY_ID) != null) {
-            response = PrivateFields.fixed64(response, info.directoryId());
-        }
-        CallResponses.send(call, response.build());
     }
 
     /** Returns an alarm's name, or its number if only a newer server knows it. */

@@ -2,7 +2,6 @@ package dev.quoin.core.store;
 
 import dev.quoin.api.storage.StorageBackend;
 import dev.quoin.api.storage.WriteTxn;
-import dev.quoin.core.tuning.Tuning;
 import dev.quoin.core.wire.WireException;
 import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
@@ -19,7 +18,6 @@ public final class RevisionLoader implements AutoCloseable {
     private long size;
     private final KvRecord after = new KvRecord();
     private WriteTxn txn;
-    private final KnownBlocks blocks = new KnownBlocks(Tuning.DEFAULT.knownBlocks());
     private BlockCounts counts;
     private KeyRows keys;
     private int batchBytes;
@@ -29,7 +27,7 @@ public final class RevisionLoader implements AutoCloseable {
     public RevisionLoader(StorageBackend backend) {
         this.backend = backend;
         this.txn = backend.begin();
-        this.counts = new BlockCounts(txn, BlockCounts.MAX_KEYS, blocks);
+        this.counts = new BlockCounts(txn, BlockCounts.MAX_KEYS);
         this.keys = new KeyRows(txn, counts, new TrackedPrefixes());
         StoreMeta.FORMAT.write(txn, Store.FORMAT);
         StoreMeta.COUNTS_VERIFIED.write(txn, 1);
@@ -108,7 +106,7 @@ public final class RevisionLoader implements AutoCloseable {
             size += keys.takeAddedBytes();
             commit(0);
             txn = backend.begin();
-            counts = new BlockCounts(txn, BlockCounts.MAX_KEYS, blocks);
+            counts = new BlockCounts(txn, BlockCounts.MAX_KEYS);
             keys = new KeyRows(txn, counts, new TrackedPrefixes());
             batchBytes = 0;
         }

@@ -36,7 +36,6 @@ public final class Store {
     private final StorageBackend backend;
     private final ReentrantLock writer = new ReentrantLock();
     private final ClientViews clientViews;
-    private final KnownBlocks blocks;
     private final int partBytes;
     private final StoreSize size = new StoreSize();
     private final TrackedPrefixes prefixes = new TrackedPrefixes();
@@ -66,7 +65,6 @@ public final class Store {
     private Store(StorageBackend backend, Tuning tuning) {
         this.backend = backend;
         this.clientViews = new ClientViews(backend);
-        this.blocks = new KnownBlocks(tuning.knownBlocks());
         this.partBytes = tuning.partBytes();
     }
 
@@ -122,7 +120,6 @@ public final class Store {
             swap.run();
             generation++;
             defragmented();
-            blocks.clear();
             load();
             BlockCounts.verify(backend, this::progressed);
         } finally {
@@ -281,14 +278,6 @@ public final class Store {
         return prefixes;
     }
 
-    /**
-     * Returns a counter that changes with every commit, and is odd while a commit is in progress. Two views that were
-     * opened at the same even value have the same content.
-     */
-    public long commits() {
-        return commits.get();
-    }
-
     /** Opens a view of the committed state. */
     public StoreView openView() {
         long before = commits.get();
@@ -348,7 +337,7 @@ public final class Store {
                 throw new IllegalStateException("a large revision has failed; the store must be opened again");
             }
             prefixes.discard();
-            return new StoreTxn(this, backend.begin(), blocks, partBytes, listener);
+            return new StoreTxn(this, backend.begin(), partBytes, listener);
         } catch (RuntimeException e) {
             writer.unlock();
             throw e;
@@ -364,9 +353,6 @@ public final class Store {
     public List<RevisionEvents> commit(StoreTxn batch, long appliedIndex) {
         try {
             return commit(batch, appliedIndex, false);
-        } catch (RuntimeException | Error e) {
-            blocks.clear();
-            throw e;
         } finally {
             writer.unlock();
         }
@@ -408,7 +394,6 @@ public final class Store {
      */
     public void rollback(StoreTxn batch) {
         try {
-            blocks.clear();
             batch.tables().close();
         } finally {
             writer.unlock();

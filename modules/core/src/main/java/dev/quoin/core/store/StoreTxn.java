@@ -28,7 +28,6 @@ public final class StoreTxn extends StoreView {
     private static final int CHUNK_BYTES = 256 << 10;
 
     private final Store store;
-    private final KnownBlocks blocks;
     private final int partBytes;
     private final Listener listener;
 
@@ -85,14 +84,13 @@ public final class StoreTxn extends StoreView {
         void firstPartCommitted(List<RevisionEvents> revisions, long appliedIndex);
     }
 
-    StoreTxn(Store store, WriteTxn txn, KnownBlocks blocks, int partBytes, Listener listener) {
+    StoreTxn(Store store, WriteTxn txn, int partBytes, Listener listener) {
         super(txn, store.revision(), store.compacted());
         this.store = store;
-        this.blocks = blocks;
         this.partBytes = partBytes;
         this.listener = listener;
         this.txn = txn;
-        this.counts = new BlockCounts(txn, BlockCounts.MAX_KEYS, blocks);
+        this.counts = new BlockCounts(txn, BlockCounts.MAX_KEYS);
         this.rows = new KeyRows(txn, counts, store.prefixes());
         this.current = store.revision();
         this.compacted = store.compacted();
@@ -284,7 +282,7 @@ public final class StoreTxn extends StoreView {
         long index = Math.max(appliedIndex, store.backend().appliedIndex());
         List<RevisionEvents> earlier = store.commitPart(this, index);
         txn = store.backend().begin();
-        counts = new BlockCounts(txn, BlockCounts.MAX_KEYS, blocks);
+        counts = new BlockCounts(txn, BlockCounts.MAX_KEYS);
         rows = new KeyRows(txn, counts, store.prefixes());
         if (isFirstPart) {
             listener.firstPartCommitted(earlier, index);

@@ -6,12 +6,8 @@ import dev.quoin.api.host.Knobs;
  * The settings of this module's optimizations. A value of zero or false disables the optimization. The benchmarks in
  * {@code benchmarks/bench optimizations} measure the effect of each setting.
  *
- * @param knownBlocks the number of {@code BlockCounts} blocks to cache. The cache saves a lookup when a put creates a
- *     key. The default covers 10 million keys in 1 MiB
  * @param loopKeys the maximum number of keys that the event loop reads itself for one range. Short reads then avoid a
  *     thread switch, but they delay the loop's other connections
- * @param shareViews whether reads in one iteration of an event loop share a view. A get then does not need to open its
- *     own view, but the shared view stays open until the loop is idle
  * @param sweepBytes the size above which a range bypasses the backend's cache. The range then does not evict other
  *     data, but the next long range has to read the files again
  * @param compactionRest the compactor's pause under write load, as a multiple of its working time. With a longer pause,
@@ -25,23 +21,14 @@ import dev.quoin.api.host.Knobs;
  *     compaction. {@code hashkv} at the compacted revision then covers the state after the compaction
  */
 public record Tuning(
-        int knownBlocks,
-        int loopKeys,
-        boolean shareViews,
-        int sweepBytes,
-        int compactionRest,
-        int partBytes,
-        int pacedRejections,
-        int scanAboveBytes) {
+        int loopKeys, int sweepBytes, int compactionRest, int partBytes, int pacedRejections, int scanAboveBytes) {
     /** The default values, for tools that have no host to read them from. */
     public static final Tuning DEFAULT = of((name, defaultValue) -> defaultValue);
 
     /** Reads the knobs. */
     public static Tuning of(Knobs knobs) {
         return new Tuning(
-                knobs.number("core.known-blocks", 8192),
                 knobs.number("core.loop-keys", 256),
-                knobs.isOn("core.share-views"),
                 knobs.number("core.sweep-bytes", 16 << 20),
                 knobs.number("core.compaction-rest", 6),
                 knobs.number("core.part-bytes", 4 << 20),

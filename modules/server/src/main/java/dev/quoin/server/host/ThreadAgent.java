@@ -7,9 +7,6 @@ import java.util.concurrent.locks.LockSupport;
 /**
  * An agent with a dedicated platform thread, which parks only when it has no work. While the thread is awake,
  * submitting a task costs one compare-and-set and a few reads.
- *
- * <p>The thread yields before parking and after waking. If CPU is scarce, other threads submit more tasks during the
- * yield, which makes the next batch larger. If CPU is plentiful, the yield costs only about 1 microsecond.
  */
 final class ThreadAgent implements Agent {
     private final ThreadHost host;
@@ -17,7 +14,6 @@ final class ThreadAgent implements Agent {
     private final Inbox inbox;
     private final Timers timers = new Timers();
     private final Runnable afterBatch;
-    private final YieldStrategy yielding;
     private final Thread thread;
     private volatile boolean closing;
 
@@ -36,7 +32,6 @@ final class ThreadAgent implements Agent {
         this.clock = host.clock();
         this.inbox = new Inbox(capacity);
         this.afterBatch = afterBatch;
-        this.yielding = new YieldStrategy(clock, Tuning.of(host.knobs()));
         this.thread = new Thread(this::run, name);
         thread.setDaemon(true);
     }
@@ -107,7 +102,6 @@ final class ThreadAgent implements Agent {
                 if (worked) {
                     afterBatch.run();
                 } else {
-                    yielding.maybeYield();
                     park();
                 }
             }
@@ -125,9 +119,6 @@ final class ThreadAgent implements Agent {
         long nanos = timers.nanosToNext(clock);
         if (inbox.isEmpty() && !closing && nanos > 0) {
             LockSupport.parkNanos(this, nanos);
-            // From here on, producers need not wake this thread.
-            asleep = false;
-            yielding.maybeYield();
         }
         asleep = false;
         // Clear the interrupt status. An interrupt has no meaning here, but it would keep this thread from parking, and

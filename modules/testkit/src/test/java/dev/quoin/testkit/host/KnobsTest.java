@@ -9,6 +9,8 @@ import dev.quoin.api.host.KnobSettings;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class KnobsTest {
     @Test
@@ -22,10 +24,18 @@ class KnobsTest {
         knobs.requireAllAsked();
     }
 
-    @Test
-    void acceptsKnobOfRemovedOptimization() {
-        assertThatCode(KnobSettings.parse("server.preload-libraries=off")::requireAllAsked)
-                .doesNotThrowAnyException();
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "core.known-blocks",
+                "core.share-views",
+                "rocksdb.direct-scan",
+                "server.preload-libraries",
+                "server.yield-micros",
+                "shared-log.gather-commands"
+            })
+    void acceptsKnobOfRemovedOptimization(String name) {
+        assertThatCode(KnobSettings.parse(name + "=off")::requireAllAsked).doesNotThrowAnyException();
     }
 
     @Test

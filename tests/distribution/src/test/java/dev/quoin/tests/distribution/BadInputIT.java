@@ -66,14 +66,14 @@ class BadInputIT {
                         "--listen-peer-urls=http://127.0.0.1:0",
                         "--listen-client-urls=http://127.0.0.1:0",
                         "--advertise-client-urls=http://127.0.0.1:2379");
-        node.environment().put("QUOIN_JAVA_OPTS", "-Dquoin.tuning=server.yeild-micros=off");
+        node.environment().put("QUOIN_JAVA_OPTS", "-Dquoin.tuning=server.trim-memroy=off");
         Outcome outcome = Outcome.of(node.directory(directory.toFile()));
         assertThat(outcome.exitCode()).isEqualTo(FAILED);
         assertThat(outcome.messages())
                 .singleElement()
                 .asString()
-                .startsWith("quoin: unknown knob \"server.yeild-micros\"")
-                .contains("server.yield-micros", "core.", "grpc.", "net.", "raft.", "rocksdb.");
+                .startsWith("quoin: unknown knob \"server.trim-memroy\"")
+                .contains("server.trim-memory", "core.", "grpc.", "net.", "raft.");
     }
 
     @Test

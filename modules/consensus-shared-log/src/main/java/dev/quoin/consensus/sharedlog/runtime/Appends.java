@@ -29,7 +29,6 @@ final class Appends {
     private final ProposalQueue proposals;
     private final Barriers barriers;
     private final Sender sender;
-    private final int gatherCommands;
     private final long maxUnreadBytes;
     private final Deque<Append> unread = new ArrayDeque<>();
     /** Commands to retry, because the log certainly did not accept them. */
@@ -63,7 +62,6 @@ final class Appends {
             ProposalQueue proposals,
             Barriers barriers,
             Sender sender,
-            Tuning tuning,
             long maxUnreadBytes) {
         this.self = self;
         this.key = key;
@@ -71,7 +69,6 @@ final class Appends {
         this.proposals = proposals;
         this.barriers = barriers;
         this.sender = sender;
-        this.gatherCommands = tuning.gatherCommands();
         this.maxUnreadBytes = maxUnreadBytes;
     }
 
@@ -91,7 +88,7 @@ final class Appends {
      * @param term the current term. A command that is valid only in another term is dropped
      */
     void begin(long now, boolean founded, long term) {
-        while (inFlight < MAX_IN_FLIGHT && !isGathering()) {
+        while (inFlight < MAX_IN_FLIGHT) {
             Append next = new Append(controls, barriers.take(), numbers, now);
             if (founded) {
                 fill(next, term);
@@ -106,17 +103,6 @@ final class Appends {
             lastBegun = now;
             sender.send(next, next.records(self, key, mark));
         }
-    }
-
-    /**
-     * Returns true if the next append should wait for more commands. The append waits if only a few commands are
-     * queued, and many earlier commands have not been read back from the log yet. The queued commands would have to
-     * wait for the earlier ones anyway. Reads and control records are never delayed.
-     */
-    private boolean isGathering() {
-        return again.size() + proposals.size() < Math.min(gatherCommands, unreadCommands / 2)
-                && controls.isEmpty()
-                && barriers.isEmpty();
     }
 
     private void fill(Append next, long term) {

@@ -38,10 +38,6 @@ final class Barriers {
         return true;
     }
 
-    boolean isEmpty() {
-        return waiting.isEmpty() && incoming.isEmpty();
-    }
-
     /** Removes all queued reads. Any append that starts afterwards is a valid barrier for them. */
     List<Read> take() {
         List<Read> taken = waiting;

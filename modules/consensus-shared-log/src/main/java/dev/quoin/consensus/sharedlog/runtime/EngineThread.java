@@ -52,7 +52,7 @@ final class EngineThread implements EngineInbox, Leadership.Steps {
         writer = new LogWriter(context.host(), log, options, tuning, this);
         records = new OwnRecords(self, context.identity(), () -> feeder().progress());
         appends = new Appends(
-                self, checkpoint.key(), records::mark, proposals, barriers, writer, tuning, options.maxUnreadBytes());
+                self, checkpoint.key(), records::mark, proposals, barriers, writer, options.maxUnreadBytes());
         initializer = new LogInitializer(context, records, appends, checkpoint.key());
         leadership = new Leadership(self, options, context.host().random("shared-log"), this);
         handover = new LeaderTransfer(context.peers(), options.electionNanos());

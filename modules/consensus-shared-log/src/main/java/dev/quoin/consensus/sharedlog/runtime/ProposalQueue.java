@@ -44,10 +44,6 @@ final class ProposalQueue {
         return waiting.isEmpty();
     }
 
-    int size() {
-        return count.get();
-    }
-
     @Nullable
     Proposal peek() {
         return waiting.peek();
