@@ -2,6 +2,7 @@ package dev.quoin.api.archive;
 
 import dev.quoin.api.Provider;
 import dev.quoin.api.config.ConfigValues;
+import dev.quoin.api.host.Meters;
 import java.net.URI;
 
 /** The extension point for backup archives. The provider's name is the URL scheme that selects it. */
@@ -15,4 +16,9 @@ public interface ArchiveProvider extends Provider {
      * @throws dev.quoin.api.config.ConfigException if the URL or a value cannot be used
      */
     Archive open(URI url, ConfigValues config);
+
+    /** Opens a member's archive, as {@link #open(URI, ConfigValues)} does. Override it to publish metrics. */
+    default Archive open(URI url, ConfigValues config, Meters meters) {
+        return open(url, config);
+    }
 }

@@ -1,6 +1,7 @@
 package dev.quoin.api.transport;
 
 import dev.quoin.api.auth.Authenticator;
+import dev.quoin.api.host.Meters;
 import java.net.URI;
 import java.util.List;
 
@@ -13,9 +14,25 @@ import java.util.List;
  * @param authenticator supplies the TLS material and the identities
  * @param limits the limits that the transport enforces
  * @param pages the operational pages, for a transport that can serve them
+ * @param meters publishes the plugin's own metrics
  */
 public record ClientTransportContext(
-        List<URI> listenUrls, ApiHandler handler, Authenticator authenticator, TransportLimits limits, Pages pages) {
+        List<URI> listenUrls,
+        ApiHandler handler,
+        Authenticator authenticator,
+        TransportLimits limits,
+        Pages pages,
+        Meters meters) {
+    /** Creates a context whose metrics are not published. */
+    public ClientTransportContext(
+            List<URI> listenUrls,
+            ApiHandler handler,
+            Authenticator authenticator,
+            TransportLimits limits,
+            Pages pages) {
+        this(listenUrls, handler, authenticator, limits, pages, Meters.NONE);
+    }
+
     /** Creates a context without pages. */
     public ClientTransportContext(
             List<URI> listenUrls, ApiHandler handler, Authenticator authenticator, TransportLimits limits) {

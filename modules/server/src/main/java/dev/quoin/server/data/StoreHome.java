@@ -14,6 +14,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -38,6 +39,7 @@ public final class StoreHome implements BackendHome {
     private final Predicate<Path> fits;
     private final @Nullable DiskReserve reserve;
     private final Map<StorageBackend, Integer> replaced = new ConcurrentHashMap<>();
+    private Consumer<Path> whenCurrent = store -> {};
     private int current;
     private @Nullable StorageBackend present;
 
@@ -65,6 +67,11 @@ public final class StoreHome implements BackendHome {
         this.fits = fits;
     }
 
+    /** Sets the listener that gets the directory of each store that becomes current. Call it before {@link #open}. */
+    public void whenCurrent(Consumer<Path> listener) {
+        whenCurrent = listener;
+    }
+
     @Override
     public StorageBackend open() {
         try {
@@ -78,6 +85,7 @@ public final class StoreHome implements BackendHome {
             boolean fitting = fits.test(found);
             StorageBackend opened = opener.apply(found);
             present = opened;
+            whenCurrent.accept(found);
             return fitting ? opened : rewrite(opened);
         } catch (IOException e) {
             throw DurableDirectories.cannotAccess(dir, e);
@@ -238,6 +246,7 @@ public final class StoreHome implements BackendHome {
                 }
                 current = number;
                 present = backend;
+                whenCurrent.accept(store(number));
             } catch (IOException e) {
                 throw new UncheckedIOException(e);
             }

@@ -1,6 +1,7 @@
 package dev.quoin.server.data;
 
 import dev.quoin.api.config.ConfigValues;
+import dev.quoin.api.host.Meters;
 import dev.quoin.api.host.Sealing;
 import dev.quoin.api.peer.MemberIdentity;
 import dev.quoin.api.storage.StorageBackend;
@@ -24,8 +25,14 @@ import java.util.stream.Stream;
 public record StoreOpener(StorageBackendProvider backend, ConfigValues config, Sealing sealing, MemberIdentity owner) {
     /** Opens the store in a directory. */
     public StorageBackend open(Path dir) {
+        return open(dir, Meters.NONE);
+    }
+
+    /** Opens the store in a directory, and lets it publish metrics. */
+    public StorageBackend open(Path dir, Meters meters) {
         StorageBackendProvider provider = provider(dir);
-        return PluginCalls.in(backend, () -> provider.open(config, new StorageBackendContext(dir, Node.tables())));
+        return PluginCalls.in(
+                backend, () -> provider.open(config, new StorageBackendContext(dir, Node.tables(), meters)));
     }
 
     /** Opens the store in a directory for a tool that only reads it. */

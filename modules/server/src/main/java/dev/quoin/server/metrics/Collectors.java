@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.DoubleSupplier;
 import java.util.function.Supplier;
+import org.slf4j.LoggerFactory;
 
 /** The Prometheus collectors, one per metric name, with one series per label set. Thread-safe. */
 final class Collectors {
@@ -131,7 +132,15 @@ final class Collectors {
             synchronized (this) {
                 now = new LinkedHashMap<>(suppliers);
             }
-            now.forEach((labels, value) -> shown.call(value.getAsDouble(), labels.toArray(String[]::new)));
+            now.forEach((labels, value) -> {
+                try {
+                    shown.call(value.getAsDouble(), labels.toArray(String[]::new));
+                } catch (RuntimeException e) {
+                    // A plugin's faulty callback must not hide all other metrics.
+                    LoggerFactory.getLogger(Collectors.class)
+                            .warn("a metric is omitted, because its callback failed", e);
+                }
+            });
         }
     }
 

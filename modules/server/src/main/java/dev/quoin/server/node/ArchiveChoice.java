@@ -3,6 +3,7 @@ package dev.quoin.server.node;
 import dev.quoin.api.archive.Archive;
 import dev.quoin.api.archive.ArchiveProvider;
 import dev.quoin.api.config.ConfigValues;
+import dev.quoin.api.host.Meters;
 import dev.quoin.server.config.BackupKeys;
 import dev.quoin.server.config.Settings;
 import dev.quoin.server.plugin.Kind;
@@ -24,5 +25,10 @@ public record ArchiveChoice(URI url, ArchiveProvider provider) {
     /** Opens the archive. This does not use the network. */
     public Archive open(Settings settings) {
         return PluginCalls.in(provider, () -> provider.open(url, settings.of(provider)));
+    }
+
+    /** Opens the archive for a member, which publishes its metrics. */
+    Archive open(Settings settings, Meters meters) {
+        return PluginCalls.in(provider, () -> provider.open(url, settings.of(provider), meters));
     }
 }

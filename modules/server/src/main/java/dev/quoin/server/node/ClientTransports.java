@@ -92,7 +92,8 @@ final class ClientTransports {
                 context.handler(),
                 context.authenticator(),
                 context.limits(),
-                context.pages());
+                context.pages(),
+                context.meters());
         Pages pages = context.pages();
         for (ClientTransportProvider provider : providers) {
             if (provider instanceof PagesProvider more) {
@@ -100,7 +101,12 @@ final class ClientTransports {
             }
         }
         return new ClientTransportContext(
-                context.listenUrls(), context.handler(), context.authenticator(), context.limits(), pages);
+                context.listenUrls(),
+                context.handler(),
+                context.authenticator(),
+                context.limits(),
+                pages,
+                context.meters());
     }
 
     /** A transport and its URLs. The URLs are in the same order as the addresses that the transport binds. */
@@ -227,6 +233,7 @@ final class ClientTransports {
     }
 
     private ClientTransportContext pagesOnly(Pages pages) {
-        return new ClientTransportContext(List.of(), NO_METHODS, context.authenticator(), context.limits(), pages);
+        return new ClientTransportContext(
+                List.of(), NO_METHODS, context.authenticator(), context.limits(), pages, context.meters());
     }
 }

@@ -62,6 +62,7 @@ import dev.quoin.server.host.Tuning;
 import dev.quoin.server.metrics.MetricsPage;
 import dev.quoin.server.metrics.ProcessMetricsBinder;
 import dev.quoin.server.metrics.PrometheusMeters;
+import dev.quoin.server.metrics.StoreMeters;
 import dev.quoin.server.plugin.PluginCalls;
 import java.net.InetSocketAddress;
 import java.net.URI;
@@ -286,7 +287,11 @@ final class NodeAssembly implements AutoCloseable {
                 home.plan().identity());
         DiskReserve reserve = home.reserve();
         disk.whenFull(reserve::give);
-        return new StoreHome(home.directory().store(), dir -> openBackend(opener, dir), opener::fits, reserve);
+        StoreMeters meters = new StoreMeters(host.meters());
+        StoreHome stores =
+                new StoreHome(home.directory().store(), dir -> openBackend(opener, dir, meters), opener::fits, reserve);
+        stores.whenCurrent(meters::select);
+        return stores;
     }
 
     private Node node(MemberHome home, StoreHome store, PeerTransport peers) {
@@ -325,7 +330,7 @@ final class NodeAssembly implements AutoCloseable {
             return null;
         }
         Sealing sealing = BackupKeys.sealing(settings.node(), disk.sealing());
-        ObjectStore objects = new ObjectStore(opened.add(choice.open(settings)), sealing);
+        ObjectStore objects = new ObjectStore(opened.add(choice.open(settings, host.meters())), sealing);
         LOG.atInfo()
                 .addKeyValue("url", choice.url())
                 .addKeyValue("encrypted", sealing.isOn())
@@ -333,8 +338,8 @@ final class NodeAssembly implements AutoCloseable {
         return BackupKeys.options(settings.node(), objects, PluginCalls.host(choice.provider(), componentHost));
     }
 
-    private StorageBackend openBackend(StoreOpener opener, Path dir) {
-        StorageBackend backend = opener.open(dir);
+    private StorageBackend openBackend(StoreOpener opener, Path dir, StoreMeters meters) {
+        StorageBackend backend = opener.open(dir, meters.of(dir));
         LOG.atInfo().addKeyValue("backend", providers.backend().name()).log("opened backend");
         return backend;
     }
@@ -381,7 +386,8 @@ final class NodeAssembly implements AutoCloseable {
                 embedding.api(node.api()),
                 authenticator,
                 NodeConfigs.transport(options),
-                pages);
+                pages,
+                host.meters());
     }
 
     private Pages pages() {

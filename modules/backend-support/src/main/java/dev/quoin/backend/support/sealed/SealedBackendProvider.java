@@ -82,7 +82,7 @@ public class SealedBackendProvider implements StorageBackendProvider {
 
     private StorageBackend open(ConfigValues config, StorageBackendContext context, boolean onlyReads) {
         Path directory = context.directory().toAbsolutePath().normalize();
-        StorageBackendContext pages = new StorageBackendContext(folder(directory), Layout.TABLES);
+        StorageBackendContext pages = new StorageBackendContext(folder(directory), Layout.TABLES, context.meters());
         StorageBackend store = onlyReads ? inner.openForReading(config, pages) : inner.open(config, pages);
         try {
             List<String> tables = context.tables().stream().map(Table::name).toList();
