@@ -6,9 +6,12 @@ import dev.quoin.core.backup.Checkpoint;
 import dev.quoin.core.backup.Point;
 import java.util.Optional;
 import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** The metrics of continuous backup. They describe what this member has uploaded itself. */
 final class BackupMeters {
+    private static final Logger LOG = LoggerFactory.getLogger(BackupMeters.class);
     private static final double MILLIS_PER_SECOND = 1000;
 
     private final Meters.Gauge restorableTime;
@@ -50,10 +53,13 @@ final class BackupMeters {
         gaps.add(afterGap ? 1 : 0);
     }
 
-    /** Withdraws the restorable point until a new base has been checked. */
-    void damaged() {
+    /** Logs damage, and withdraws the restorable point until a new base has been checked. */
+    void damaged(String problem) {
         damage.increment();
         withdraw();
+        LOG.atWarn()
+                .addKeyValue("error", problem)
+                .log("the newest point of the backup cannot be restored; uploading a new base");
     }
 
     /** Stops reporting a restorable point. */

@@ -20,6 +20,9 @@ final class BaseUploader {
     private static final Logger LOG = LoggerFactory.getLogger(BaseUploader.class);
     private static final int INBOX = 16;
     private static final Duration MAX_BACKOFF = Duration.ofMinutes(5);
+    private static final Duration MAX_EXPIRY_INTERVAL = Duration.ofMinutes(10);
+    private static final int EXPIRIES_PER_RETENTION = 100;
+    private static final int HASHES_PER_BASE = 6;
 
     private final BackupOptions options;
     private final Clock clock;
@@ -33,6 +36,10 @@ final class BaseUploader {
     private volatile boolean busy;
     private volatile long notBefore;
 
+    // The uploader's thread owns these times. They outlast its sessions, so that failures do not postpone the work.
+    private long hashedAt;
+    private long expiryDueAt;
+
     BaseUploader(BackupOptions options, BooleanSupplier stopping) {
         this.options = options;
         this.clock = options.host().clock();
@@ -45,6 +52,8 @@ final class BaseUploader {
                         "quoin_backup_foreign_timelines",
                         "The number of timelines that belong to an unrelated history.");
         this.notBefore = clock.nanoTime();
+        this.hashedAt = notBefore;
+        this.expiryDueAt = notBefore;
         this.agent = options.host().startAgent("backup-base", INBOX, () -> {});
     }
 
@@ -60,6 +69,14 @@ final class BaseUploader {
     /** Returns the number of completed bases. It rises before {@link #isReady} becomes true again. */
     long completed() {
         return completed.get();
+    }
+
+    boolean isHashDue() {
+        return clock.nanoTime() - hashedAt >= options.baseInterval().toNanos() / HASHES_PER_BASE;
+    }
+
+    void hashPlanned() {
+        hashedAt = clock.nanoTime();
     }
 
     /** Runs a job, and closes its view. */
@@ -89,8 +106,14 @@ final class BaseUploader {
         });
     }
 
-    /** Starts to delete expired objects, unless that is already in progress. */
-    void expire(Timeline current) {
+    /** Starts to delete expired objects, unless that is in progress or has happened recently. */
+    void expireIfDue(Timeline current) {
+        long now = clock.nanoTime();
+        if (now - expiryDueAt < 0) {
+            return;
+        }
+        expiryDueAt = now
+                + Math.min(MAX_EXPIRY_INTERVAL.toNanos(), options.retention().toNanos() / EXPIRIES_PER_RETENTION);
         if (expiring.compareAndSet(false, true)) {
             continueExpiry(current, clock.wallMillis());
         }
