@@ -125,8 +125,10 @@ public final class NodeProcess {
      */
     private static boolean run(NodeOptions options, Settings settings, Providers providers, StopSignal signal) {
         AutoRepair repair = options.features().repairs() ? new AutoRepair(options, signal.received()) : null;
-        while (true) {
-            try (NodeAssembly node = NodeAssembly.start(options, settings, providers, new OwnProcess(), repair)) {
+        ForcedStart forced = new ForcedStart(options);
+while (true) { try (NodeAssembly node = NodeAssembly.start(forced.options(), settings, providers, new OwnProcess(), repair)) {
+signal.install();
+if (forced.mustForce(node, signal)) { continue; }
                 Ending ending = serve(node, signal, repair);
                 if (ending != Ending.REPAIR) {
                     return ending == Ending.REMOVED;
@@ -148,7 +150,6 @@ public final class NodeProcess {
     }
 
     private static Ending serve(NodeAssembly node, StopSignal signal, @Nullable AutoRepair repair) {
-        signal.install();
         CompletableFuture<Void> ready = new CompletableFuture<>();
         CompletableFuture<Void> removed = new CompletableFuture<>();
         CompletableFuture<String> diverged = new CompletableFuture<>();

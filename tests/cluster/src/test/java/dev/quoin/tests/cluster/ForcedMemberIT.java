@@ -6,7 +6,7 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Tests {@code --force-new-cluster} on members that are not voters. */
+/** Tests {@code --force-new-cluster} on members that are not voters, and if it is left set. */
 class ForcedMemberIT {
     private static final int SIZE = 3;
 
@@ -52,4 +52,30 @@ class ForcedMemberIT {
                     .noneMatch(line -> line.contains("ready to serve client requests"));
         }
     }
+
+@Test
+void flagThatIsLeftSetForcesOnlyWithoutQuorum() {
+try (Members members = Members.start(directory, 1)) {
+Member survivor = members.leader();
+survivor.kill();
+survivor.spec().flag("--force-new-cluster", "true");
+survivor.start();
+Member added = new Membership(members).add(false);
+members.joined(added);
+added.start();
+
+survivor.kill();
+survivor.start();
+try (MemberClient client = survivor.client()) {
+assertThat(client.members()).hasSize(2);
+}
+
+members.all().forEach(Member::kill);
+survivor.spec().flag("--heartbeat-interval", "10").flag("--election-timeout", "50");
+survivor.start();
+try (MemberClient client = survivor.client()) {
+assertThat(client.members()).hasSize(1);
+}
+}
+}
 }
