@@ -8,10 +8,13 @@ public final class AssemblyBudget {
     private static final long FREE_BYTES = 32 << 10;
 
     private final long max;
+    private final HeapAccounts.Account account;
+
     private final AtomicLong used = new AtomicLong();
 
     /** Creates a budget of {@code max} bytes. */
-    public AssemblyBudget(long max) {
+    public AssemblyBudget(HeapAccounts parent, String name, long max) {
+        account = parent.open(name, used::get);
         this.max = max;
     }
 
@@ -33,7 +36,7 @@ public final class AssemblyBudget {
             if (closed) {
                 return false;
             }
-            if (charge > 0 && used.addAndGet(charge) > max) {
+            if (charge > 0 && (used.addAndGet(charge) > max || !account.allows(used.get()))) {
                 used.addAndGet(-charge);
                 return false;
             }

@@ -38,12 +38,17 @@ public final class ResponseMemory {
     private static final long STALL_NANOS = TimeUnit.SECONDS.toNanos(2);
     private static final Executor TIMER = CompletableFuture.delayedExecutor(200, TimeUnit.MILLISECONDS, Runnable::run);
 
-    private final long limit;
+    private final long max;
+    private final HeapAccounts.Account account;
+
     private final long ceilingStallNanos;
     private final Set<Share> holders = new HashSet<>();
     private final Set<Share> waiters = new LinkedHashSet<>();
     /** Written under the lock. */
     private volatile long total;
+
+    /** The maximum, lowered so that the ceiling fits in the parent budget. Written under the lock. */
+    private volatile long limit;
 
     private final Share refusals = new Share(() -> 0, () -> {}, () -> {});
 
@@ -51,7 +56,12 @@ public final class ResponseMemory {
     /** The time since which {@link #waiters} has not been empty. */
     private long waitingSince;
 
-    /** Creates a budget with a limit in bytes. */
+    /** Creates a budget for responses on the heap. */
+    public ResponseMemory(HeapAccounts parent, String name, long limit) {
+        this(parent, name, limit, Duration.ZERO);
+    }
+
+    /** Creates a budget for responses outside the heap, with a limit in bytes. */
     public ResponseMemory(long limit) {
         this(limit, Duration.ZERO);
     }
@@ -62,8 +72,14 @@ public final class ResponseMemory {
      * @param ceilingStall the time without progress after which a call is evicted above the ceiling
      */
     public ResponseMemory(long limit, Duration ceilingStall) {
+        this(HeapAccounts.unlimited(), "", limit, ceilingStall);
+    }
+
+    private ResponseMemory(HeapAccounts parent, String name, long limit, Duration ceilingStall) {
         this.ceilingStallNanos = ceilingStall.toNanos();
-        this.limit = Math.min(limit, Long.MAX_VALUE / 4);
+        this.max = Math.min(limit, Long.MAX_VALUE / 4);
+        this.limit = max;
+        this.account = parent.open(name, this::used);
     }
 
     /** Returns true if a method's streams deliver events, and wait while the budget is congested. */
@@ -73,7 +89,7 @@ public final class ResponseMemory {
 
     /** Returns the limit in bytes. */
     public long limit() {
-        return limit;
+        return Math.min(max, account.allowance() / 3);
     }
 
     /** Returns the number of bytes in use. */
@@ -113,6 +129,7 @@ public final class ResponseMemory {
         List<Runnable> callbacks = new ArrayList<>();
         synchronized (this) {
             isTimerSet = false;
+            limit = limit();
             evict(
                     ceiling(),
                     ceilingStallNanos,
@@ -298,6 +315,7 @@ public final class ResponseMemory {
             if (counted == 0 || bytes < counted) {
                 shrunk = System.nanoTime();
             }
+            limit = limit();
             total += bytes - counted;
             counted = bytes;
         }

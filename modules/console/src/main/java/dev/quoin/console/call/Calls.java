@@ -1,6 +1,7 @@
 package dev.quoin.console.call;
 
 import dev.quoin.api.internal.AssemblyBudget;
+import dev.quoin.api.internal.HeapAccounts;
 import dev.quoin.api.internal.ResponseMemory;
 import dev.quoin.api.transport.ApiHandler;
 import dev.quoin.api.transport.ApiMethod;
@@ -38,8 +39,8 @@ public final class Calls {
 
     /** Creates endpoints that forward calls to the context's API methods, within a budget for responses. */
     public Calls(ClientTransportContext context, long responseBytes) {
-        budget = new AssemblyBudget(responseBytes);
-        unread = new ResponseMemory(responseBytes / 4);
+        budget = new AssemblyBudget(HeapAccounts.ofProcess(), "console", responseBytes);
+        unread = new ResponseMemory(HeapAccounts.ofProcess(), "console", responseBytes / 4);
         api = context.handler();
         maxBodyBytes = context.limits().maxMessageBytes();
     }

@@ -68,7 +68,7 @@ public final class Applier implements StateMachine {
     /** The size of the responses in {@link #pendingResponses}. */
     private long pendingResponseBytes;
 
-    /** Creates a state machine in which one response may use {@code responseBytes} of the heap. */
+    /** Creates a state machine whose responses count against {@code responses}. */
     public Applier(
             ReplaceableBackend backend,
             Store store,
@@ -79,8 +79,8 @@ public final class Applier implements StateMachine {
             ApplyTimes times,
             Recorder recorder,
             CommandTap tap,
-            long responseBytes) {
-        this.responses = new HeapBudget(responseBytes);
+            HeapBudget responses) {
+        this.responses = responses;
         this.recorder = recorder;
         this.tap = tap;
         this.backend = backend;

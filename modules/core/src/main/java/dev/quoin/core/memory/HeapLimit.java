@@ -1,5 +1,8 @@
 package dev.quoin.core.memory;
 
+import dev.quoin.api.host.Meters;
+import dev.quoin.api.internal.HeapAccounts;
+import dev.quoin.api.internal.HeapSize;
 import dev.quoin.core.response.RequestException;
 import dev.quoin.protocol.error.EtcdError;
 import java.util.List;
@@ -26,21 +29,27 @@ public final class HeapLimit {
     private static final int GUARANTEE_DIVISOR = 32;
 
     private final long budget;
+    private final HeapAccounts parent;
     private final List<Resource> resources = new CopyOnWriteArrayList<>();
 
     /**
      * Creates the limit for a heap of the given size. At least a quarter of the heap remains for other uses.
      *
-     * @param bufferBytes the heap that writes can fill, in the backend and in the queues of watch events
+     * @param storeBytes the heap that writes can fill in the backend
+     * @param eventBytes the heap that writes can fill in the queues of watch events
      */
-    public HeapLimit(long heapBytes, long bufferBytes) {
-        long others = Math.max(heapBytes / 4, bufferBytes + IN_FLIGHT_BYTES);
+    public HeapLimit(long heapBytes, long storeBytes, long eventBytes, Meters meters) {
+        long others = Math.max(heapBytes / 4, storeBytes + eventBytes + IN_FLIGHT_BYTES);
         this.budget = Math.max(heapBytes / 4, heapBytes - others - BASE_BYTES);
+        long shared = HeapSize.usable(heapBytes) - BASE_BYTES - Math.min(IN_FLIGHT_BYTES, heapBytes / 8) - storeBytes;
+        this.parent = heapBytes == Long.MAX_VALUE
+                ? HeapAccounts.unlimited()
+                : new HeapAccounts(Math.max(shared, budget + heapBytes / 8), meters);
     }
 
-    /** Returns a limit that refuses nothing. */
-    public static HeapLimit unlimited() {
-        return new HeapLimit(Long.MAX_VALUE, 0);
+    /** Returns the budget that these objects share with requests, responses and events. */
+    public HeapAccounts parent() {
+        return parent;
     }
 
     /**
@@ -66,17 +75,22 @@ public final class HeapLimit {
     /** One kind of long-lived object. */
     public final class Resource {
         private final String refusal;
+        private final HeapAccounts.Account account;
+
         private final LongSupplier usedBytes;
 
         private Resource(String name, LongSupplier usedBytes) {
             this.refusal = EtcdError.REQUEST_TOO_MANY_REQUESTS.text() + ": the member has no memory for more " + name
                     + "; raise --memory";
             this.usedBytes = usedBytes;
+            this.account = parent.open(name.replace(' ', '-'), usedBytes);
         }
 
         /** Returns null if the resource may grow by {@code bytes}, or else the message for the client. */
         public @Nullable String refusal(long bytes) {
-            boolean fits = usedBytes.getAsLong() + bytes <= budget / GUARANTEE_DIVISOR || usedBytes() + bytes <= budget;
+            long total = usedBytes.getAsLong() + bytes;
+            boolean fits =
+                    total <= budget / GUARANTEE_DIVISOR || (usedBytes() + bytes <= budget && account.allows(total));
             return fits ? null : refusal;
         }
 

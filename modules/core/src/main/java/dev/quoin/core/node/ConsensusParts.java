@@ -49,6 +49,7 @@ import dev.quoin.core.read.LinearizableReads;
 import dev.quoin.core.record.Recorder;
 import dev.quoin.core.repair.RepairCoordinator;
 import dev.quoin.core.repair.RepairSteps;
+import dev.quoin.core.response.HeapBudget;
 import dev.quoin.core.version.VersionGauge;
 import dev.quoin.core.version.VersionMonitor;
 import dev.quoin.protocol.error.EtcdError;
@@ -132,7 +133,10 @@ final class ConsensusParts {
                 new ApplyTimes(host, options.metering().slowApply(), environment.tracing()),
                 recorder,
                 commands == null ? CommandTap.NONE : commands,
-                options.requests().heapBytes());
+                new HeapBudget(
+                        storage.heap.parent(),
+                        "write-responses",
+                        options.requests().heapBytes()));
 
         parts.add(() -> pending.failAll(EtcdError.STOPPED));
         consensus = parts.add(engine.apply(machine));
@@ -143,14 +147,16 @@ final class ConsensusParts {
                 timeout,
                 options.requests().maxBytes(),
                 options.requests().heapBytes(),
+                storage.heap.parent(),
                 options.leases().urgentRevokes(),
                 environment.tracing());
         events.proposer(proposer);
         long waitingBytes = config.options().requests().heapBytes();
-        reads = parts.add(new LinearizableReads(consensus, confirmed, host, timeout, waitingBytes));
+        reads = parts.add(
+                new LinearizableReads(consensus, confirmed, host, timeout, waitingBytes, storage.heap.parent()));
         storage.lessor.catchUpThrough((passed, refused) -> reads.barrier(Priority.URGENT, passed, refused));
         renewals = options.leases().fastKeepAlive()
-                ? parts.add(LinearizableReads.ofLeader(consensus, host, timeout, waitingBytes))
+                ? parts.add(LinearizableReads.ofLeader(consensus, host, timeout, waitingBytes, storage.heap.parent()))
                 : reads;
         trimmer = parts.add(new LogTrimmer(host, storage.backend, consensus, machine::appliedBytes, options.store()));
 

@@ -3,6 +3,7 @@ package dev.quoin.core.node;
 import dev.quoin.api.consensus.ConsensusNode;
 import dev.quoin.api.consensus.ConsensusStatus;
 import dev.quoin.api.consensus.StateMachine;
+import dev.quoin.api.internal.HeapAccounts;
 import dev.quoin.api.storage.Table;
 import dev.quoin.api.transport.ApiHandler;
 import dev.quoin.api.transport.Pages;
@@ -75,6 +76,11 @@ public final class Node implements AutoCloseable {
     /** Returns this member's ID. */
     public long memberId() {
         return config.member().id();
+    }
+
+    /** Returns the heap budget, which the transports share. */
+    public HeapAccounts heap() {
+        return storage.heap.parent();
     }
 
     /** Returns the call metrics. */

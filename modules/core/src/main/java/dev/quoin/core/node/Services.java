@@ -87,7 +87,7 @@ final class Services {
         Host host = environment.host();
         readers = parts.add(new Readers(host, config.options().requests().readerThreads()));
         RequestOptions limits = config.options().requests();
-        requests = requestBudget(limits);
+        requests = requestBudget(storage, "read-requests", limits);
         hasher = parts.add(new Readers(host, "hasher", 1));
         state = new LocalState(storage.store, storage.headers, storage.tuning);
         authorizer = new Authorizer(storage.auth.authentication, storage.store, log.reads);
@@ -127,7 +127,7 @@ final class Services {
                 log.proposer,
                 storage.auth.authentication::root,
                 log.housekeeping,
-                requestBudget(limits));
+                requestBudget(storage, "locks", limits));
         new LockService(contenders).register(methods);
         new ElectionService(contenders).register(methods);
         HealthPages health = new HealthPages(
@@ -144,8 +144,8 @@ final class Services {
     }
 
     /** Returns a budget that holds at least one request of the maximum size. */
-    private static HeapBudget requestBudget(RequestOptions limits) {
-        return new HeapBudget(Math.max(limits.heapBytes() / 2, 3L * limits.maxBytes()));
+    private static HeapBudget requestBudget(StorageParts storage, String name, RequestOptions limits) {
+        return new HeapBudget(storage.heap.parent(), name, Math.max(limits.heapBytes() / 2, 3L * limits.maxBytes()));
     }
 
     /** Returns the HTTP endpoints for joining members and etcd peers. */
@@ -165,7 +165,10 @@ final class Services {
     }
 
     private void keys() {
-        HeapBudget heap = new HeapBudget(config.options().requests().heapBytes() / 2);
+        HeapBudget heap = new HeapBudget(
+                storage.heap.parent(),
+                "read-responses",
+                config.options().requests().heapBytes() / 2);
         RangeServer ranges = new RangeServer(
                 state,
                 readers,

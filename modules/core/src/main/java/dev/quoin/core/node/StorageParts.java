@@ -66,7 +66,9 @@ final class StorageParts {
                 auth.authentication::watchRefusal, auth.authentication, environment.audit(), host.clock());
         heap = new HeapLimit(
                 options.requests().totalHeapBytes(),
-                options.requests().storeHeapBytes() + options.watch().heapBytes());
+                options.requests().storeHeapBytes(),
+                options.watch().heapBytes(),
+                host.meters());
         watches = parts.add(new WatchHub(store, host, headers, limits, rules, heap));
     }
 

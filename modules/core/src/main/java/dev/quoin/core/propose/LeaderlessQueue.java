@@ -1,8 +1,10 @@
 package dev.quoin.core.propose;
 
+import dev.quoin.api.internal.HeapAccounts;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongPredicate;
 
 /**
@@ -13,7 +15,8 @@ final class LeaderlessQueue {
     private final LongPredicate isPending;
     private final long maxBytes;
     private final ArrayDeque<Command> commands = new ArrayDeque<>();
-    private long bytes;
+    private final AtomicLong bytes = new AtomicLong();
+    private final HeapAccounts.Account account;
 
     /** A command and its request ID. */
     record Command(long id, byte[] encoded) {}
@@ -24,7 +27,8 @@ final class LeaderlessQueue {
      * @param isPending tests whether a request is still pending
      * @param maxBytes the maximum total size of the commands
      */
-    LeaderlessQueue(LongPredicate isPending, long maxBytes) {
+    LeaderlessQueue(LongPredicate isPending, long maxBytes, HeapAccounts parent) {
+        this.account = parent.open("waiting-writes", bytes::get);
         this.isPending = isPending;
         this.maxBytes = maxBytes;
     }
@@ -33,13 +37,14 @@ final class LeaderlessQueue {
     synchronized boolean add(long id, byte[] encoded) {
         // The oldest commands time out first.
         while (!commands.isEmpty() && !isPending.test(commands.getFirst().id)) {
-            bytes -= commands.removeFirst().encoded.length;
+            bytes.addAndGet(-commands.removeFirst().encoded.length);
         }
-        if (bytes + encoded.length > maxBytes) {
+        long total = bytes.get() + encoded.length;
+        if (total > maxBytes || !account.allows(total)) {
             return false;
         }
         commands.addLast(new Command(id, encoded));
-        bytes += encoded.length;
+        bytes.set(total);
         return true;
     }
 
@@ -53,7 +58,7 @@ final class LeaderlessQueue {
     synchronized List<Command> takeAll() {
         List<Command> all = new ArrayList<>(commands);
         commands.clear();
-        bytes = 0;
+        bytes.set(0);
         return all;
     }
 }

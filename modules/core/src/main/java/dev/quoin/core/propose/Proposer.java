@@ -3,6 +3,7 @@ package dev.quoin.core.propose;
 import dev.quoin.api.consensus.ConsensusNode;
 import dev.quoin.api.consensus.Priority;
 import dev.quoin.api.host.Clock;
+import dev.quoin.api.internal.HeapAccounts;
 import dev.quoin.api.peer.ClusterException;
 import dev.quoin.api.trace.Tracing;
 import dev.quoin.core.caller.Caller;
@@ -54,6 +55,7 @@ public final class Proposer {
             long timeoutNanos,
             int maxRequestBytes,
             long heapBytes,
+            HeapAccounts accounts,
             boolean urgentRevokes,
             @Nullable Tracing tracing) {
         this.tracing = tracing;
@@ -63,9 +65,9 @@ public final class Proposer {
         this.clock = clock;
         this.timeoutNanos = timeoutNanos;
         this.maxRequestBytes = maxRequestBytes;
-        this.leaderless = new LeaderlessQueue(pending::isPending, heapBytes);
+        this.leaderless = new LeaderlessQueue(pending::isPending, heapBytes, accounts);
         this.inFlight = new InFlightLimit(heapBytes / 2, timeoutNanos, clock.nanoTime());
-        this.waiting = new WaitingRequests(heapBytes);
+        this.waiting = new WaitingRequests(heapBytes, accounts);
         pending.listen(new Progress());
     }
 

@@ -1,8 +1,10 @@
 package dev.quoin.core.propose;
 
+import dev.quoin.api.internal.HeapAccounts;
 import dev.quoin.api.transport.HeldRequest;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -19,10 +21,11 @@ final class WaitingRequests {
     private static final int OVERHEAD = 512;
 
     private final long maxHeapBytes;
+    private final HeapAccounts.Account account;
 
     // Guarded by this.
     private final ArrayDeque<Request> queue = new ArrayDeque<>();
-    private long heapBytes;
+    private final AtomicLong heapBytes = new AtomicLong();
     private boolean draining;
 
     private volatile int size;
@@ -44,7 +47,8 @@ final class WaitingRequests {
         }
     }
 
-    WaitingRequests(long maxHeapBytes) {
+    WaitingRequests(long maxHeapBytes, HeapAccounts parent) {
+        this.account = parent.open("waiting-writes", heapBytes::get);
         this.maxHeapBytes = maxHeapBytes;
     }
 
@@ -59,10 +63,11 @@ final class WaitingRequests {
         Proposal kept = new Proposal(proposal.caller(), proposal.operation(), bytes, proposal.priority());
         Request request = new Request(kept, waiter, cost, nowNanos, held);
         synchronized (this) {
-            if (held == null && heapBytes > 0 && heapBytes + request.heapBytes() > maxHeapBytes) {
+            long total = heapBytes.get() + request.heapBytes();
+            if (held == null && heapBytes.get() > 0 && (total > maxHeapBytes || !account.allows(total))) {
                 return false;
             }
-            heapBytes += request.heapBytes();
+            heapBytes.lazySet(total);
             queue.addLast(request);
             size = queue.size();
         }
@@ -102,7 +107,7 @@ final class WaitingRequests {
         }
         draining = true;
         queue.removeFirst();
-        heapBytes -= head.heapBytes();
+        heapBytes.lazySet(heapBytes.get() - head.heapBytes());
         size = queue.size();
         return head;
     }

@@ -5,6 +5,7 @@ import dev.quoin.api.consensus.Priority;
 import dev.quoin.api.host.Agent;
 import dev.quoin.api.host.Host;
 import dev.quoin.api.host.Meters;
+import dev.quoin.api.internal.HeapAccounts;
 import dev.quoin.api.peer.ClusterException;
 import dev.quoin.api.peer.Completion;
 import dev.quoin.api.transport.Call;
@@ -14,6 +15,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 
 /**
@@ -41,6 +43,8 @@ public final class LinearizableReads implements AutoCloseable {
     private final Agent agent;
     private final long timeoutNanos;
     private final int maxWaiting;
+    private final HeapAccounts.Account account;
+
     private final Meters.Counter failed;
     private final Meters.Counter slow;
     private List<WaitingRead> waiting = new ArrayList<>();
@@ -50,6 +54,9 @@ public final class LinearizableReads implements AutoCloseable {
     private boolean roundUnderWay;
     private boolean expiring;
 
+    /** The size of both lists, for the account. Written under the lock. */
+    private final AtomicInteger unconfirmed = new AtomicInteger();
+
     /**
      * Creates the barrier for reads of the store.
      *
@@ -58,8 +65,13 @@ public final class LinearizableReads implements AutoCloseable {
      * @param heapBytes the heap that waiting reads may use
      */
     public LinearizableReads(
-            ConsensusNode consensus, ConfirmedReads confirmed, Host host, long timeoutNanos, long heapBytes) {
-        this(consensus, confirmed, "read-barrier", host, timeoutNanos, heapBytes);
+            ConsensusNode consensus,
+            ConfirmedReads confirmed,
+            Host host,
+            long timeoutNanos,
+            long heapBytes,
+            HeapAccounts parent) {
+        this(consensus, confirmed, "read-barrier", host, timeoutNanos, heapBytes, parent);
     }
 
     private LinearizableReads(
@@ -68,8 +80,10 @@ public final class LinearizableReads implements AutoCloseable {
             String thread,
             Host host,
             long timeoutNanos,
-            long heapBytes) {
+            long heapBytes,
+            HeapAccounts parent) {
         this.maxWaiting = (int) Math.min(MAX_WAITING, heapBytes / READ_BYTES);
+        this.account = parent.open("waiting-reads", () -> (long) READ_BYTES * (unconfirmed.get() + confirmed.size()));
         this.consensus = consensus;
         this.confirmed = confirmed;
         this.host = host;
@@ -88,9 +102,10 @@ public final class LinearizableReads implements AutoCloseable {
      * Creates a barrier for reads of the leader's unreplicated state. They wait until a quorum confirms the leader, but
      * not for committed entries to be applied.
      */
-    public static LinearizableReads ofLeader(ConsensusNode consensus, Host host, long timeoutNanos, long heapBytes) {
+    public static LinearizableReads ofLeader(
+            ConsensusNode consensus, Host host, long timeoutNanos, long heapBytes, HeapAccounts parent) {
         return new LinearizableReads(
-                consensus, new ConfirmedReads(Long.MAX_VALUE), "leader-check", host, timeoutNanos, heapBytes);
+                consensus, new ConfirmedReads(Long.MAX_VALUE), "leader-check", host, timeoutNanos, heapBytes, parent);
     }
 
     /**
@@ -152,10 +167,13 @@ public final class LinearizableReads implements AutoCloseable {
     private boolean add(WaitingRead one, Priority priority) {
         synchronized (this) {
             int max = priority == Priority.URGENT ? maxWaiting + URGENT_PLACES : maxWaiting;
-            if (waiting.size() + confirmed.size() >= max) {
+            long count = (long) waiting.size() + confirmed.size();
+            if (count >= max
+                    || (priority != Priority.URGENT && !account.allows(READ_BYTES * (count + currentRound.size())))) {
                 return false;
             }
             waiting.add(one);
+            recount();
             if (roundUnderWay) {
                 return true;
             }
@@ -196,10 +214,15 @@ public final class LinearizableReads implements AutoCloseable {
         }
     }
 
+    private void recount() {
+        unconfirmed.lazySet(waiting.size() + currentRound.size());
+    }
+
     private synchronized boolean beginRound() {
         currentRound = waiting;
         waiting = new ArrayList<>();
         roundUnderWay = !currentRound.isEmpty();
+        recount();
         return roundUnderWay;
     }
 
@@ -220,6 +243,7 @@ public final class LinearizableReads implements AutoCloseable {
             currentRound = WaitingRead.withoutLate(currentRound, now, late);
             waiting = WaitingRead.withoutLate(waiting, now, late);
             confirmed.expire(now, late);
+            recount();
             expiring = roundUnderWay || confirmed.size() > 0;
             if (expiring) {
                 agent.schedule(EXPIRY, this::expire);

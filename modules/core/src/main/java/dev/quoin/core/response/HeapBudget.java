@@ -1,16 +1,25 @@
 package dev.quoin.core.response;
 
+import dev.quoin.api.internal.HeapAccounts;
 import dev.quoin.protocol.error.EtcdError;
 import java.util.concurrent.atomic.AtomicLong;
 
 /** A shared heap limit for responses that are assembled on the heap, such as sorted ranges. Thread-safe. */
 public final class HeapBudget {
     private final long max;
+    private final HeapAccounts.Account account;
+
     private final AtomicLong totalReserved = new AtomicLong();
 
     /** Creates a budget of {@code max} bytes. */
-    public HeapBudget(long max) {
+    public HeapBudget(HeapAccounts parent, String name, long max) {
+        account = parent.open(name, totalReserved::get);
         this.max = max;
+    }
+
+    /** Creates a budget without a parent, for work outside a member. */
+    public HeapBudget(long max) {
+        this(HeapAccounts.unlimited(), "", max);
     }
 
     /** The memory reserved for one response. Used by one thread at a time. */
@@ -24,7 +33,8 @@ public final class HeapBudget {
          */
         public void reserve(long bytes) {
             reserved += bytes;
-            if (totalReserved.addAndGet(bytes) > max) {
+            long total = totalReserved.addAndGet(bytes);
+            if (total > max || !account.allows(total)) {
                 throw new RequestException(EtcdError.REQUEST_TOO_MANY_REQUESTS);
             }
         }

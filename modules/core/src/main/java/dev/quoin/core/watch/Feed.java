@@ -1,5 +1,6 @@
 package dev.quoin.core.watch;
 
+import dev.quoin.api.internal.HeapAccounts;
 import dev.quoin.core.store.RevisionEvents;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
@@ -15,12 +16,15 @@ final class Feed {
     private final SpscArrayQueue<Batch> queue;
     private final AtomicLong waitingBytes = new AtomicLong();
     private final long maxBytes;
+    private final HeapAccounts.Account account;
+
     private volatile boolean open;
     private volatile boolean lost;
 
     private record Batch(List<RevisionEvents> revisions, long bytes) {}
 
-    Feed(int maxBatches, long maxBytes) {
+    Feed(int maxBatches, long maxBytes, HeapAccounts parent) {
+        this.account = parent.open("events", waitingBytes::get);
         this.queue = new SpscArrayQueue<>(maxBatches);
         this.maxBytes = maxBytes;
     }
@@ -39,7 +43,8 @@ final class Feed {
             bytes += SharedRevision.footprint(revision);
         }
         long before = waitingBytes.getAndAdd(bytes);
-        if ((before > 0 && before + bytes > maxBytes) || !queue.offer(new Batch(revisions, bytes))) {
+        if ((before > 0 && (before + bytes > maxBytes || !account.allows(before + bytes)))
+                || !queue.offer(new Batch(revisions, bytes))) {
             waitingBytes.addAndGet(-bytes);
             lost = true;
         }

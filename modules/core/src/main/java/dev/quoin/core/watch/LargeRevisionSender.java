@@ -1,11 +1,13 @@
 package dev.quoin.core.watch;
 
 import dev.quoin.api.host.Agent;
+import dev.quoin.api.internal.HeapAccounts;
 import dev.quoin.api.internal.ResponseMemory;
 import dev.quoin.api.transport.Call;
 import dev.quoin.api.transport.StatusCode;
 import dev.quoin.core.store.Store;
 import dev.quoin.core.wire.WireBuffer;
+import dev.quoin.protocol.error.EtcdError;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.Iterator;
@@ -15,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.ObjLongConsumer;
 import org.jspecify.annotations.Nullable;
 
@@ -54,7 +57,9 @@ final class LargeRevisionSender {
      * The total size of the responses collected in memory, including those that are sent but not yet read by the
      * client.
      */
-    private long collectedBytes;
+    private final AtomicLong collectedBytes = new AtomicLong();
+
+    private final HeapAccounts.Account account;
 
     private boolean isStallCheckScheduled;
     private @Nullable Queue reading;
@@ -91,6 +96,7 @@ final class LargeRevisionSender {
             WatchSender outlet,
             Responses responses,
             WatchLimits limits,
+            HeapAccounts parent,
             Agent hub,
             Agent logAgent,
             Runnable wake) {
@@ -99,6 +105,7 @@ final class LargeRevisionSender {
         this.outlet = outlet;
         this.responses = responses;
         this.limits = limits;
+        this.account = parent.open("events", collectedBytes::get);
         this.hub = hub;
         this.logAgent = logAgent;
         this.wake = wake;
@@ -183,13 +190,20 @@ final class LargeRevisionSender {
             return true;
         }
         long size = queue.revisions.getFirst().size();
-        if (collectedBytes + size > limits.collectedBytes()) {
+        long total = collectedBytes.get() + size;
+        boolean fits = total <= limits.collectedBytes() && account.allows(total);
+        if (!fits && total == size) {
+            // Other accounts hold the memory, so no release would wake this stream.
+            queue.stream.fail(StatusCode.RESOURCE_EXHAUSTED, EtcdError.REQUEST_TOO_MANY_REQUESTS.text());
+            return false;
+        }
+        if (!fits) {
             awaitingMemory.add(queue);
             scheduleStallCheck();
             return false;
         }
         queue.collectedBytes = size;
-        collectedBytes += size;
+        collectedBytes.set(total);
         return true;
     }
 
@@ -217,7 +231,7 @@ final class LargeRevisionSender {
 
     private void release(Queue queue) {
         if (queue.collectedBytes > 0) {
-            collectedBytes -= queue.collectedBytes;
+            collectedBytes.addAndGet(-queue.collectedBytes);
             queue.collectedBytes = 0;
             runnable.addAll(awaitingMemory);
             awaitingMemory.clear();

@@ -1,5 +1,6 @@
 package dev.quoin.core.watch;
 
+import dev.quoin.api.internal.HeapAccounts;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
@@ -13,15 +14,19 @@ final class RequestBudget {
     private static final int SMALL_BYTES = 512;
 
     private final long max;
+    private final HeapAccounts.Account account;
+
     private final AtomicLong used = new AtomicLong();
 
-    RequestBudget(long max) {
+    RequestBudget(HeapAccounts parent, long max) {
+        account = parent.open("watch-requests", used::get);
         this.max = max;
     }
 
     /** Reserves memory for a request. Returns false if the request does not fit. */
     boolean take(int bytes, boolean isStreamReserved) {
-        if (bytes > SMALL_BYTES && used.addAndGet(bytes) > (isStreamReserved ? max / 2 : max)) {
+        if (bytes > SMALL_BYTES
+                && (used.addAndGet(bytes) > (isStreamReserved ? max / 2 : max) || !account.allows(used.get()))) {
             release(bytes);
             return false;
         }

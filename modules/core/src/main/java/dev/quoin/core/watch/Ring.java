@@ -1,6 +1,8 @@
 package dev.quoin.core.watch;
 
+import dev.quoin.api.internal.HeapAccounts;
 import java.util.Objects;
+import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -14,6 +16,11 @@ final class Ring {
     private final int maxRevisions;
     private final long maxBytes;
     private final long idleBytes;
+    private final HeapAccounts.Account account;
+
+    /** The size after the last eviction, for other threads. */
+    private final AtomicLong keptBytes = new AtomicLong();
+
     /** Indexed by revision modulo the length, which is a power of two. */
     private @Nullable SharedRevision[] slots = new SharedRevision[FIRST_CAPACITY];
 
@@ -28,7 +35,8 @@ final class Ring {
      * @param idleBytes the size limit while no watch is behind. The ring still keeps some revisions in that state, for
      *     new watches that start in the recent past
      */
-    Ring(int maxRevisions, long maxBytes, long idleBytes) {
+    Ring(int maxRevisions, long maxBytes, long idleBytes, HeapAccounts parent) {
+        this.account = parent.open("events", keptBytes::get);
         this.maxRevisions = maxRevisions;
         this.maxBytes = maxBytes;
         this.idleBytes = idleBytes;
@@ -54,6 +62,7 @@ final class Ring {
         slots = new SharedRevision[FIRST_CAPACITY];
         size = 0;
         bytes = 0;
+        keptBytes.lazySet(0);
         last = newLast;
     }
 
@@ -74,13 +83,14 @@ final class Ring {
      * @param wanted whether any watch is behind
      */
     void trim(boolean wanted) {
-        long limit = wanted ? maxBytes : idleBytes;
+        long limit = wanted ? Math.min(maxBytes, account.allowance()) : idleBytes;
         while (size > maxRevisions || bytes > limit) {
             int oldest = slot(first());
             bytes -= Objects.requireNonNull(slots[oldest]).footprint();
             slots[oldest] = null;
             size--;
         }
+        keptBytes.lazySet(bytes);
     }
 
     private void grow() {

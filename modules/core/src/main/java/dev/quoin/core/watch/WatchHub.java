@@ -72,11 +72,12 @@ public final class WatchHub implements AutoCloseable {
     public WatchHub(
             Store store, Host host, ResponseHeaders headers, WatchLimits limits, WatchRules rules, HeapLimit heap) {
         this.limits = limits;
-        requestBudget = new RequestBudget(limits.queuedRequestBytes());
+        requestBudget = new RequestBudget(heap.parent(), limits.queuedRequestBytes());
         agent = host.startAgent("watch", INBOX, this::afterBatch);
         logAgent = host.startAgent("watch-log", INBOX, () -> {});
-        feed = new Feed(limits.feedBatches(), limits.feedBytes());
-        Ring ring = new Ring(limits.ringRevisions(), limits.ringBytes(), limits.ringBytes() / IDLE_SHARE);
+        feed = new Feed(limits.feedBatches(), limits.feedBytes(), heap.parent());
+        Ring ring =
+                new Ring(limits.ringRevisions(), limits.ringBytes(), limits.ringBytes() / IDLE_SHARE, heap.parent());
         watchers = new Watchers(store, feed, ring);
         Responses responses = new Responses(headers);
         events = new EventResponses(responses, limits, store::compacted);
@@ -84,7 +85,8 @@ public final class WatchHub implements AutoCloseable {
         progress =
                 new Progress(agent, store, ring, responses, limits.progressInterval(), host.random("watch-progress"));
         LogReader log = new LogReader(store, limits);
-        large = new LargeRevisionSender(store, watchers, outlet, responses, limits, agent, logAgent, this::wake);
+        large = new LargeRevisionSender(
+                store, watchers, outlet, responses, limits, heap.parent(), agent, logAgent, this::wake);
         catchUp = new CatchUp(ring, watchers, outlet, limits, log, large, logAgent, this::wake);
         live = new LiveDispatcher(store, feed, ring, watchers, outlet, catchUp);
         requests = new Requests(

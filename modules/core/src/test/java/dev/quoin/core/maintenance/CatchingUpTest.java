@@ -3,6 +3,7 @@ package dev.quoin.core.maintenance;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quoin.api.host.Agent;
+import dev.quoin.api.internal.HeapAccounts;
 import dev.quoin.api.peer.ClusterException;
 import dev.quoin.api.peer.ClusterException.Reason;
 import dev.quoin.core.read.ConfirmedReads;
@@ -25,7 +26,7 @@ class CatchingUpTest {
     private final LaggingLog log = new LaggingLog(host);
     private final List<Long> gaps = new ArrayList<>();
     private final LinearizableReads reads =
-            new LinearizableReads(log, new ConfirmedReads(0), host, 7 * ELECTION, 1 << 20);
+            new LinearizableReads(log, new ConfirmedReads(0), host, 7 * ELECTION, 1 << 20, HeapAccounts.unlimited());
     private final CatchUpDetector catchingUp =
             new CatchUpDetector(log, reads, agent, host.clock(), ELECTION, () -> gaps.add(log.gap()));
 

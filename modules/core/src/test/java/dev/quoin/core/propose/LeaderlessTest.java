@@ -2,6 +2,7 @@ package dev.quoin.core.propose;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.quoin.api.internal.HeapAccounts;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -9,7 +10,7 @@ import org.junit.jupiter.api.Test;
 
 class LeaderlessTest {
     private final Set<Long> pending = new HashSet<>(List.of(1L, 2L, 3L));
-    private final LeaderlessQueue leaderless = new LeaderlessQueue(pending::contains, 10);
+    private final LeaderlessQueue leaderless = new LeaderlessQueue(pending::contains, 10, HeapAccounts.unlimited());
 
     @Test
     void returnsAllCommandsOnceInOrder() {

@@ -2,6 +2,7 @@ package dev.quoin.core.watch;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.quoin.api.internal.HeapAccounts;
 import dev.quoin.core.store.KeyRange;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -32,7 +33,7 @@ class RangeTreeTest {
             range = KeyRange.of(key(), ends[random.nextInt(ends.length)]);
         } while (range.isEmpty());
         return new Watcher(
-                new WatchStream(new TestCall(), new RequestBudget(0), stream -> {}),
+                new WatchStream(new TestCall(), new RequestBudget(HeapAccounts.unlimited(), 0), stream -> {}),
                 0,
                 range,
                 new Watcher.Options(false, false, false, false, false));

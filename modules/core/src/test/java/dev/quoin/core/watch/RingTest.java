@@ -2,6 +2,7 @@ package dev.quoin.core.watch;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.quoin.api.internal.HeapAccounts;
 import dev.quoin.core.store.Event;
 import dev.quoin.core.store.RevisionEvents;
 import java.util.List;
@@ -20,7 +21,7 @@ class RingTest {
 
     @Test
     void ringEnforcesRevisionLimit() {
-        Ring ring = new Ring(100, 1 << 20, 1 << 10);
+        Ring ring = new Ring(100, 1 << 20, 1 << 10, HeapAccounts.unlimited());
         ring.restart(4);
         assertThat(ring.first()).isEqualTo(5);
         for (long number = 5; number <= 500; number++) {
@@ -37,7 +38,7 @@ class RingTest {
 
     @Test
     void ringEnforcesByteLimit() {
-        Ring ring = new Ring(1000, 30_000, 1000);
+        Ring ring = new Ring(1000, 30_000, 1000, HeapAccounts.unlimited());
         for (long number = 1; number <= 20; number++) {
             add(ring, number, 5000);
         }
@@ -52,7 +53,7 @@ class RingTest {
 
     @Test
     void ringShrinksWhileNoWatchIsBehind() {
-        Ring ring = new Ring(1000, 300_000, 30_000);
+        Ring ring = new Ring(1000, 300_000, 30_000, HeapAccounts.unlimited());
         for (long number = 1; number <= 20; number++) {
             add(ring, number, 5000);
         }
@@ -63,7 +64,7 @@ class RingTest {
 
     @Test
     void closedFeedAcceptsNothing() {
-        Feed feed = new Feed(4, 1 << 20);
+        Feed feed = new Feed(4, 1 << 20, HeapAccounts.unlimited());
         assertThat(feed.offer(List.of(revision(2, 10)))).isFalse();
         feed.open();
         assertThat(feed.offer(List.of())).isFalse();
@@ -75,7 +76,7 @@ class RingTest {
 
     @Test
     void feedEnforcesByteLimitButAcceptsOneOversizedBatch() {
-        Feed feed = new Feed(1024, 25_000);
+        Feed feed = new Feed(1024, 25_000, HeapAccounts.unlimited());
         feed.open();
         for (long number = 1; number <= 5; number++) {
             assertThat(feed.offer(List.of(revision(number, 5000)))).isTrue();
@@ -92,7 +93,7 @@ class RingTest {
 
     @Test
     void feedEnforcesBatchLimit() {
-        Feed feed = new Feed(4, 1 << 20);
+        Feed feed = new Feed(4, 1 << 20, HeapAccounts.unlimited());
         feed.open();
         for (long number = 1; number <= 4; number++) {
             feed.offer(List.of(revision(number, 10)));

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.google.protobuf.ByteString;
 import dev.quoin.api.host.Host;
+import dev.quoin.api.host.Meters;
 import dev.quoin.api.storage.StorageBackendContext;
 import dev.quoin.core.memory.HeapLimit;
 import dev.quoin.core.response.ResponseHeaders;
@@ -65,7 +66,8 @@ final class WatchFixture {
     static WatchHub newHub(Store store, Host host, WatchLimits limits) {
         ResponseHeaders headers = new ResponseHeaders(CLUSTER, MEMBER);
         headers.term(TERM);
-        return new WatchHub(store, host, headers, limits, (call, range) -> null, HeapLimit.unlimited());
+        return new WatchHub(
+                store, host, headers, limits, (call, range) -> null, new HeapLimit(Long.MAX_VALUE, 0, 0, Meters.NONE));
     }
 
     static Store openStore() {

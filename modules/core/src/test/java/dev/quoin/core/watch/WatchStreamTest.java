@@ -2,6 +2,7 @@ package dev.quoin.core.watch;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.quoin.api.internal.HeapAccounts;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
@@ -21,8 +22,8 @@ class WatchStreamTest {
     private final AtomicInteger signals = new AtomicInteger();
     private final AtomicInteger started = new AtomicInteger();
     private final AtomicInteger sent = new AtomicInteger();
-    private final WatchStream stream =
-            new WatchStream(new TestCall(), new RequestBudget(1 << 20), _ -> signals.incrementAndGet());
+    private final WatchStream stream = new WatchStream(
+            new TestCall(), new RequestBudget(HeapAccounts.unlimited(), 1 << 20), _ -> signals.incrementAndGet());
 
     /** The hub either finds the request, or is signalled again. The race needs two cores to show. */
     @Test

@@ -1,6 +1,7 @@
 package dev.quoin.net.listen;
 
 import dev.quoin.api.internal.Descriptors;
+import dev.quoin.api.internal.HeapAccounts;
 import io.netty.channel.Channel;
 import java.util.LinkedHashSet;
 import java.util.SequencedSet;
@@ -17,7 +18,12 @@ import org.slf4j.LoggerFactory;
 final class Connections {
     private static final Logger LOG = LoggerFactory.getLogger(Connections.class);
 
+    /** The heap that an idle HTTP/2 connection uses. */
+    private static final long CONNECTION_BYTES = 3500;
+
     private final int maxOpen;
+    private final HeapAccounts.Account account;
+
     private final int maxPending;
     private final Descriptors descriptors;
     private final Set<Channel> open = ConcurrentHashMap.newKeySet();
@@ -36,6 +42,9 @@ final class Connections {
      */
     Connections(int maxOpen, int maxPending, Descriptors descriptors) {
         this.descriptors = descriptors;
+        // Peers and probes must be able to connect while clients fill the heap.
+        HeapAccounts parent = descriptors == Descriptors.CLIENTS ? HeapAccounts.ofProcess() : HeapAccounts.unlimited();
+        this.account = parent.open("connections", () -> openCount.get() * CONNECTION_BYTES);
         this.maxOpen = maxOpen;
         this.maxPending = maxPending;
     }
@@ -45,7 +54,7 @@ final class Connections {
      * connection limit is reached and no connection can be evicted.
      */
     boolean admit(Channel channel) {
-        boolean tooMany = openCount.incrementAndGet() > maxOpen || descriptors.excess() > 0;
+        boolean tooMany = openCount.incrementAndGet() > maxOpen() || descriptors.excess() > 0;
         if (tooMany && !giveWay() || stopped) {
             openCount.decrementAndGet();
             return false;
@@ -77,7 +86,7 @@ final class Connections {
             LOG.warn(
                     "too many connections: {} open (limit {}, limit on pending handshakes {}){}",
                     openCount,
-                    Math.min(maxOpen, descriptors.size()),
+                    Math.min(maxOpen(), descriptors.size()),
                     maxPending,
                     descriptors.excess() > 0
                             ? "; to allow more, raise the limit on open files (ulimit -n), which is "
@@ -89,6 +98,10 @@ final class Connections {
         }
         oldest.close();
         return true;
+    }
+
+    private long maxOpen() {
+        return Math.min(maxOpen, account.allowance() / CONNECTION_BYTES);
     }
 
     private void remove(Channel channel) {

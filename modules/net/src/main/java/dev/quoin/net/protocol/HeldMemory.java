@@ -1,10 +1,13 @@
 package dev.quoin.net.protocol;
 
+import dev.quoin.api.internal.HeapAccounts;
 import java.util.concurrent.atomic.AtomicLong;
 
 /** The memory budget for all incomplete requests of a port. Thread-safe. */
 public final class HeldMemory {
     private final long most;
+    private final HeapAccounts.Account account;
+
     private final AtomicLong held = new AtomicLong();
 
     /**
@@ -12,8 +15,13 @@ public final class HeldMemory {
      *
      * @param most the limit in bytes
      */
-    public HeldMemory(long most) {
+    public HeldMemory(HeapAccounts parent, String name, long most) {
+        account = parent.open(name, held::get);
         this.most = most;
+    }
+
+    private boolean fits(long total) {
+        return total <= most && account.allows(total);
     }
 
     /** Returns a new, empty share of the budget. */
@@ -34,7 +42,7 @@ public final class HeldMemory {
         public boolean hold(long bytes) {
             long more = bytes - mine;
             mine = bytes;
-            return held.addAndGet(more) <= most || more <= 0;
+            return fits(held.addAndGet(more)) || more <= 0;
         }
 
         /**
@@ -45,7 +53,7 @@ public final class HeldMemory {
             while (true) {
                 long total = held.get();
                 long others = total - mine;
-                boolean fits = others + bytes <= most || bytes <= mine;
+                boolean fits = fits(others + bytes) || bytes <= mine;
                 long kept = fits ? bytes : 0;
                 if (held.compareAndSet(total, others + kept)) {
                     mine = kept;

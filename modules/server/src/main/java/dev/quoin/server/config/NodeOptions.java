@@ -185,15 +185,17 @@ public record NodeOptions(
     /** Returns a copy with the discovered members. */
     public NodeOptions withCluster(InitialCluster found) {
         return with(new Joining(found, joining.source, joining.existing, joining.forceNew, joining.importsEtcd));
-}
+    }
 
-/** Returns a copy that does not force a new cluster. */
-public NodeOptions withoutForce() {
-return with(new Joining(joining.cluster, joining.source, joining.existing, false, joining.importsEtcd));
-}
+    /** Returns a copy that does not force a new cluster. */
+    public NodeOptions withoutForce() {
+        return with(new Joining(joining.cluster, joining.source, joining.existing, false, joining.importsEtcd));
+    }
 
-private NodeOptions with(Joining changed) {
-return new NodeOptions(identity, changed,
+    private NodeOptions with(Joining changed) {
+        return new NodeOptions(
+                identity,
+                changed,
                 reconfiguration,
                 features,
                 timing,

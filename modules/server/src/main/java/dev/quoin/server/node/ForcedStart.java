@@ -1,15 +1,15 @@
 package dev.quoin.server.node;
 
-import java.util.Arrays;
+import dev.quoin.api.internal.Fsync;
+import dev.quoin.server.config.NodeOptions;
+import dev.quoin.server.data.DataDirectory;
+import dev.quoin.server.data.DurableDirectories;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.nio.charset.StandardCharsets;
-import dev.quoin.api.internal.Fsync;
-import dev.quoin.server.data.DataDirectory;
-import dev.quoin.server.data.DurableDirectories;
-import dev.quoin.server.config.NodeOptions;
+import java.util.Arrays;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
@@ -34,7 +34,9 @@ final class ForcedStart {
         this.options = options;
         marker = DataDirectory.logAt(options.identity().dataDir()).resolveSibling("forced");
         try {
-            waits = options.joining().forceNew() && Files.exists(marker) && Arrays.equals(Files.readAllBytes(marker), place());
+            waits = options.joining().forceNew()
+                    && Files.exists(marker)
+                    && Arrays.equals(Files.readAllBytes(marker), place());
         } catch (IOException e) {
             throw DurableDirectories.cannotAccess(marker, e);
         }
@@ -43,7 +45,9 @@ final class ForcedStart {
 
     /** Identifies this installation. A copy elsewhere must be forced at once, or it would join the original's peers. */
     private byte[] place() throws IOException {
-        return ("1 " + options.identity().dataDir().toRealPath() + " " + options.urls().advertisePeer()).getBytes(StandardCharsets.UTF_8);
+        return ("1 " + options.identity().dataDir().toRealPath() + " "
+                        + options.urls().advertisePeer())
+                .getBytes(StandardCharsets.UTF_8);
     }
 
     /** Returns the options for the next assembly of the node. */
@@ -62,7 +66,7 @@ final class ForcedStart {
     private void record() {
         try {
             if (forces) {
-                
+
                 Files.write(marker, place());
                 Fsync.file(marker);
                 Fsync.directory(marker.resolveSibling("."));
@@ -77,7 +81,8 @@ final class ForcedStart {
     private boolean findsCluster(NodeAssembly node, StopSignal signal) {
         Duration election = options.timing().election();
         LOG.atWarn()
-                .addKeyValue("timeout", election.multipliedBy(WAIT_ELECTION_TIMEOUTS).toSeconds() + "s")
+                .addKeyValue(
+                        "timeout", election.multipliedBy(WAIT_ELECTION_TIMEOUTS).toSeconds() + "s")
                 .log("--force-new-cluster was already used at the last start, and takes effect again only if no leader"
                         + " is found within the timeout; remove the flag unless the quorum is lost again");
         CompletableFuture<Void> found = new CompletableFuture<>();
@@ -87,7 +92,9 @@ final class ForcedStart {
             CompletableFuture.anyOf(found, signal.received())
                     .completeOnTimeout(null, election.toNanos(), TimeUnit.NANOSECONDS)
                     .join();
-            if (found.isDone() || signal.received().isDone() || node.node().consensus().leaderId() != 0) {
+            if (found.isDone()
+                    || signal.received().isDone()
+                    || node.node().consensus().leaderId() != 0) {
                 return true;
             }
         }

@@ -12,6 +12,7 @@ import dev.quoin.api.consensus.StateMachine;
 import dev.quoin.api.host.Host;
 import dev.quoin.api.host.KnobSettings;
 import dev.quoin.api.host.Sealing;
+import dev.quoin.api.internal.HeapAccounts;
 import dev.quoin.api.internal.HeapSize;
 import dev.quoin.api.log.SharedLog;
 import dev.quoin.api.log.SharedLogContext;
@@ -148,6 +149,9 @@ final class NodeAssembly implements AutoCloseable {
             StoreHome store = store(home);
             PeerTransport peers = opened.add(peers(home.plan().identity()));
             node = opened.add(node(home, store, peers));
+            if (embedding instanceof OwnProcess) {
+                HeapAccounts.setForProcess(node.heap());
+            }
             opened.add(DirectoryWatch.start(host, home.directory(), home.log()));
             if (home.plan().joinsRestore()) {
                 node.whenReady(home::finishJoiningRestore);

@@ -126,9 +126,13 @@ public final class NodeProcess {
     private static boolean run(NodeOptions options, Settings settings, Providers providers, StopSignal signal) {
         AutoRepair repair = options.features().repairs() ? new AutoRepair(options, signal.received()) : null;
         ForcedStart forced = new ForcedStart(options);
-while (true) { try (NodeAssembly node = NodeAssembly.start(forced.options(), settings, providers, new OwnProcess(), repair)) {
-signal.install();
-if (forced.mustForce(node, signal)) { continue; }
+        while (true) {
+            try (NodeAssembly node =
+                    NodeAssembly.start(forced.options(), settings, providers, new OwnProcess(), repair)) {
+                signal.install();
+                if (forced.mustForce(node, signal)) {
+                    continue;
+                }
                 Ending ending = serve(node, signal, repair);
                 if (ending != Ending.REPAIR) {
                     return ending == Ending.REMOVED;

@@ -1,6 +1,7 @@
 package dev.quoin.transport.http;
 
 import dev.quoin.api.auth.Authenticator;
+import dev.quoin.api.internal.HeapAccounts;
 import dev.quoin.api.internal.ResponseMemory;
 import dev.quoin.api.transport.ClientTransportContext;
 import dev.quoin.api.transport.PageHandler;
@@ -38,8 +39,8 @@ final class RequestRouter implements RequestHandler {
         pages = context.pages();
         authenticator = context.authenticator();
         serves = !context.handler().methods().isEmpty();
-        memory = new HeldMemory(options.heldBytes());
-        responses = new ResponseMemory(options.responseBytes());
+        memory = new HeldMemory(HeapAccounts.ofProcess(), "http-requests", options.heldBytes());
+        responses = new ResponseMemory(HeapAccounts.ofProcess(), "http-unread", options.responseBytes());
         gateway = serves && options.gateway() ? new Gateway(context, memory, responses) : null;
     }
 

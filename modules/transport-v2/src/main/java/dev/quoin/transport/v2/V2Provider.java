@@ -8,6 +8,7 @@ import dev.quoin.api.config.ConfigValues;
 import dev.quoin.api.config.MemoryPart;
 import dev.quoin.api.config.MemoryShare;
 import dev.quoin.api.internal.AssemblyBudget;
+import dev.quoin.api.internal.HeapAccounts;
 import dev.quoin.api.transport.ClientTransportContext;
 import dev.quoin.api.transport.Pages;
 import dev.quoin.api.transport.PagesProvider;
@@ -47,6 +48,7 @@ public final class V2Provider implements PagesProvider {
             throw new ConfigException("invalid value \"" + prefix + "\" for --v2-" + PREFIX
                     + ": it must not be empty or end with a slash");
         }
-        return new V2Pages(context, prefix, new AssemblyBudget(config.number(MAX_RESPONSES)));
+        return new V2Pages(
+                context, prefix, new AssemblyBudget(HeapAccounts.ofProcess(), "v2", config.number(MAX_RESPONSES)));
     }
 }

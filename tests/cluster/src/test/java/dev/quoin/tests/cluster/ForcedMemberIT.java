@@ -53,29 +53,29 @@ class ForcedMemberIT {
         }
     }
 
-@Test
-void flagThatIsLeftSetForcesOnlyWithoutQuorum() {
-try (Members members = Members.start(directory, 1)) {
-Member survivor = members.leader();
-survivor.kill();
-survivor.spec().flag("--force-new-cluster", "true");
-survivor.start();
-Member added = new Membership(members).add(false);
-members.joined(added);
-added.start();
+    @Test
+    void flagThatIsLeftSetForcesOnlyWithoutQuorum() {
+        try (Members members = Members.start(directory, 1)) {
+            Member survivor = members.leader();
+            survivor.kill();
+            survivor.spec().flag("--force-new-cluster", "true");
+            survivor.start();
+            Member added = new Membership(members).add(false);
+            members.joined(added);
+            added.start();
 
-survivor.kill();
-survivor.start();
-try (MemberClient client = survivor.client()) {
-assertThat(client.members()).hasSize(2);
-}
+            survivor.kill();
+            survivor.start();
+            try (MemberClient client = survivor.client()) {
+                assertThat(client.members()).hasSize(2);
+            }
 
-members.all().forEach(Member::kill);
-survivor.spec().flag("--heartbeat-interval", "10").flag("--election-timeout", "50");
-survivor.start();
-try (MemberClient client = survivor.client()) {
-assertThat(client.members()).hasSize(1);
-}
-}
-}
+            members.all().forEach(Member::kill);
+            survivor.spec().flag("--heartbeat-interval", "10").flag("--election-timeout", "50");
+            survivor.start();
+            try (MemberClient client = survivor.client()) {
+                assertThat(client.members()).hasSize(1);
+            }
+        }
+    }
 }

@@ -1,6 +1,7 @@
 package dev.quoin.transport.grpc.client;
 
 import dev.quoin.api.host.KnobSettings;
+import dev.quoin.api.internal.HeapAccounts;
 import dev.quoin.api.internal.ResponseMemory;
 import dev.quoin.api.transport.ClientTransportContext;
 import dev.quoin.net.loop.EventLoops;
@@ -40,10 +41,10 @@ public final class GrpcProtocol implements CarriesHttp {
                 chunks,
                 // Evict stalled calls before the pool is exhausted.
                 new ResponseMemory(config.maxResponseBytes() / 4 * 3),
-                new ResponseMemory(config.maxEventBytes()),
+                new ResponseMemory(HeapAccounts.ofProcess(), "grpc-unread", config.maxEventBytes()),
                 new ResponseMemory(options.maxQueuedBytes(), SmallResponses.STALL),
                 new RequestMemory(config.maxHeldBytes()));
-        memory = new HeldMemory(config.maxHeldBytes());
+        memory = new HeldMemory(HeapAccounts.unlimited(), "grpc-requests", config.maxHeldBytes());
     }
 
     @Override
