@@ -15,6 +15,7 @@ import dev.quoin.server.node.NodeProcess;
 import dev.quoin.server.node.StartSettings;
 import dev.quoin.server.plugin.PluginCatalog;
 import dev.quoin.server.plugin.PluginDirectories;
+import dev.quoin.server.plugin.PluginWarnings;
 import dev.quoin.server.plugin.PluginsCommand;
 import dev.quoin.server.utl.Utl;
 import java.io.FileDescriptor;
@@ -75,15 +76,19 @@ public final class Main {
 
     /** Runs the named subcommand. Returns false if there is no such subcommand. */
     private static boolean command(String name, List<String> arguments, PluginCatalog plugins, Path home) {
-        switch (name) {
-            case "plugins" -> PluginsCommand.run(PluginDirectories.withoutFlag(arguments), plugins, home, out());
-            case "config" -> ConfigCommand.run(arguments, System.getenv(), plugins, out());
-            case "assemble" -> Assembly.run(PluginDirectories.withoutFlag(arguments), home, plugins, out());
-            case "utl" -> Utl.run(PluginDirectories.withoutFlag(arguments), plugins, out());
-            default -> {
-                return false;
-            }
+        List<String> words = PluginDirectories.withoutFlag(arguments);
+        Runnable command = switch (name) {
+            case "plugins" -> () -> PluginsCommand.run(words, plugins, home, out());
+            case "config" -> () -> ConfigCommand.run(arguments, System.getenv(), plugins, out());
+            case "assemble" -> () -> Assembly.run(words, home, plugins, out());
+            case "utl" -> () -> Utl.run(words, plugins, out());
+            default -> null;
+        };
+        if (command == null) {
+            return false;
         }
+        PluginWarnings.sendTo(warning -> report("warning: " + warning));
+        command.run();
         return true;
     }
 
@@ -91,9 +96,13 @@ public final class Main {
         return new PrintStream(new FileOutputStream(FileDescriptor.out), true, StandardCharsets.UTF_8);
     }
 
-    private static void end(@Nullable String message, int code) {
+    private static void report(@Nullable String message) {
         new PrintStream(new FileOutputStream(FileDescriptor.err), true, StandardCharsets.UTF_8)
                 .println("quoin: " + message);
+    }
+
+    private static void end(@Nullable String message, int code) {
+        report(message);
         System.exit(code);
     }
 }

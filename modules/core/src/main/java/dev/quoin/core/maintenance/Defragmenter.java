@@ -95,7 +95,7 @@ public final class Defragmenter implements AutoCloseable {
                     .log("finished defragmentation");
             return null;
         } catch (UnsupportedOperationException e) {
-            LOG.info("nothing to defragment: the backend reuses freed space");
+            LOG.info("nothing to defragment: the backend cannot return disk space on request");
             return null;
         } catch (StorageException e) {
             if (e.kind() != StorageException.Kind.FULL) {

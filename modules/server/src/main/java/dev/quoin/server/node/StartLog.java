@@ -4,6 +4,7 @@ import dev.quoin.api.config.ConfigValues;
 import dev.quoin.server.config.IgnoredFlags;
 import dev.quoin.server.config.NodeOptions;
 import dev.quoin.server.config.Settings;
+import dev.quoin.server.plugin.PluginWarnings;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -14,6 +15,7 @@ final class StartLog {
     private StartLog() {}
 
     static void write(Settings settings, NodeOptions options) {
+        PluginWarnings.sendTo(LOG::warn);
         if (settings.file() != null) {
             LOG.atInfo()
                     .addKeyValue("path", settings.file())

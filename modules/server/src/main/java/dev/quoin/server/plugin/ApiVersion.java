@@ -7,9 +7,12 @@ import java.nio.file.Path;
 import java.util.Optional;
 
 /**
- * The API version that a plugin was built for, from its module descriptor. A plugin also runs on every later version.
+ * The API version that a plugin was built for, from its module descriptor or manifest. A plugin also runs on every
+ * later version.
  */
 record ApiVersion(int major, int minor) {
+    static final String MANIFEST_ENTRY = "Quoin-Api-Version";
+
     /** The first stable API version. */
     private static final ApiVersion FIRST = new ApiVersion(0, 1);
 
@@ -19,20 +22,33 @@ record ApiVersion(int major, int minor) {
      * @throws ConfigException naming both versions and the remedy
      */
     static void check(Path plugin, ModuleDescriptor descriptor) {
-        Optional<ApiVersion> ours =
-                Provider.class.getModule().getDescriptor().rawVersion().flatMap(ApiVersion::parse);
-        Optional<ApiVersion> built = descriptor.requires().stream()
+        descriptor.requires().stream()
                 .filter(required -> required.name().equals(PluginLayer.API))
                 .findFirst()
                 .flatMap(ModuleDescriptor.Requires::rawCompiledVersion)
+                .flatMap(ApiVersion::parse)
+                .ifPresent(built -> built.requireSupported(plugin));
+    }
+
+    /** Checks the value of a manifest entry in the same way. */
+    static void check(Path plugin, String declared) {
+        parse(declared.strip())
+                .orElseThrow(() -> new ConfigException("plugin " + plugin + " cannot be used: " + MANIFEST_ENTRY
+                        + " in its manifest is \"" + declared + "\", not a version such as " + FIRST))
+                .requireSupported(plugin);
+    }
+
+    private void requireSupported(Path plugin) {
+        Optional<ApiVersion> ours = Optional.ofNullable(
+                        Provider.class.getModule().getDescriptor())
+                .flatMap(ModuleDescriptor::rawVersion)
                 .flatMap(ApiVersion::parse);
-        if (ours.isEmpty() || built.isEmpty() || ours.get().runs(built.get())) {
+        if (ours.isEmpty() || ours.get().runs(this)) {
             return;
         }
-        boolean newer = built.get().isAfter(ours.get());
-        throw new ConfigException("plugin " + plugin + " cannot be used: it was built for version " + built.get()
+        throw new ConfigException("plugin " + plugin + " cannot be used: it was built for version " + this
                 + " of the API, but this Quoin provides " + ours.get()
-                + (newer
+                + (isAfter(ours.get())
                         ? ": use a newer Quoin, or an older version of the plugin"
                         : ": use a newer version of the plugin"));
     }

@@ -35,11 +35,12 @@ final class PluginDetails {
                 text,
                 "version",
                 plugin.version()
-                        + Vendor.of(plugin.where())
+                        + JarManifest.vendor(plugin.where())
                                 .map(vendor -> " by " + vendor)
                                 .orElse(""));
         line(text, "module", plugin.module());
         line(text, "file", PluginList.where(plugin, home).toString());
+        Limitations.lines(plugin).forEach(limit -> line(text, "limitation", limit));
         Collection<ConfigKey> keys = plugin.provider().configSpec().keys();
         text.append(keys.isEmpty() ? "It has no flags.\n" : "Flags:\n");
         for (ConfigKey key : keys) {

@@ -33,7 +33,7 @@ final class PluginJson {
         object.put("name", plugin.name());
         object.put("description", plugin.provider().description());
         object.put("version", plugin.version());
-        Vendor.of(plugin.where()).ifPresent(vendor -> object.put("vendor", vendor));
+        JarManifest.vendor(plugin.where()).ifPresent(vendor -> object.put("vendor", vendor));
         object.put("module", plugin.module());
         object.put("state", catalog.isDefault(plugin) ? "default" : "available");
         object.put("where", PluginList.where(plugin, home));
@@ -48,6 +48,12 @@ final class PluginJson {
                 plugin.provider().configSpec().keys().stream()
                         .map(key -> setting(key, plugin.name()))
                         .toList());
+        if (object.containsKey("capabilities")) {
+            object.put("missing", Limitations.missing(plugin.provider()));
+        }
+        if (plugin.provider() instanceof StorageBackendProvider backend) {
+            object.put("testedBytes", Limitations.testedBytes(backend));
+        }
         return object;
     }
 

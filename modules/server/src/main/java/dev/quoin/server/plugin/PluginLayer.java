@@ -25,7 +25,7 @@ final class PluginLayer {
     @SuppressWarnings("restricted") // The launcher enables native access for this module.
     static List<FoundProvider> load(PluginLocation plugin) {
         Map<String, ModuleReference> modules = plugin.modules();
-        modules.values().forEach(module -> ApiVersion.check(plugin.path(), module.descriptor()));
+
         Map<String, ModuleReference> explicit = new SyntheticModules(modules.values(), ModuleLayer.boot()).explicit();
         ModuleLayer.Controller layer = define(plugin, explicit);
         for (String name : modules.keySet()) {

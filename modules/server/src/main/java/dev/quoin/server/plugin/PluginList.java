@@ -38,7 +38,8 @@ final class PluginList {
     private static void details(StringBuilder text, FoundProvider plugin, boolean isDefault) {
         text.append("    ").append(plugin.provider().description()).append('\n');
         text.append("    state: ").append(isDefault ? "default" : "available");
-        Vendor.of(plugin.where()).ifPresent(vendor -> text.append("; vendor: ").append(vendor));
+        JarManifest.vendor(plugin.where())
+                .ifPresent(vendor -> text.append("; vendor: ").append(vendor));
         text.append('\n');
         if (plugin.provider() instanceof StorageBackendProvider backend) {
             capabilities(text, backend.capabilities());
@@ -46,6 +47,8 @@ final class PluginList {
         if (plugin.provider() instanceof ConsensusProvider engine) {
             capabilities(text, engine.capabilities());
         }
+        Limitations.lines(plugin)
+                .forEach(line -> text.append("    ").append(line).append('\n'));
         for (ConfigKey key : plugin.provider().configSpec().keys().stream()
                 .filter(Help::isListed)
                 .toList()) {

@@ -38,8 +38,16 @@ record PluginLocation(Path path, List<Path> jars) {
      */
     List<FoundProvider> load() {
         requireWhole();
-        boolean modular = jars.stream().flatMap(jar -> modules(jar).stream()).anyMatch(PluginLocation::providesOpenly);
-        List<FoundProvider> found = modular ? PluginLayer.load(this) : IsolatedLoader.load(this);
+        List<ModuleReference> modules =
+                jars.stream().flatMap(jar -> modules(jar).stream()).toList();
+        List<String> declared = jars.stream()
+                .flatMap(jar -> JarManifest.value(jar, ApiVersion.MANIFEST_ENTRY).stream())
+                .toList();
+        modules.forEach(module -> ApiVersion.check(path, module.descriptor()));
+        declared.forEach(version -> ApiVersion.check(path, version));
+        List<FoundProvider> found = modules.stream().anyMatch(PluginLocation::providesOpenly)
+                ? PluginLayer.load(this)
+                : IsolatedLoader.load(this, !declared.isEmpty());
         if (found.isEmpty()) {
             throw new ConfigException("plugin " + path
                     + " provides nothing: neither a module descriptor nor META-INF/services names a provider"

@@ -40,7 +40,7 @@ final class SyntheticModules {
         }
     }
 
-    private static boolean isPlatform(Module module) {
+    static boolean isPlatform(Module module) {
         return module.getName().startsWith("java.") || module.getName().startsWith("jdk.");
     }
 

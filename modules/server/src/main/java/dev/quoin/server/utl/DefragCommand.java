@@ -36,9 +36,7 @@ final class DefragCommand {
             StorageBackendProvider backend =
                     with.plugins().choose(Kind.BACKEND, StorageBackendProvider.class, member.backend());
             if (!backend.capabilities().contains(StorageCapability.RECLAIM)) {
-                with.messages()
-                        .println("the backend " + backend.name()
-                                + " reuses the space of deleted keys and never returns it to the file system");
+                with.messages().println("the backend " + backend.name() + " cannot return disk space on request");
                 return;
             }
             try (StorageBackend store =

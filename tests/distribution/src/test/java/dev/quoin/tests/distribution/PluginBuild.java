@@ -37,6 +37,26 @@ final class PluginBuild {
         return new PluginBuild(directory);
     }
 
+    /** Starts a backend named treemap without a module descriptor. The replacements apply to its provider. */
+    static PluginBuild treemap(Path directory, String... replacements) {
+        return in(directory)
+                .source("com/example/treemap/TreeMapBackend.java")
+                .source("com/example/treemap/TreeMapCursor.java")
+                .source("com/example/treemap/TreeMapProvider.java", replacements)
+                .text(
+                        "META-INF/services/dev.quoin.api.storage.StorageBackendProvider",
+                        "com.example.treemap.TreeMapProvider\n");
+    }
+
+    /** Returns a library that the build has copied for the tests. */
+    static Path library(String artifact) {
+        return new Tree(Path.of("target").toAbsolutePath()).jar("libraries", artifact);
+    }
+
+    PluginBuild declaringApi(String version) {
+        return text("META-INF/MANIFEST.MF", "Manifest-Version: 1.0\nQuoin-Api-Version: " + version + "\n\n");
+    }
+
     /** Compiles against a copy of the API with a different version number. */
     PluginBuild forApi(String version) throws IOException {
         Path api = directory.resolve("api-" + version + ".jar");

@@ -45,7 +45,7 @@ final class ReleasedPlugin {
         run("jar", List.of("--create", "--file=" + jar, "-C", classes.toString(), "."));
     }
 
-    private static void run(String tool, List<String> words) {
+    static void run(String tool, List<String> words) {
         ToolProvider jdk = ToolProvider.findFirst(tool).orElseThrow();
         if (jdk.run(System.out, System.err, words.toArray(String[]::new)) != 0) {
             throw new AssertionError(tool + " cannot make the plugin from the released api: " + words);

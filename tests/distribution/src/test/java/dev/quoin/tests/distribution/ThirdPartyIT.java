@@ -19,7 +19,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Tests that third-party plugins are found, listed and used, and that installation mistakes are reported. */
 class ThirdPartyIT {
     private static final String SERVICE = "META-INF/services/dev.quoin.api.storage.StorageBackendProvider";
-    private static final String MODULE = """
+    static final String MODULE = """
             module com.example.treemap {
                 requires dev.quoin.api;
                 provides dev.quoin.api.storage.StorageBackendProvider with com.example.treemap.TreeMapProvider;
