@@ -278,7 +278,7 @@ public final class ClusterRun {
 
     /** Polls, because the condition is too expensive to evaluate after every task. */
     private void awaitAgreement() {
-        long deadline = world.simulation.now() + TIMEOUT.toNanos() * world.scenario.timeoutFactor();
+        long deadline = world.simulation.now() + TIMEOUT.toNanos();
         while (!agree() && !roster.hasLostMajority()) {
             if (world.simulation.now() > deadline) {
                 throw new AssertionError("the members do not agree in time" + roster.describe());

@@ -45,7 +45,7 @@ public final class MemberSite {
         this.known = known;
         this.network = network;
         this.host = new SimHost(simulation, name);
-        host.drawKnobs();
+
         try {
             host.disk().createDirectories(LOG);
         } catch (IOException e) {

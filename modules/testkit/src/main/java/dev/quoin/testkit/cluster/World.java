@@ -110,6 +110,10 @@ final class World {
     }
 
     ClusterMember add(MemberSite site) {
+        // A write window of a few bytes admits one entry per round trip, which cannot serve the clients on slow links.
+        if (scenario != Scenario.SLOW_LINKS) {
+            site.host().drawKnobs();
+        }
         ClusterMember[] self = new ClusterMember[1];
         ClusterMember member =
                 new ClusterMember(site, root, here -> factory.open(here, machine -> observe(self[0], machine)));

@@ -74,7 +74,7 @@ final class FileContent {
      * Applies the syncs that have completed. They may complete out of order, because a process may die during a sync
      * and the next process may start another.
      */
-    private void settle(long now) {
+    void settle(long now) {
         int changes = 0;
         for (Sync sync : syncs) {
             changes = sync.endsAt <= now ? Math.max(changes, sync.changes) : changes;

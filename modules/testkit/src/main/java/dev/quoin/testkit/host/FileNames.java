@@ -149,6 +149,13 @@ final class FileNames {
 
     /** Handles a process exit. The operating system keeps all changes that the process made. */
     void onProcessExit(long now) {
+        // The last task may have run ahead. If its rename counts as made, so must the syncs that it waited for.
+        long last = unsynced.stream().mapToLong(change -> change.madeAt).reduce(now, Math::max);
+        if (last > now) {
+            settle(last);
+            files().forEach(content -> content.settle(last));
+        }
+
         unsynced.forEach(change -> change.madeAt = Math.min(change.madeAt, now));
         files().forEach(content -> content.onProcessExit(now));
     }

@@ -22,6 +22,7 @@ public final class SimHost implements Host {
     private final Simulation simulation;
     private final String name;
     private final long seed;
+    private final long createdAt;
     private final SimDisk disk;
     private final RecordingMeters meters = new RecordingMeters();
     private final List<SimAgent> agents = new ArrayList<>();
@@ -41,6 +42,7 @@ public final class SimHost implements Host {
         this.simulation = simulation;
         this.name = name;
         this.seed = Simulation.mix(simulation.seed(), name.hashCode());
+        this.createdAt = simulation.now();
         this.disk = new SimDisk(new SplittableRandom(seed));
         disk.attachClock(simulation::now, simulation::currentInstant, simulation::takeTime);
     }
@@ -122,7 +124,8 @@ public final class SimHost implements Host {
     /** Returns a seeded generator. It need not be thread-safe, because the simulation has one thread. */
     @Override
     public RandomGenerator secrets() {
-        return random("secrets");
+        // A restored cluster reuses the names of its machines, but must not repeat their salts.
+        return random(createdAt == 0 ? "secrets" : "secrets " + createdAt);
     }
 
     @Override
