@@ -40,6 +40,12 @@ final class EngineThread implements EngineInbox, Leadership.Steps {
     /** True once every record that was in the log at startup has been applied. */
     private boolean caughtUp;
 
+    private long appendedPosition;
+    private long appliedPosition;
+
+    /** The last time at which this member applied a record, or had applied all of its own. */
+    private long keptUpAt;
+
     EngineThread(
             ConsensusContext context, SharedLog log, CheckpointStore checkpoint, EngineOptions options, Writer self) {
         this.context = context;
@@ -105,6 +111,10 @@ final class EngineThread implements EngineInbox, Leadership.Steps {
         woken.set(false);
         Progress progress = feeder.progress();
         leadership.progressed(progress, now);
+        if (progress.position() != appliedPosition) {
+            appliedPosition = progress.position();
+            keptUpAt = now;
+        }
         boolean silent = writer.isSilent(now, appends.waitingSince(now))
                 || feeder.outage().isLongerThan(options.outageNanos(), now);
         if (silent && memberStatus.ownTerm() > 0) {
@@ -120,7 +130,7 @@ final class EngineThread implements EngineInbox, Leadership.Steps {
             // that must not wait.
             appends.drop(Reason.NO_LEADER);
         }
-        if (!writer.isPaused(now) && !feeder.hasEnded()) {
+        if (!writer.isPaused(now) && !feeder.hasEnded() && !isStalledLeader(now)) {
             appends.begin(now, initializer.ensureInitialized(), leadership.term());
         }
     }
@@ -128,7 +138,7 @@ final class EngineThread implements EngineInbox, Leadership.Steps {
     private void tick() {
         long now = now();
         // A member that has stopped applying must not lead.
-        if (caughtUp && !feeder.hasEnded()) {
+        if (caughtUp && !feeder.hasEnded() && !isStalledLeader(now)) {
             leadership.tick(now, appends.lastBegun());
         }
         changes.tick(now);
@@ -144,7 +154,21 @@ final class EngineThread implements EngineInbox, Leadership.Steps {
         agent.schedule(options.tickNanos(), this::tick);
     }
 
+    /**
+     * A leader that has stopped applying expires no leases. It must append nothing, because each record is a heartbeat.
+     */
+    private boolean isStalledLeader(long now) {
+        return appliedPosition < appendedPosition
+                && now - keptUpAt > options.outageNanos()
+                && leadership.isOwn()
+                && !leadership.isAlone();
+    }
+
     void acknowledged(Append append, long position) {
+        if (appliedPosition >= appendedPosition) {
+            keptUpAt = now();
+        }
+        appendedPosition = Math.max(appendedPosition, position);
         appends.acknowledged(append, position);
     }
 

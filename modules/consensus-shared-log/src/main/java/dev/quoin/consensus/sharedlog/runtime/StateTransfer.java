@@ -142,11 +142,14 @@ final class StateTransfer {
 
     /**
      * Handles a snapshot request. Only one voter sends the snapshot. Each time the request is repeated, the next voter
-     * becomes the sender.
+     * becomes the sender. If the only voter asks, the learners take turns.
      */
     void wanted(long member, Progress progress, long which, long times) {
         List<Long> others = new ArrayList<>(progress.membership().voters());
         others.remove(member);
+        if (others.isEmpty()) {
+            others.addAll(progress.membership().learners());
+        }
         if (others.isEmpty()) {
             return;
         }

@@ -59,4 +59,17 @@ class BusyApplyThreadTest {
         cluster.proposeAndAwait(member, "c", "d");
         assertThat(SimCluster.commandsOf(member)).containsExactly("a", "b", "c", "d");
     }
+
+    @Test
+    void leaderThatStopsApplyingIsReplaced() {
+        SimCluster three = new SimCluster(simulation, log.under(new SharedLogEngineProvider()), Map.of(), 3);
+        three.startAll();
+        SimMember leader = three.awaitLeader();
+        three.proposeAndAwait(leader, "a");
+        var _ = leader.host().suspend("shared-log-apply"::equals);
+
+        simulation.runFor(Duration.ofSeconds(15));
+
+        assertThat(three.members()).anyMatch(member -> member != leader && member.leads());
+    }
 }

@@ -2,6 +2,7 @@ package dev.quoin.consensus.sharedlog.runtime;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.quoin.api.consensus.MemberChange;
 import dev.quoin.api.consensus.MemberChange.Kind;
 import dev.quoin.api.consensus.Membership;
 import dev.quoin.testkit.consensus.Answer;
@@ -10,10 +11,11 @@ import dev.quoin.testkit.consensus.SimMember;
 import dev.quoin.testkit.host.Simulation;
 import dev.quoin.testkit.log.SimulatedLog;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** Tests what a learner knows about the leader. */
+/** Tests learners of a single voter. */
 class LearnerTest {
     @Test
     void learnerReportsNoLeaderWhileAllVotersAreDown() {
@@ -35,5 +37,34 @@ class LearnerTest {
 
         voter.start();
         simulation.runUntil("a leader", () -> learner.node().status().leaderId() == voter.id(), SimCluster.PATIENCE);
+    }
+
+    @Test
+    void learnerSendsSnapshotToTheOnlyVoter() {
+        Simulation simulation = new Simulation(1);
+        SimulatedLog log = SimulatedLog.apart(simulation, Duration.ZERO);
+        SimCluster cluster = new SimCluster(simulation, log.under(new SharedLogEngineProvider()), Map.of(), 1);
+        cluster.startAll();
+        SimMember founder = cluster.awaitLeader();
+        founder.node().change(SimCluster.change(Kind.ADD_LEARNER, 2), new Answer<>());
+        cluster.join(2).start();
+        for (int i = 0; i < 3; i++) {
+            cluster.proposeAndAwait(founder, "a" + i);
+            cluster.awaitAgreement();
+            cluster.members()
+                    .forEach(member -> member.node().compact(member.machine().persist()));
+            simulation.runFor(Duration.ofSeconds(5));
+        }
+        for (MemberChange change : List.of(SimCluster.change(Kind.ADD_VOTER, 3), SimCluster.change(Kind.REMOVE, 1))) {
+            founder.node().change(change, new Answer<>());
+            simulation.runFor(Duration.ofSeconds(1));
+        }
+        founder.kill();
+
+        SimMember voter = cluster.join(3);
+        voter.start();
+
+        simulation.runUntil("the new voter leads", voter::leads, SimCluster.PATIENCE);
+        assertThat(SimCluster.commandsOf(voter)).containsExactly("a0", "a1", "a2");
     }
 }
