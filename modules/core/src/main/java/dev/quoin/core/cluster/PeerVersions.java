@@ -3,6 +3,7 @@ package dev.quoin.core.cluster;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * Holds the versions that the other members last reported. A member that is down keeps its last report. Updated by one
@@ -11,6 +12,10 @@ import java.util.Set;
 public final class PeerVersions {
     private volatile Map<Long, MemberVersion> reports = Map.of();
     private volatile boolean hasEtcd;
+
+    /** The members that are taken for the oldest etcd until they report. */
+    private volatile Set<Long> presumedEtcd = Set.of();
+
     private volatile boolean mayScan = true;
     private int commonFormats;
 
@@ -34,6 +39,7 @@ public final class PeerVersions {
                         .mapToInt(MemberVersion::formats)
                         .reduce(MemberVersion.FORMATS, Math::min);
         hasEtcd = merged.values().stream().anyMatch(MemberVersion::etcd);
+        presumeEtcd(presumedEtcd);
         mayScan = merged.values().stream().allMatch(version -> version.formats() >= 1);
     }
 
@@ -62,10 +68,26 @@ public final class PeerVersions {
         return hasEtcd;
     }
 
-    /** Returns true if some member is known to run an etcd whose minor version is below that of {@code version}. */
+    /** Records the members that have started without publishing a data directory ID, which every Quoin member does. */
+    public void presumeEtcd(Set<Long> ids) {
+        presumedEtcd = ids.stream().filter(id -> !reports.containsKey(id)).collect(Collectors.toUnmodifiableSet());
+    }
+
+    /** Returns true if some member is known or presumed to run etcd. */
+    public boolean mayHaveEtcd() {
+        return !presumedEtcd.isEmpty() || hasEtcd;
+    }
+
+    /** Returns the number of learners that this member may propose. etcd applies its own limit, by default 1. */
+    public int maxLearners(int configured) {
+        return mayHaveEtcd() ? Math.min(1, configured) : configured;
+    }
+
+    /** Returns true if some member may run an etcd whose minor version is below that of {@code version}. */
     public boolean hasEtcdBefore(String version) {
-        return reports.values().stream()
-                .anyMatch(peer -> peer.etcd() && ClusterVersion.isAbove(version, peer.server()));
+        return !presumedEtcd.isEmpty()
+                || reports.values().stream()
+                        .anyMatch(peer -> peer.etcd() && ClusterVersion.isAbove(version, peer.server()));
     }
 
     /**

@@ -21,6 +21,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BooleanSupplier;
 import java.util.function.LongConsumer;
 import java.util.function.Supplier;
 
@@ -31,6 +32,9 @@ import java.util.function.Supplier;
 public final class Contenders {
     private static final int MAX_WAITING = 10_000;
     private static final long POLL_NANOS = 500_000_000L;
+
+    /** etcd reuses the key of a canceled call without writing it, so the deletion must precede a retry there. */
+    private static final long POLL_WITH_ETCD_NANOS = 5_000_000L;
     /** The TTL of the lease that the server grants if the client names none, as in etcd. */
     private static final long OWN_LEASE_SECONDS = 60;
 
@@ -39,6 +43,7 @@ public final class Contenders {
     private final Supplier<Caller> root;
     private final Agent agent;
     private final HeapBudget heap;
+    private final BooleanSupplier hasEtcd;
     private final Set<Contender> waiting = Collections.synchronizedSet(new LinkedHashSet<>());
     /** True while a check for disconnected clients is scheduled. At most one is scheduled at a time. */
     private final AtomicBoolean pollScheduled = new AtomicBoolean();
@@ -50,7 +55,14 @@ public final class Contenders {
      * @param agent runs the checks for disconnected clients
      * @param heap the budget for the large requests of waiting clients
      */
-    public Contenders(LocalApi api, Proposer proposer, Supplier<Caller> root, Agent agent, HeapBudget heap) {
+    public Contenders(
+            LocalApi api,
+            Proposer proposer,
+            Supplier<Caller> root,
+            Agent agent,
+            HeapBudget heap,
+            BooleanSupplier hasEtcd) {
+        this.hasEtcd = hasEtcd;
         this.proposer = proposer;
         this.root = root;
         this.heap = heap;
@@ -117,7 +129,7 @@ public final class Contenders {
 
     private void schedulePoll() {
         if (pollScheduled.compareAndSet(false, true)) {
-            agent.schedule(POLL_NANOS, this::poll);
+            agent.schedule(hasEtcd.getAsBoolean() ? POLL_WITH_ETCD_NANOS : POLL_NANOS, this::poll);
         }
     }
 

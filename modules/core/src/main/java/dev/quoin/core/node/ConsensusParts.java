@@ -161,10 +161,11 @@ final class ConsensusParts {
         trimmer = parts.add(new LogTrimmer(host, storage.backend, consensus, machine::appliedBytes, options.store()));
 
         housekeeping = parts.add(host.startAgent("housekeeping", HOUSEKEEPING_INBOX, () -> {}));
+        directory.start(housekeeping);
         MemberContext context = new MemberContext(ownId, housekeeping, host.clock(), storage.store, consensus);
         LeaseProposer leaseProposer = new LeaseProposer(reads, proposer, storage.auth.authentication::root);
         storage.lessor.proposeThrough(
-                new CheckpointGuard(leaseProposer, context, reads, proposer, storage.peerVersions::hasEtcd));
+                new CheckpointGuard(leaseProposer, context, reads, proposer, storage.peerVersions::mayHaveEtcd));
         leaderCalls = new LeaderCalls(peers, context, timeout);
         changes = new ChangeQueue(context, timeout);
         moves = new LeadershipTransfers(consensus, peers, ownId);
@@ -195,7 +196,8 @@ final class ConsensusParts {
                 options.corruption(),
                 storage.hashPolicy,
                 storage.rules);
-        RepairSteps steps = new RepairSteps(context, peers, changes, alarms, storage.rules, cluster, host.meters());
+        RepairSteps steps = new RepairSteps(
+                context, peers, changes, alarms, storage.rules, cluster, storage.peerVersions, host.meters());
         repairs = new RepairCoordinator(context, peers, reads, steps, corruption, cluster, host.meters());
         priority = new LeaderPriority(context, peers, moves, cluster, host.meters());
         role = new MemberRole(context, cluster);

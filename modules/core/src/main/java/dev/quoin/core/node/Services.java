@@ -127,7 +127,8 @@ final class Services {
                 log.proposer,
                 storage.auth.authentication::root,
                 log.housekeeping,
-                requestBudget(storage, "locks", limits));
+                requestBudget(storage, "locks", limits),
+                storage.peerVersions::mayHaveEtcd);
         new LockService(contenders).register(methods);
         new ElectionService(contenders).register(methods);
         HealthPages health = new HealthPages(
@@ -236,13 +237,13 @@ final class Services {
                         log.consensus),
                 peers);
         int configured = config.options().cluster().maxLearners();
-        // etcd applies its own limit, which is 1 by default, and would reject a further learner that Quoin accepts.
-        IntSupplier maxLearners = () -> storage.peerVersions.hasEtcd() ? Math.min(1, configured) : configured;
+        IntSupplier maxLearners = () -> storage.peerVersions.maxLearners(configured);
         new ClusterService(
                         state,
                         log.reads,
                         control,
                         maxLearners,
+                        storage.auth.authentication,
                         environment.host().clock())
                 .register(methods);
         new PromotionService(

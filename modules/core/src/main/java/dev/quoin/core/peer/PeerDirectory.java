@@ -1,5 +1,6 @@
 package dev.quoin.core.peer;
 
+import dev.quoin.api.host.Agent;
 import dev.quoin.api.peer.PeerTransport;
 import dev.quoin.core.cluster.ClusterTable;
 import dev.quoin.core.cluster.KnownMember;
@@ -15,6 +16,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -26,9 +28,13 @@ import org.slf4j.LoggerFactory;
 public final class PeerDirectory {
     private static final Logger LOG = LoggerFactory.getLogger(PeerDirectory.class);
 
+    private static final long LEARNER_DELAY_NANOS = 30_000_000_000L;
+
     private final PeerTransport transport;
     private final long ownId;
     private final Set<Long> members = new HashSet<>();
+    private final CompletableFuture<Agent> timer = new CompletableFuture<>();
+    private boolean isLearner;
 
     /** Creates the directory of a member's peers. */
     public PeerDirectory(PeerTransport transport, long ownId) {
@@ -47,19 +53,39 @@ public final class PeerDirectory {
         members.clear();
         for (Member member : now) {
             members.add(member.getID());
+            if (member.getID() == ownId) {
+                isLearner = member.getIsLearner();
+            }
             dial(KnownMember.of(member));
         }
         left.removeAll(members);
         for (long id : left) {
             if (id != ownId) {
-                transport.removePeer(id);
+                remove(id);
             }
         }
     }
 
     /** Marks former members as removed, so that the transport notifies them if they reconnect. */
     public void removed(Collection<Long> ids) {
-        ids.forEach(transport::removePeer);
+        ids.forEach(this::remove);
+    }
+
+    /** Sets the agent for delayed removals. */
+    public void start(Agent agent) {
+        timer.complete(agent);
+    }
+
+    /**
+     * A peer exits when the transport tells it of its removal. A learner may have applied the removal before any
+     * remaining voter, which would still need that peer's vote. So a learner waits.
+     */
+    private void remove(long id) {
+        if (isLearner) {
+            timer.thenAccept(agent -> agent.schedule(LEARNER_DELAY_NANOS, () -> transport.removePeer(id)));
+        } else {
+            transport.removePeer(id);
+        }
     }
 
     private void dial(KnownMember member) {

@@ -184,9 +184,9 @@ public final class RepairCoordinator {
         long learners = ClusterTable.members(state).stream()
                 .filter(member -> member.getIsLearner() && member.getID() != repair.oldId())
                 .count();
-        if (learners >= options.maxLearners()) {
+        if (learners >= steps.maxLearners()) {
             return "a repair adds a learner, but the cluster has reached the leader's limit of --max-learners="
-                    + options.maxLearners();
+                    + steps.maxLearners();
         }
         if (ClusterTable.member(state, repair.newId()) != null
                 || ClusterTable.removed(state).contains(repair.newId())) {

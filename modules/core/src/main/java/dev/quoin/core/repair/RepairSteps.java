@@ -13,6 +13,7 @@ import dev.quoin.core.cluster.KnownMember;
 import dev.quoin.core.cluster.LearnerLimit;
 import dev.quoin.core.cluster.MemberChanges;
 import dev.quoin.core.cluster.MemberContext;
+import dev.quoin.core.cluster.PeerVersions;
 import dev.quoin.core.cluster.Repair;
 import dev.quoin.core.cluster.RepairTable;
 import dev.quoin.core.cluster.StateRules;
@@ -43,6 +44,7 @@ public final class RepairSteps {
     private final AlarmRaiser alarms;
     private final StateRules rules;
     private final ClusterOptions options;
+    private final PeerVersions versions;
     private final Map<Step, Meters.Counter> counters = new EnumMap<>(Step.class);
 
     private boolean proposing;
@@ -73,6 +75,7 @@ public final class RepairSteps {
             AlarmRaiser alarms,
             StateRules rules,
             ClusterOptions options,
+            PeerVersions versions,
             Meters meters) {
         this.context = context;
         this.peers = peers;
@@ -80,6 +83,7 @@ public final class RepairSteps {
         this.alarms = alarms;
         this.rules = rules;
         this.options = options;
+        this.versions = versions;
         for (Step step : Step.values()) {
             counters.put(
                     step,
@@ -192,9 +196,7 @@ public final class RepairSteps {
                 .setIsLearner(true)
                 .build();
         return ChangeContext.change(
-                MemberChange.Kind.ADD_LEARNER,
-                LearnerLimit.with(learner, options.maxLearners()),
-                rules.isEtcdCompatible());
+                MemberChange.Kind.ADD_LEARNER, LearnerLimit.with(learner, maxLearners()), rules.isEtcdCompatible());
     }
 
     private void propose(Step step, Repair repair, MemberChange change) {
@@ -224,5 +226,9 @@ public final class RepairSteps {
                 .addKeyValue("new-member-id", Long.toHexString(repair.newId()))
                 .addKeyValue("peer-urls", repair.peerUrls())
                 .log(step.message);
+    }
+
+    int maxLearners() {
+        return versions.maxLearners(options.maxLearners());
     }
 }

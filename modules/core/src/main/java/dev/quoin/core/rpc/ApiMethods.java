@@ -110,14 +110,15 @@ public final class ApiMethods implements ApiHandler {
 
     private void permitted(EtcdMethods method, UnaryMethod handler, Call call, ByteBuffer request) {
         Caller caller = CallObservers.tagCaller(call, callers.of(call));
-        if (authorizer.isEnabled()) {
+        // A compaction is not authorized when it is applied, and this member may not know yet that auth is enabled.
+        if (authorizer.isEnabled() || method == EtcdMethods.KV_COMPACT) {
             switch (MethodRules.of(method)) {
                 case ADMIN -> {
                     BiConsumer<Caller, ByteBuffer> handle = (who, checked) -> handler.handle(call, who, checked);
                     if (LOCAL.contains(method)) {
                         authorizer.check(call, caller, request, Access::requireAdmin, handle);
                     } else {
-                        authorizer.admin(call, caller, request, handle);
+                        authorizer.admin(call, request, handle);
                     }
                     return;
                 }

@@ -72,9 +72,9 @@ public final class Authorizer {
         }
     }
 
-    /** Passes a request on if its caller is an administrator. */
-    void admin(Call call, Caller caller, ByteBuffer request, BiConsumer<Caller, ByteBuffer> then) {
-        confirm(call, caller, request, Access::requireAdmin, then);
+    /** Passes a request on if its caller is an administrator after a read barrier. */
+    void admin(Call call, ByteBuffer request, BiConsumer<Caller, ByteBuffer> then) {
+        checkAfterBarrier(call, request, Access::requireAdmin, then);
     }
 
     /**

@@ -4,6 +4,7 @@ import com.google.protobuf.MessageLite;
 import dev.quoin.api.consensus.MemberChange;
 import dev.quoin.api.host.Clock;
 import dev.quoin.api.transport.Call;
+import dev.quoin.core.auth.identity.Authentication;
 import dev.quoin.core.caller.Caller;
 import dev.quoin.core.cluster.ChangeContext;
 import dev.quoin.core.cluster.ClusterIds;
@@ -41,10 +42,17 @@ public final class ClusterService {
     private final MemberControl control;
     private final IntSupplier maxLearners;
     private final Clock clock;
+    private final Authentication authentication;
     private final MemberResponses responses;
 
     public ClusterService(
-            LocalState state, LinearizableReads reads, MemberControl control, IntSupplier maxLearners, Clock clock) {
+            LocalState state,
+            LinearizableReads reads,
+            MemberControl control,
+            IntSupplier maxLearners,
+            Authentication authentication,
+            Clock clock) {
+        this.authentication = authentication;
         this.state = state;
         this.reads = reads;
         this.control = control;
@@ -118,6 +126,11 @@ public final class ClusterService {
     private void remove(Call call, Caller caller, ByteBuffer message) {
         long id = Decoding.parse(() -> MemberRemoveRequest.parseFrom(message)).getID();
 
+        control.guard().mayRemove(responses.members(), id);
+        reads.begin(call, () -> removeNow(call, id));
+    }
+
+    private void removeNow(Call call, long id) {
         change(
                 call,
                 new MemberChange(MemberChange.Kind.REMOVE, id, new byte[0]),
@@ -153,6 +166,8 @@ public final class ClusterService {
     }
 
     private void change(Call call, MemberChange change, Function<List<Member>, MessageLite> response) {
+        // Before the barrier, this member may not have known that auth is enabled.
+        authentication.access(call).requireAdmin();
         control.changes()
                 .make(
                         change,

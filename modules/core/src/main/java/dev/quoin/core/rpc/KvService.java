@@ -161,7 +161,7 @@ public final class KvService {
         if (AlarmGate.adds(txn)) {
             quota.check();
         }
-        if (peers.hasEtcd()) {
+        if (peers.mayHaveEtcd()) {
             MixedClusterTxns.check(peers, authorizer.authentication().access(caller), txn);
         }
         KeysOfLease keys = authorizer.keysOfLease();

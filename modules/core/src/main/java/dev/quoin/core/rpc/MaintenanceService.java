@@ -3,7 +3,6 @@ package dev.quoin.core.rpc;
 import dev.quoin.api.transport.Call;
 import dev.quoin.api.transport.CallListener;
 import dev.quoin.api.transport.StatusCode;
-import dev.quoin.core.caller.Caller;
 import dev.quoin.core.cluster.Alarms;
 import dev.quoin.core.cluster.ClusterTable;
 import dev.quoin.core.cluster.ClusterVersion;
@@ -65,8 +64,7 @@ public final class MaintenanceService {
                 EtcdMethods.MAINTENANCE_DEFRAGMENT,
                 (call, caller, request) -> compactor.whenRemoved(
                         state.store().compacted(), () -> defragmenter.defragment(call, this::defragmented)));
-        methods.unary(
-                EtcdMethods.MAINTENANCE_ALARM, (call, caller, request) -> alarm(call, caller, request, maintenance));
+        methods.unary(EtcdMethods.MAINTENANCE_ALARM, (call, caller, request) -> alarm(call, request, maintenance));
         methods.streaming(EtcdMethods.MAINTENANCE_SNAPSHOT, this::snapshot);
         new Downgrades(state, proposer).register(methods);
         methods.unary(EtcdMethods.MAINTENANCE_MOVE_LEADER, (call, caller, request) -> moveLeader(call, request, moves));
@@ -100,7 +98,7 @@ public final class MaintenanceService {
      * Handles an alarm request. If the request activates or deactivates an alarm, the quota is rechecked before the
      * response is sent. The next put therefore sees the result of that check.
      */
-    private void alarm(Call call, Caller caller, ByteBuffer message, PeriodicMaintenance maintenance) {
+    private void alarm(Call call, ByteBuffer message, PeriodicMaintenance maintenance) {
         AlarmRequest request = Decoding.parse(() -> AlarmRequest.parseFrom(message.duplicate()));
         if (request.getAction() == AlarmRequest.AlarmAction.GET) {
             try (StoreView view = state.store().openView()) {
@@ -120,7 +118,6 @@ public final class MaintenanceService {
         } else {
             authorizer.admin(
                     call,
-                    caller,
                     message,
                     (who, checked) -> proposer.propose(
                             Proposal.of(who, InternalRaftRequest.ALARM_FIELD_NUMBER, checked),

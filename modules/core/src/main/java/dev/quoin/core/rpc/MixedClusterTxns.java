@@ -27,7 +27,7 @@ final class MixedClusterTxns {
             throw refusal("read at a revision while a member runs etcd 3.5 or 3.6");
         }
         // Whether etcd permits such a range depends on the shape of its tree of permissions.
-        if (peers.hasEtcd() && !access.isAdmin() && hasReversedRange(txn)) {
+        if (peers.mayHaveEtcd() && !access.isAdmin() && hasReversedRange(txn)) {
             throw refusal("have a range whose end is not above its key while a member runs etcd");
         }
     }

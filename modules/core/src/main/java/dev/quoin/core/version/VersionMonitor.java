@@ -7,6 +7,7 @@ import dev.quoin.api.host.Clock;
 import dev.quoin.api.peer.PeerTransport;
 import dev.quoin.core.cluster.ClusterTable;
 import dev.quoin.core.cluster.ClusterVersion;
+import dev.quoin.core.cluster.KnownMember;
 import dev.quoin.core.cluster.MemberContext;
 import dev.quoin.core.cluster.MemberInfo;
 import dev.quoin.core.cluster.MemberVersion;
@@ -22,6 +23,8 @@ import dev.quoin.protocol.membership.ClusterVersionSetRequest;
 import java.net.URI;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -38,7 +41,7 @@ public final class VersionMonitor {
     private static final long EVERY = 4 * SECOND;
     /** The interval at which a follower repeats its query after all members have responded. */
     private static final long FOLLOWER_EVERY = 30 * SECOND;
-    /** The tick interval while the cluster has no version. */
+    /** The tick interval while the cluster has no version, or this member has not seen a leader. */
     private static final long SOON = SECOND / 20;
     /**
      * The tick interval while the cluster has neither a version nor a leader. It is short because a new member cannot
@@ -63,6 +66,7 @@ public final class VersionMonitor {
 
     private long begun;
     private long queriedAt;
+    private boolean hadLeader;
     private String loggedDowngrade = "";
 
     /** Creates a monitor that is not yet started. */
@@ -111,6 +115,17 @@ public final class VersionMonitor {
         }
     }
 
+    private Set<Long> withoutDirectoryId() {
+        try (StoreView view = store.openView()) {
+            return ClusterTable.members(view.backend()).stream()
+                    .map(KnownMember::of)
+                    .filter(KnownMember::hasStarted)
+                    .map(KnownMember::id)
+                    .filter(id -> id != info.id() && ClusterTable.directoryId(view.backend(), id) == 0)
+                    .collect(Collectors.toSet());
+        }
+    }
+
     private void tick() {
         Agreed agreed = agreed();
         if (agreed.version != null) {
@@ -118,7 +133,10 @@ public final class VersionMonitor {
         }
         warnOfDowngrade(agreed.downgrade);
         ConsensusStatus status = consensus.status();
-        agent.schedule(agreed.version != null ? EVERY : status.leaderId() == 0 ? AT_ONCE : SOON, this::tick);
+        hadLeader |= status.leaderId() != 0;
+        long interval = agreed.version != null && hadLeader ? EVERY : SOON;
+        agent.schedule(agreed.version == null && status.leaderId() == 0 ? AT_ONCE : interval, this::tick);
+        known.presumeEtcd(withoutDirectoryId());
         Map<Long, List<URI>> others = PeerDirectory.others(store, info.id());
         boolean isOutdated =
                 !rules.areNewest() || !known.covers(others.keySet()) || clock.nanoTime() - queriedAt >= FOLLOWER_EVERY;

@@ -53,6 +53,11 @@ class QuorumGuardTest {
         assertThatCode(() -> promote(guard(false), 1000, "m1", "", "")).doesNotThrowAnyException();
     }
 
+    @Test
+    void lastStartedVoterStaysEvenWithoutStrictMode() {
+        assertRefused(() -> guard(false).mayRemove(members("m1", ""), LEADER), EtcdError.MEMBER_NOT_ENOUGH_STARTED);
+    }
+
     private static void promote(QuorumGuard guard, long match, String... voters) {
         guard.mayPromote(members(voters), status(Map.of(LEARNER, match)), LEARNER);
     }

@@ -9,6 +9,8 @@ import dev.quoin.api.transport.Page;
 import dev.quoin.core.audit.AuditHook;
 import dev.quoin.core.cluster.ChangeContext;
 import dev.quoin.core.lease.LeaseTable;
+import dev.quoin.protocol.internal.InternalRaftRequest;
+import dev.quoin.protocol.membership.ClusterMemberAttrSetRequest;
 import dev.quoin.protocol.method.EtcdMethods;
 import dev.quoin.protocol.rpc.LeaseGrantRequest;
 import dev.quoin.protocol.rpc.Member;
@@ -65,6 +67,22 @@ class EtcdMemberTest {
                         .isOk())
                 .isEqualTo(served);
         assertThat(member.call(EtcdMethods.KV_TXN, putAnd(range())).isOk()).isTrue();
+    }
+
+    @Test
+    void memberWithoutDirectoryIdCountsAsEtcdWhileItIsDown() {
+        Member started =
+                Member.newBuilder().setID(ETCD).addPeerURLs("http://etcd:2380").build();
+        member.log().apply(ChangeContext.change(MemberChange.Kind.ADD_VOTER, started, true));
+        ClusterMemberAttrSetRequest.Builder published =
+                ClusterMemberAttrSetRequest.newBuilder().setMemberID(ETCD);
+        published.getMemberAttributesBuilder().setName("etcd").addClientUrls("http://etcd:2379");
+        member.log().apply(InternalRaftRequest.newBuilder().setID(1).setClusterMemberAttrSet(published));
+        member.host.simulation().runFor(Duration.ofSeconds(5));
+
+        assertThat(member.call(EtcdMethods.KV_TXN, putAnd(range().setRevision(1)))
+                        .text())
+                .contains("not capable");
     }
 
     private static RangeRequest.Builder range() {

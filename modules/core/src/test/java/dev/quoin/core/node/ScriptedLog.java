@@ -11,6 +11,7 @@ import dev.quoin.api.host.Agent;
 import dev.quoin.api.host.Host;
 import dev.quoin.api.peer.ClusterException;
 import dev.quoin.api.peer.Completion;
+import dev.quoin.protocol.internal.InternalRaftRequest;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -81,6 +82,11 @@ final class ScriptedLog implements ConsensusNode {
     /** Applies a change that has no waiting caller. */
     void apply(MemberChange change) {
         machine.applyChange(++index, TERM, change, membership());
+    }
+
+    /** Applies a command that another member has proposed. */
+    void apply(InternalRaftRequest.Builder command) {
+        machine.apply(List.of(new Entry(++index, TERM, command.build().toByteArray())));
     }
 
     /** Sets the time that each command takes to apply. */

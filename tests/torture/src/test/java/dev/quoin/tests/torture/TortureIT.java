@@ -35,7 +35,7 @@ class TortureIT {
     void etcdMembersAgreeWithQuoin() {
         assumeTrue(Peer.findOfServedVersion().isPresent(), Peer.tooOld());
 
-        CommandResult result = torture("--etcd-members 2 --faults kill --duration 0s --pause 0s --rate 100"
+        CommandResult result = torture("--auth --etcd-members 2 --faults kill --duration 0s --pause 0s --rate 100"
                 + " --traffic keys,transactions --seed 2");
 
         assertThat(result.expectSuccess().text()).contains("fault kill", "succeeded MEMBER_LIST", "no violation");

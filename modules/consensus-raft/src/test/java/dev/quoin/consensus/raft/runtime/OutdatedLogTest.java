@@ -2,23 +2,29 @@ package dev.quoin.consensus.raft.runtime;
 
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.quoin.api.consensus.MemberChange;
 import dev.quoin.api.host.DiskFile;
 import dev.quoin.api.peer.ClusterException;
+import dev.quoin.testkit.consensus.Answer;
 import dev.quoin.testkit.consensus.SimCluster;
 import dev.quoin.testkit.consensus.SimMember;
 import dev.quoin.testkit.host.SimDisk;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** Tests a member whose log is older than its store, for example after only the log was restored from a backup. */
+/** Tests logs from which no new cluster can be forced. */
 class OutdatedLogTest {
     private final SimCluster cluster = new SimCluster(1, new RaftProvider(), Map.of(), 3);
 
-    /** A forced start would append membership changes at indexes that the store has already applied. */
+    /**
+     * The log is older than the store. A forced start would append membership changes at indexes that the store has
+     * already applied.
+     */
     @Test
     void refusesToForceNewCluster() throws IOException {
         cluster.startAll();
@@ -43,6 +49,20 @@ class OutdatedLogTest {
         assertThatThrownBy(member::start)
                 .isInstanceOf(ClusterException.class)
                 .hasMessageContaining("but the store has applied entries up to " + applied);
+    }
+
+    @Test
+    void refusesToForceNewClusterAfterOwnRemoval() {
+        cluster.startAll();
+        SimMember leader = cluster.awaitLeader();
+        cluster.proposeAndAwait(leader, "a");
+        cluster.members().stream().filter(member -> member != leader).forEach(SimMember::kill);
+        leader.node().change(SimCluster.change(MemberChange.Kind.REMOVE, leader.id()), new Answer<>());
+        cluster.simulation().runFor(Duration.ofMillis(100));
+        leader.stop();
+        leader.forceAlone();
+
+        assertThatThrownBy(leader::start).hasMessageContaining("permanently removed");
     }
 
     private static void restore(SimDisk disk, Map<Path, byte[]> backup) throws IOException {
