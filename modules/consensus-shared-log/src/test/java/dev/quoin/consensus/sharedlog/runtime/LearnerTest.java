@@ -43,7 +43,8 @@ class LearnerTest {
     void learnerSendsSnapshotToTheOnlyVoter() {
         Simulation simulation = new Simulation(1);
         SimulatedLog log = SimulatedLog.apart(simulation, Duration.ZERO);
-        SimCluster cluster = new SimCluster(simulation, log.under(new SharedLogEngineProvider()), Map.of(), 1);
+        SimCluster cluster = new SimCluster(
+                simulation, log.under(new SharedLogEngineProvider()), Map.of("snapshot-catchup-entries", "1"), 1);
         cluster.startAll();
         SimMember founder = cluster.awaitLeader();
         founder.node().change(SimCluster.change(Kind.ADD_LEARNER, 2), new Answer<>());
