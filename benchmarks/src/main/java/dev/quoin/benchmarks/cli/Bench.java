@@ -38,7 +38,7 @@ import picocli.CommandLine.Spec;
         name = "bench",
         sortOptions = false,
         mixinStandardHelpOptions = true,
-        subcommands = {Cluster.class, Profile.class, Render.class, Join.class, Diff.class},
+        subcommands = {Cluster.class, Upkeep.class, Profile.class, Render.class, Join.class, Diff.class},
         description = {
             "Measures requests/s, latency and server CPU per request.",
             "With --compare, every server is started in turn on loopback, in its own directory."

@@ -204,11 +204,11 @@ final class Cluster implements Callable<Integer> {
                 capacity);
     }
 
-    private static void requireRange(String option, double value, int min, int max) {
+    static void requireRange(String option, double value, int min, int max) {
         require(value >= min && value <= max, option + " must be from " + min + " to " + max);
     }
 
-    private static void require(boolean condition, String message) {
+    static void require(boolean condition, String message) {
         if (!condition) {
             throw new IllegalArgumentException(message);
         }

@@ -7,7 +7,7 @@ import java.util.Set;
 /** Formats the command line for a report. Omits local paths, so that the run can be repeated on another machine. */
 final class CommandText {
     private static final Set<String> OF_THIS_MACHINE =
-            Set.of("--json", "--html", "--markdown", "--work-dir", "--quoin", "--pid");
+            Set.of("--json", "--html", "--markdown", "--work-dir", "--quoin", "--etcdctl", "--pid");
 
     private CommandText() {}
 

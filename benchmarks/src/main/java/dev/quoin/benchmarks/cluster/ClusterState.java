@@ -6,6 +6,7 @@ import dev.quoin.benchmarks.cluster.Recording.Version;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.function.LongConsumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The objects of the simulated cluster, and the source of their writes. It keeps only revisions, and derives keys and
@@ -59,7 +60,19 @@ final class ClusterState {
 
     /** Returns the write that fills a slot with a running pod. */
     Write firstPod(int slot) {
-        return pod(slot, Recording.READY, 0, revision -> occupy(slot, revision));
+        return firstPod(slot, Recording.READY, null);
+    }
+
+    /** Returns a version of a slot's first pod. With {@code randomBytes}, the value depends only on the arguments. */
+    Write firstPod(int slot, int version, @Nullable Integer randomBytes) {
+        LongConsumer stored = revision -> occupy(slot, revision);
+        if (randomBytes == null) {
+            return pod(slot, version, 0, stored);
+        }
+        byte[] value = new byte[randomBytes];
+        new SplittableRandom(Identity.hash(slot) + version).nextBytes(value);
+        return new Write(
+                key(podVersion(slot, version), podIdentity(slot)), UnsafeByteOperations.unsafeWrap(value), 0, stored);
     }
 
     /** Returns the key of the running pod in a slot. */

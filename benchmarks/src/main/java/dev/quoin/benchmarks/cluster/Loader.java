@@ -23,7 +23,7 @@ final class Loader {
     private static final int LARGE_PER_TXN = 16;
 
     private static final int SMALL_PER_TXN = 100;
-    private static final int MAX_PENDING = 32;
+    static final int MAX_PENDING = 32;
 
     /** The number of replacements that take their steps together. */
     private static final int WAVE = 1024;
@@ -37,9 +37,11 @@ final class Loader {
     private final ClusterState state;
     private final Rates rates;
     private final GrpcConnection connection;
+    private final int maxPending;
     private long revision;
 
-    Loader(ClusterState state, Rates rates, GrpcConnection connection) {
+    Loader(ClusterState state, Rates rates, GrpcConnection connection, int maxPending) {
+        this.maxPending = maxPending;
         this.state = state;
         this.rates = rates;
         this.connection = connection;
@@ -74,14 +76,14 @@ final class Loader {
         return bytes;
     }
 
-    private long heartbeats(long nodes, long leases) throws IOException, InterruptedException {
+    long heartbeats(long nodes, long leases) throws IOException, InterruptedException {
         // A transaction must not put a key twice.
         return write(nodes, Math.min(LARGE_PER_TXN, rates.nodes()), _ -> state.nodes.next())
                 + write(leases, Math.min(SMALL_PER_TXN, rates.nodes()), _ -> state.leases.next());
     }
 
     /** Waits until all writes are stored, and returns the bytes of their values. */
-    private long write(long count, int perTxn, LongFunction<Write> source) throws IOException, InterruptedException {
+    long write(long count, int perTxn, LongFunction<Write> source) throws IOException, InterruptedException {
         Deque<Batch> pending = new ArrayDeque<>();
         long bytes = 0;
         for (long first = 0; first < count; first += perTxn) {
@@ -91,7 +93,7 @@ final class Loader {
                 bytes += writes.getLast().value().size();
             }
             pending.add(new Batch(writes, send(writes)));
-            if (pending.size() == MAX_PENDING) {
+            if (pending.size() == maxPending) {
                 finish(pending.remove());
             }
         }

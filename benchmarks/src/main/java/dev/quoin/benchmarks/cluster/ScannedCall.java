@@ -11,6 +11,9 @@ import io.netty.buffer.ByteBuf;
  * 11. Fields with a number above 15 are skipped. Confined to the connection's event loop.
  */
 abstract class ScannedCall extends GrpcCall {
+    /** The path of a whole response. */
+    static final int RESPONSE = 0;
+
     private static final int MAX_DEPTH = 7;
     private static final int NO_PATH = -1;
     private static final int VARINT = 0;
@@ -47,6 +50,9 @@ abstract class ScannedCall extends GrpcCall {
 
     /** Called for each part of a field that was not entered. Must not move the reader index. */
     void bytes(int path, ByteBuf in, int length) {}
+
+    /** Called at the end of an entered field, and of a response. */
+    void leave(int path) {}
 
     @Override
     protected final void read(ByteBuf in) {
@@ -106,8 +112,12 @@ abstract class ScannedCall extends GrpcCall {
 
     private void nextField() {
         while (depth > 0 && position == ends[depth]) {
+            leave(messagePath);
             depth--;
             messagePath >>= 4;
+        }
+        if (position == ends[0]) {
+            leave(RESPONSE);
         }
         expect(position == ends[0] ? State.PREFIX : State.TAG);
     }

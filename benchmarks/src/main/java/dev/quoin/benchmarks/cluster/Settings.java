@@ -29,4 +29,8 @@ public record Settings(
         List<String> prefix,
         Path folder,
         boolean keepData,
-        boolean stopAtFailure) {}
+        boolean stopAtFailure) {
+    Timing timing() {
+        return new Timing(warmUp, duration, compactEvery, listEvery, pageSize, historyGigabytes == null);
+    }
+}

@@ -10,6 +10,7 @@ import dev.quoin.protocol.rpc.CompactionRequest;
 import dev.quoin.protocol.rpc.LeaseGrantRequest;
 import dev.quoin.protocol.rpc.RangeRequest;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -45,11 +46,11 @@ final class Traffic {
     private static final int EVENTS_PER_POD = Recording.READY;
     private static final long EVENT_TTL_SECONDS = 3660;
 
-    private static final ByteString PODS = ByteString.copyFromUtf8("/registry/pods/");
-    private static final ByteString PODS_END = ByteString.copyFromUtf8("/registry/pods0");
-    private static final ByteString ZERO_BYTE = ByteString.copyFrom(new byte[1]);
+    static final ByteString PODS = ByteString.copyFromUtf8("/registry/pods/");
+    static final ByteString PODS_END = ByteString.copyFromUtf8("/registry/pods0");
+    static final ByteString ZERO_BYTE = ByteString.copyFrom(new byte[1]);
 
-    private final Settings settings;
+    private final Timing timing;
     private final Rates rates;
     private final ClusterState state;
     private final List<GrpcConnection> apiServers;
@@ -62,12 +63,13 @@ final class Traffic {
     private final Histogram lateNanos = new Histogram(2);
     private final Map<String, Long> errors = new TreeMap<>();
 
+    private final List<Duration> compactions = new ArrayList<>();
     private int outstanding;
     private int runningMaintenance;
     private long revision;
     private long previousRoundRevision;
     private long compactedRevision;
-    private long lastLeaseId = 0x694D_0000_0000_0000L;
+    private long lastLeaseId;
     private long eventLease;
     private long term;
 
@@ -85,18 +87,20 @@ final class Traffic {
      *     connection per kind, so its Lease updates do not queue behind a list either.
      * @param revision the store's current revision
      */
-    Traffic(Settings settings, Rates rates, ClusterState state, List<GrpcConnection> connections, long revision) {
-        this.settings = settings;
+    Traffic(Timing timing, Rates rates, ClusterState state, List<GrpcConnection> connections, long revision) {
+        this.timing = timing;
         this.rates = rates;
         this.state = state;
         this.revision = revision;
         previousRoundRevision = revision;
+        // The leases of an earlier load on this store have lower IDs.
+        lastLeaseId = 0x694D_0000_0000_0000L + revision;
         apiServers = connections.subList(0, API_SERVERS);
         maintenance = connections.get(API_SERVERS);
-        measuredFrom = settings.warmUp().toNanos();
+        measuredFrom = timing.warmUp().toNanos();
         watchDelays = new WatchDelays(API_SERVERS, measuredFrom);
         leaseNanosByMinute = Stream.generate(() -> new Histogram(2))
-                .limit(Math.max(1, settings.duration().toMinutes()))
+                .limit(Math.max(1, timing.duration().toMinutes()))
                 .toList();
     }
 
@@ -114,8 +118,8 @@ final class Traffic {
             double leaseNanos = 1e9 * EVENTS_PER_LEASE / (EVENTS_PER_POD * rates.replacements());
             schedule.every(0, Math.min(leaseNanos, (double) MINUTE_NANOS), _ -> grantEventLease());
         }
-        duringMeasurement(settings.compactEvery(), 0.2, this::compact);
-        duringMeasurement(settings.listEvery(), 0.6, planned -> list(planned, PODS, 0, 0));
+        duringMeasurement(timing.compactEvery(), 0.2, this::compact);
+        duringMeasurement(timing.listEvery(), 0.6, planned -> list(planned, PODS, 0, 0));
         ScheduledFuture<?> ticks = maintenance
                 .executor()
                 .scheduleAtFixedRate(this::tick, START_NANOS, Schedule.TICK_NANOS, TimeUnit.NANOSECONDS);
@@ -138,7 +142,7 @@ final class Traffic {
     /** Repeats an action. It first runs after a share of its interval, or of the measurement if that is shorter. */
     private void duringMeasurement(Duration interval, double share, LongConsumer action) {
         long nanos = interval.toNanos();
-        long duration = settings.duration().toNanos();
+        long duration = timing.duration().toNanos();
         if (nanos > 0) {
             long first = measuredFrom + (long) (share * (double) Math.min(nanos, duration));
             schedule.every(first, (double) nanos, planned -> {
@@ -220,8 +224,9 @@ final class Traffic {
                     .setPhysical(true)
                     .build();
             send(maintenance, EtcdMethods.KV_COMPACT, compaction, _ -> {
+                compactions.add(Duration.ofNanos(schedule.now() - planned));
                 longestCompactionNanos = Math.max(longestCompactionNanos, schedule.now() - planned);
-                if (settings.historyGigabytes() == null && schedule.now() - planned > COMPACTION_LIMIT_NANOS) {
+                if (timing.limitsCompactions() && schedule.now() - planned > COMPACTION_LIMIT_NANOS) {
                     fail("a compaction took longer than Kubernetes' interval of 5 minutes", 1);
                 }
             });
@@ -233,7 +238,7 @@ final class Traffic {
         RangeRequest page = RangeRequest.newBuilder()
                 .setKey(from)
                 .setRangeEnd(PODS_END)
-                .setLimit(settings.pageSize())
+                .setLimit(timing.pageSize())
                 .setRevision(listRevision)
                 .build();
         send(maintenance, EtcdMethods.KV_RANGE, page, response -> {
@@ -304,7 +309,11 @@ final class Traffic {
                 || (double) slowLeases
                         > 0.02
                                 * rates.leaseUpdates()
-                                * (double) settings.duration().toSeconds();
+                                * (double) timing.duration().toSeconds();
+    }
+
+    List<Duration> compactions() {
+        return List.copyOf(compactions);
     }
 
     /** Returns true while a compaction or a list is running. */

@@ -1,5 +1,6 @@
 package dev.quoin.benchmarks.cluster;
 
+import dev.quoin.benchmarks.http2.BlockingCall;
 import dev.quoin.benchmarks.http2.GrpcConnection;
 import dev.quoin.benchmarks.http2.GrpcConnector;
 import dev.quoin.benchmarks.proc.BlockDevice;
@@ -21,7 +22,6 @@ import java.util.Map;
 import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
-import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import java.util.function.Consumer;
 
@@ -118,7 +118,7 @@ public final class Trial {
     private void connect(GrpcConnector connector, List<InetSocketAddress> members)
             throws IOException, InterruptedException {
         for (int i = 0; i <= Traffic.API_SERVERS; i++) {
-            connections.add(await(connector.connect(members.get(i % members.size()))));
+            connections.add(BlockingCall.await(connector.connect(members.get(i % members.size()))));
         }
     }
 
@@ -129,7 +129,7 @@ public final class Trial {
         double seconds = gigabytes == null
                 ? (double) settings.compactEvery().toSeconds()
                 : gigabytes * 1e9 / state.historyBytesPerSecond();
-        Loader loader = new Loader(state, rates, connections.getFirst());
+        Loader loader = new Loader(state, rates, connections.getFirst(), Loader.MAX_PENDING);
         long begun = System.nanoTime();
         figures.put("loaded objects, MB", loader.objects() / 1e6);
         figures.put("loaded history, MB", loader.history(seconds) / 1e6);
@@ -138,7 +138,7 @@ public final class Trial {
         awaitIdle();
         BlockDevice.sync(settings.folder());
         figures.put("disk use per member after loading, MiB", home.bytesOnDisk() / MIB / settings.members());
-        return new Traffic(settings, rates, state, connections, loader.revision());
+        return new Traffic(settings.timing(), rates, state, connections, loader.revision());
     }
 
     private void awaitIdle() throws IOException, InterruptedException {
@@ -254,14 +254,6 @@ public final class Trial {
     }
 
     private <T> T onLoop(Callable<T> task) throws IOException, InterruptedException {
-        return await(connections.getFirst().executor().submit(task));
-    }
-
-    private static <T> T await(Future<T> future) throws IOException, InterruptedException {
-        try {
-            return future.get();
-        } catch (ExecutionException e) {
-            throw new IOException(e);
-        }
+        return BlockingCall.await(connections.getFirst().executor().submit(task));
     }
 }

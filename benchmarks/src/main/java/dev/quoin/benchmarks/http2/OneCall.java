@@ -11,13 +11,16 @@ public final class OneCall extends GrpcCall {
     private final CompletableFuture<GrpcStatus> done = new CompletableFuture<>();
 
     private OneCall(EtcdMethods method, MessageLite request) {
+        setRequest(method, frame(request));
+    }
+
+    static byte[] frame(MessageLite request) {
         byte[] message = request.toByteArray();
-        byte[] frame = ByteBuffer.allocate(PREFIX_BYTES + message.length)
+        return ByteBuffer.allocate(PREFIX_BYTES + message.length)
                 .put((byte) 0)
                 .putInt(message.length)
                 .put(message)
                 .array();
-        setRequest(method, frame);
     }
 
     /** Makes the call. The future completes with its status, or exceptionally if connecting fails. */

@@ -18,7 +18,7 @@ public record Memory(long resident, long proportional, long peakResident) {
         return new Memory(kilobytes(smapsRollup, "Rss:"), kilobytes(smapsRollup, "Pss:"), kilobytes(status, "VmHWM:"));
     }
 
-    private static long kilobytes(List<String> lines, String field) {
+    static long kilobytes(List<String> lines, String field) {
         for (String line : lines) {
             if (line.startsWith(field)) {
                 String number = line.substring(field.length()).trim().split(" ", 2)[0];

@@ -66,6 +66,15 @@ public final class ProcessUsage {
         return sum;
     }
 
+    /** Returns the sum of the peak resident sizes. Unlike {@link #memory}, it does not walk the page tables. */
+    public long peakResident() throws IOException {
+        long sum = 0;
+        for (Path process : processes()) {
+            sum += Memory.kilobytes(Files.readAllLines(process.resolve("status")), "VmHWM:");
+        }
+        return sum;
+    }
+
     /**
      * Resets the peak resident size that {@link #memory} reports. The new peak is the current resident size. See
      * proc_pid_clear_refs(5).

@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.function.Function;
 
 /**
- * The results of {@code bench cluster}.
+ * The results of {@code bench cluster} or {@code bench upkeep}.
  *
  * @param servers the compared servers; ratios refer to the first one
  * @param results one entry per round and server
@@ -45,6 +45,10 @@ public record ClusterReport(
                 tables.add(threads);
             }
         }
+        return text(tables);
+    }
+
+    String text(List<Grid> tables) {
         StringBuilder text = new StringBuilder(TerminalReport.text(tables));
         for (Run run : results) {
             if (!run.errors().isEmpty()) {
@@ -56,7 +60,7 @@ public record ClusterReport(
         return text.toString();
     }
 
-    private Grid comparison() {
+    Grid comparison() {
         List<String> labels = servers.stream().map(ServerInfo::label).toList();
         List<String> others = labels.subList(1, labels.size());
         List<String> header = new ArrayList<>(List.of(""));

@@ -12,6 +12,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -22,9 +24,11 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ServerHome implements AutoCloseable {
     private static final String NAME = "bench";
-    private static final int FIRST_PORT = 10_000;
-    /** The start of Linux's ephemeral port range. */
-    private static final int EPHEMERAL_PORTS = 32_768;
+
+    /** Ends below Linux's ephemeral ports, so that no outgoing connection takes a port while its server restarts. */
+    private static final String DEFAULT_PORTS = "10000-32767";
+
+    private static final int PORT_ATTEMPTS = 1000;
 
     /** Large enough for any benchmark, and below the default size limit of the LMDB backend. */
     private static final long LARGE_QUOTA_BYTES = 60L << 30;
@@ -63,8 +67,12 @@ public final class ServerHome implements AutoCloseable {
      */
     public static ServerHome likeKubeadm(ServerSpec spec, Path parent, int members, List<String> prefix)
             throws IOException {
-        ServerSpec withTls = new ServerSpec(spec.label(), spec.executable(), spec.flags(), true);
-        return new ServerHome(withTls, parent, members, prefix, true);
+        return new ServerHome(spec.withTls(), parent, members, prefix, true);
+    }
+
+    /** Like {@link #likeKubeadm}, but uses TLS only if the server asks for it. */
+    public static ServerHome withLargeQuota(ServerSpec spec, Path parent, int members) throws IOException {
+        return new ServerHome(spec, parent, members, List.of(), true);
     }
 
     /** Makes the connector's new connections present a certificate that the members trust. Requires TLS. */
@@ -73,14 +81,17 @@ public final class ServerHome implements AutoCloseable {
         connector.tls(trusted.certificate(), trusted.key());
     }
 
-    /**
-     * Returns an address with a free port. The port is below the ephemeral range, so that no outgoing connection can
-     * take it while the server restarts.
-     */
+    /** Returns an address with a free port from the range in the variable {@code BENCH_PORTS}. */
     private InetSocketAddress freeAddress() throws IOException {
         InetAddress loopback = InetAddress.getByAddress(new byte[] {127, 0, 0, 1});
-        while (true) {
-            int port = ThreadLocalRandom.current().nextInt(FIRST_PORT, EPHEMERAL_PORTS);
+        String ports = System.getenv().getOrDefault("BENCH_PORTS", DEFAULT_PORTS);
+        Matcher range = Pattern.compile("([1-9]\\d{0,4})-(\\d{1,5})").matcher(ports);
+        if (!range.matches() || Integer.parseInt(range.group(1)) > Integer.parseInt(range.group(2))) {
+            throw new IllegalArgumentException("BENCH_PORTS must be FIRST-LAST, not " + ports);
+        }
+        for (int attempt = 0; attempt < PORT_ATTEMPTS; attempt++) {
+            int port = ThreadLocalRandom.current()
+                    .nextInt(Integer.parseInt(range.group(1)), Integer.parseInt(range.group(2)) + 1);
             try (ServerSocket socket = new ServerSocket(port, 1, loopback)) {
                 InetSocketAddress address = new InetSocketAddress(loopback, socket.getLocalPort());
                 if (!clients.contains(address) && !peers.contains(address)) {
@@ -90,9 +101,10 @@ public final class ServerHome implements AutoCloseable {
                 // Try another port.
             }
         }
+        throw new IOException("no free port in " + ports);
     }
 
-    ServerSpec spec() {
+    public ServerSpec spec() {
         return spec;
     }
 
@@ -100,7 +112,7 @@ public final class ServerHome implements AutoCloseable {
         return clients.size();
     }
 
-    List<InetSocketAddress> clients() {
+    public List<InetSocketAddress> clients() {
         return clients;
     }
 
@@ -117,7 +129,7 @@ public final class ServerHome implements AutoCloseable {
         return directory.resolve("server-" + member + ".log");
     }
 
-    Path directory() {
+    public Path directory() {
         return directory;
     }
 
@@ -125,37 +137,64 @@ public final class ServerHome implements AutoCloseable {
         return directory.resolve("data");
     }
 
+    /** Returns a member's data directory. */
+    public Path data(int member) {
+        return data().resolve(NAME + member);
+    }
+
+    public String peerUrl(int member) {
+        return url(peers.get(member));
+    }
+
+    /** Returns the flags with which etcdctl reaches the first member. */
+    public List<String> clientFlags() {
+        String endpoint = "--endpoints=" + url(clients.getFirst());
+        return certificate == null
+                ? List.of(endpoint)
+                : List.of(
+                        endpoint,
+                        "--cacert=" + certificate.certificate(),
+                        "--cert=" + certificate.certificate(),
+                        "--key=" + certificate.key());
+    }
+
     /** Returns the command that starts a member. */
     public List<String> command(int member) {
+        return command(member, members());
+    }
+
+    /** Returns the command that starts a member while the cluster has only its first {@code size} members. */
+    public List<String> command(int member, int size) {
         String clientUrl = url(clients.get(member));
-        String peerUrl = url(peers.get(member));
+        String peerUrl = peerUrl(member);
         List<String> command = new ArrayList<>(prefix);
         command.addAll(List.of(
                 spec.executable().toString(),
                 "--name=" + NAME + member,
-                "--data-dir=" + data().resolve(NAME + member),
+                "--data-dir=" + data(member),
                 "--listen-client-urls=" + clientUrl,
                 "--advertise-client-urls=" + clientUrl,
                 "--listen-peer-urls=" + peerUrl,
                 "--initial-advertise-peer-urls=" + peerUrl,
-                "--initial-cluster=" + initialCluster()));
+                "--initial-cluster=" + initialCluster(size)));
         if (certificate != null) {
             command.addAll(certificate.flags());
             if (likeKubeadm) {
                 command.addAll(List.of(
                         "--trusted-ca-file=" + certificate.certificate(),
                         "--client-cert-auth=true",
-                        "--peer-client-cert-auth=true",
-                        "--snapshot-count=10000",
-                        "--quota-backend-bytes=" + LARGE_QUOTA_BYTES));
+                        "--peer-client-cert-auth=true"));
             }
+        }
+        if (likeKubeadm) {
+            command.addAll(List.of("--snapshot-count=10000", "--quota-backend-bytes=" + LARGE_QUOTA_BYTES));
         }
         command.addAll(spec.flags());
         return command;
     }
 
-    private String initialCluster() {
-        return IntStream.range(0, members())
+    private String initialCluster(int size) {
+        return IntStream.range(0, size)
                 .mapToObj(member -> NAME + member + "=" + url(peers.get(member)))
                 .collect(Collectors.joining(","));
     }

@@ -32,7 +32,7 @@ public final class ServerProcess implements AutoCloseable {
         ServerProcess server = new ServerProcess(home);
         long begun = System.nanoTime();
         for (int member = 0; member < home.members(); member++) {
-            server.launch(member);
+            server.add(member, home.command(member));
         }
         for (int member = 0; member < home.members(); member++) {
             server.await(member, connector);
@@ -41,8 +41,23 @@ public final class ServerProcess implements AutoCloseable {
         return server;
     }
 
-    private synchronized void launch(int member) throws IOException {
-        members.add(new ProcessBuilder(home.command(member))
+    /** Starts one member with the given command, and does not wait for it. */
+    public static ServerProcess launch(ServerHome home, int member, List<String> command) throws IOException {
+        ServerProcess server = new ServerProcess(home);
+        server.add(member, command);
+        return server;
+    }
+
+    /** Throws if the member that {@link #launch} has started has exited. */
+    public void requireAlive(int member) throws IOException {
+        if (!members.getFirst().isAlive()) {
+            throw new IOException(
+                    "member " + member + " of " + home.spec().label() + " exited" + lastLine(home.log(member)));
+        }
+    }
+
+    private synchronized void add(int member, List<String> command) throws IOException {
+        members.add(new ProcessBuilder(command)
                 .directory(home.directory().toFile())
                 .redirectErrorStream(true)
                 .redirectOutput(
@@ -73,7 +88,8 @@ public final class ServerProcess implements AutoCloseable {
         return home.hasPrefix() && member.isAlive() ? member.descendants().toList() : List.of();
     }
 
-    private static String lastLine(Path log) throws IOException {
+    /** Returns the end of a log, to append to an error message. */
+    public static String lastLine(Path log) throws IOException {
         List<String> lines = Files.exists(log) ? Files.readAllLines(log) : List.of();
         return lines.isEmpty() ? "; it wrote no log" : "; its last line: " + lines.getLast();
     }

@@ -1,7 +1,10 @@
 package dev.quoin.benchmarks.server;
 
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * A server that accepts etcd's flags.
@@ -15,6 +18,18 @@ public record ServerSpec(String label, Path executable, List<String> flags, bool
     /** Copies the flags. */
     public ServerSpec {
         flags = List.copyOf(flags);
+    }
+
+    public ServerSpec withTls() {
+        return new ServerSpec(label, executable, flags, true);
+    }
+
+    /** Returns the first of the named programs that is in the server's directory. */
+    public Optional<Path> tool(String... names) {
+        return Stream.of(names)
+                .map(executable::resolveSibling)
+                .filter(Files::isExecutable)
+                .findFirst();
     }
 
     /** Returns true if the label starts with "etcd". The first such server is the default baseline. */

@@ -1,0 +1,210 @@
+package dev.quoin.benchmarks.cli;
+
+import static dev.quoin.benchmarks.cli.Cluster.require;
+import static dev.quoin.benchmarks.cli.Cluster.requireRange;
+
+import dev.quoin.benchmarks.cluster.CapacitySearch;
+import dev.quoin.benchmarks.compare.Machine;
+import dev.quoin.benchmarks.report.Caveats;
+import dev.quoin.benchmarks.report.ClusterReport;
+import dev.quoin.benchmarks.report.ClusterReport.Run;
+import dev.quoin.benchmarks.report.JsonReport;
+import dev.quoin.benchmarks.report.ServerInfo;
+import dev.quoin.benchmarks.report.UpkeepTables;
+import dev.quoin.benchmarks.server.ServerSpec;
+import dev.quoin.benchmarks.server.ServerSpecs;
+import dev.quoin.benchmarks.server.ServerVersion;
+import dev.quoin.benchmarks.upkeep.Row;
+import dev.quoin.benchmarks.upkeep.UpkeepPlan;
+import dev.quoin.benchmarks.upkeep.UpkeepRound;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.Callable;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
+
+/** Compares how long servers take to read or copy a large store. */
+@Command(
+        name = "upkeep",
+        sortOptions = false,
+        mixinStandardHelpOptions = true,
+        description = "Times lists, hashes, snapshots, restores and new members on a large store, and verifies them.")
+final class Upkeep implements Callable<Integer> {
+    @Option(
+            names = "--compare",
+            required = true,
+            split = ",",
+            paramLabel = "SERVER",
+            description = "servers to start: a backend of Quoin, or label=PATH of an executable with etcd's flags; "
+                    + "ratios refer to the first one")
+    List<String> compare = List.of();
+
+    @Option(
+            names = "--rows",
+            split = ",",
+            paramLabel = "ROW",
+            description = "write, list, past-list, watch, hash, snapshot, restore, join, start, or idle for all of "
+                    + "these (default); busy-snapshot, busy-join, compaction, or busy for these three")
+    List<String> rows = List.of("idle");
+
+    @Option(names = "--gigabytes", paramLabel = "GB", description = "size of all values; half is history (default: 2)")
+    double gigabytes = 2;
+
+    @Option(
+            names = "--value-size",
+            paramLabel = "BYTES",
+            description = "write random values (default: the recorded pods, of about 10 KB)")
+    @Nullable
+    Integer valueBytes;
+
+    @Option(names = "--puts-per-txn", description = "larger transactions load faster (default: 1)")
+    int putsPerTxn = 1;
+
+    @Option(names = "--page-size", description = "pods per page of a list (default: 2000)")
+    int pageSize = 2000;
+
+    @Option(names = "--rounds", description = "rounds, in which the servers take turns (default: 3)")
+    int rounds = 3;
+
+    @Option(names = "--nodes", description = "nodes whose load runs during the busy rows (default: 5000)")
+    int nodes = 5000;
+
+    @Option(names = "--warmup", description = "load before each busy row (default: 20s)")
+    Duration warmUp = Duration.ofSeconds(20);
+
+    @Option(names = "--compact-every", description = "each of the three periods of the row compaction (default: 5m)")
+    Duration compactEvery = Duration.ofMinutes(5);
+
+    @Option(names = "--tls", description = "use TLS with certificates for clients and peers, as kubeadm does")
+    boolean tls;
+
+    @Option(
+            names = "--etcdctl",
+            paramLabel = "PATH",
+            description = "saves all snapshots (default: that of a compared etcd, or else each server's quoinctl)")
+    @Nullable
+    Path etcdctl;
+
+    @Option(
+            names = "--quoin",
+            paramLabel = "PATH",
+            description = "the Quoin launcher (default: the one built in this checkout)")
+    @Nullable
+    Path quoin;
+
+    @Option(
+            names = "--server-flag",
+            paramLabel = "LABEL=FLAG",
+            description = "a flag for one of the servers: rocksdb=--some-flag=value; may be repeated")
+    List<String> serverFlags = List.of();
+
+    @Option(
+            names = "--work-dir",
+            description = "parent of the temporary data directories (default: the system's temporary directory)")
+    Path folder = Path.of(System.getProperty("java.io.tmpdir"));
+
+    @Option(names = "--keep-data", description = "keep the data directories and logs, and print a member's command")
+    boolean keepData;
+
+    @Option(names = "--json", paramLabel = "FILE", description = "write every round as JSON, after each row")
+    @Nullable
+    Path json;
+
+    @Spec
+    @Nullable
+    CommandSpec spec;
+
+    @Override
+    public Integer call() throws IOException, InterruptedException {
+        CommandLine command = Objects.requireNonNull(spec).commandLine();
+        List<ServerSpec> specs = new ServerSpecs(ServerOptions.launcher(quoin), serverFlags, List.of()).read(compare);
+        UpkeepPlan plan = plan(specs);
+        List<ServerInfo> servers = new ArrayList<>();
+        for (ServerSpec server : specs) {
+            plan.requireTools(server);
+            servers.add(new ServerInfo(server.label(), ServerVersion.of(server), server.flags()));
+        }
+        Map<String, String> machine = Machine.facts(folder);
+        Caveats.busy(machine).ifPresent(warning -> command.getErr().println("bench: " + warning));
+        String commandText = CommandText.of(command.getParent().getParseResult().originalArgs());
+        ClusterReport report = new ClusterReport(commandText, machine, servers, new ArrayList<>(), List.of());
+        OutputOptions.write(json, JsonReport.of(report));
+        for (int round = 1; round <= rounds; round++) {
+            for (ServerSpec server : specs) {
+                String title = "round " + round + ", " + server.label() + ": ";
+                run(
+                        plan,
+                        tls ? server.withTls() : server,
+                        round,
+                        report,
+                        line -> command.getErr().println(title + line));
+            }
+        }
+        command.getOut().print(UpkeepTables.text(report));
+        command.getOut().flush();
+        return report.results().stream().allMatch(run -> run.errors().isEmpty()) ? 0 : 1;
+    }
+
+    private void run(UpkeepPlan plan, ServerSpec server, int round, ClusterReport report, Consumer<String> progress)
+            throws IOException, InterruptedException {
+        Run run = new Run(round, server.label(), nodes, new LinkedHashMap<>(), Map.of(), new LinkedHashMap<>());
+        report.results().add(run);
+        UpkeepRound.run(plan, server, progress, (row, figures, errors) -> {
+            String prefix = row.label() + UpkeepTables.SEPARATOR;
+            figures.forEach((name, value) -> run.figures().put(prefix + name, value));
+            errors.forEach((error, count) -> run.errors().put(prefix + error, count));
+            progress.accept(prefix
+                    + (errors.isEmpty()
+                            ? String.format(Locale.ROOT, "%.2f s", figures.get(UpkeepTables.TIME))
+                            : "failures " + errors));
+            OutputOptions.write(json, JsonReport.of(report));
+        });
+    }
+
+    private UpkeepPlan plan(List<ServerSpec> specs) {
+        require(gigabytes > 0 && gigabytes <= 50, "--gigabytes must be above 0 and at most 50");
+        requireRange("--puts-per-txn", putsPerTxn, 1, 64);
+        requireRange("--value-size", valueBytes == null ? 1 : valueBytes, 1, 1_000_000 / putsPerTxn);
+        requireRange("--page-size", pageSize, 1, 1_000_000);
+        requireRange("--rounds", rounds, 1, 100);
+        requireRange("--nodes", nodes, CapacitySearch.MIN_NODES, CapacitySearch.MAX_NODES);
+        require(
+                compactEvery.toSeconds() >= 1 && compactEvery.toHours() < 1,
+                "--compact-every must be at least 1s and below 1h");
+        require(
+                etcdctl == null || (Files.isRegularFile(etcdctl) && Files.isExecutable(etcdctl)),
+                "--etcdctl: no executable at " + etcdctl);
+        Path client = etcdctl != null
+                ? etcdctl.toAbsolutePath()
+                : specs.stream()
+                        .filter(ServerSpec::isEtcd)
+                        .flatMap(server -> server.tool("etcdctl").stream())
+                        .findFirst()
+                        .orElse(null);
+        return new UpkeepPlan(
+                Row.select(rows),
+                gigabytes,
+                valueBytes,
+                putsPerTxn,
+                pageSize,
+                nodes,
+                warmUp,
+                compactEvery,
+                client,
+                folder,
+                keepData);
+    }
+}
