@@ -4,7 +4,11 @@ import dev.quoin.cli.text.HumanBytes;
 import java.io.Console;
 import java.io.PrintStream;
 import java.util.Locale;
+import java.util.Timer;
+import java.util.TimerTask;
+import java.util.concurrent.TimeUnit;
 import java.util.function.LongFunction;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Reports the progress of a long operation. On a terminal, it draws a bar that is erased on close. Without a terminal,
@@ -21,6 +25,7 @@ public final class Progress implements AutoCloseable {
     private final long pause;
     private final long began = System.nanoTime();
     private long shown = began;
+    private @Nullable Timer ticker;
 
     @SuppressWarnings("SystemConsoleNull") // Since JDK 25 it is null again without a terminal.
     private Progress(PrintStream out, String title, LongFunction<String> unit, long pauseBetweenLines) {
@@ -52,17 +57,59 @@ public final class Progress implements AutoCloseable {
         return new Progress(out, title, Long::toString, Long.MAX_VALUE);
     }
 
-    /** Updates the progress. This method is thread-safe. */
+    /** Creates a reporter that shows the elapsed time of work whose size is unknown, like {@link #bytes}. */
+    public static Progress elapsed(PrintStream out, String title) {
+        return bytes(out, title).ticking();
+    }
+
+    /** Creates a reporter that shows the elapsed time only on a terminal, for commands whose output programs parse. */
+    public static Progress elapsedAtTerminal(PrintStream out, String title) {
+        Progress progress = bytesAtTerminal(out, title);
+        return progress.terminal ? progress.ticking() : progress;
+    }
+
+    private synchronized Progress ticking() {
+        long periodMillis = TimeUnit.NANOSECONDS.toMillis(Math.max(SECOND, pause));
+        ticker = new Timer("progress", true);
+        ticker.schedule(
+                new TimerTask() {
+                    @Override
+                    public void run() {
+                        tick();
+                    }
+                },
+                terminal ? 2 * periodMillis : periodMillis,
+                periodMillis);
+        return this;
+    }
+
+    synchronized void tick() {
+        if (ticker != null) {
+            shown = System.nanoTime();
+            printStatus((shown - began) / SECOND + " s elapsed");
+        }
+    }
+
+    private void printStatus(String status) {
+        out.printf(terminal ? "\r%s: %s \033[K" : "%s: %s%n", title, status);
+        out.flush();
+    }
+
+    /** Updates the progress. The total is 0 if it is unknown. This method is thread-safe. */
     public synchronized void show(long done, long total) {
         long now = System.nanoTime();
         if (now - shown >= pause) {
             shown = now;
-            print(done, Math.max(done, total), (double) (now - began) / SECOND);
+            print(done, total == 0 ? 0 : Math.max(done, total), (double) (now - began) / SECOND);
         }
     }
 
     private void print(long done, long total, double seconds) {
         double rate = done / seconds;
+        if (total == 0) {
+            printStatus(unit.apply(done) + ", " + unit.apply((long) rate) + "/s");
+            return;
+        }
         int percent = (int) (100 * done / Math.max(1, total));
         String status = String.format(
                 Locale.ROOT, "%d%% of %s, %s/s, %d s left", percent, unit.apply(total), unit.apply((long) rate), (long)
@@ -76,9 +123,18 @@ public final class Progress implements AutoCloseable {
         }
     }
 
-    /** Erases the progress bar, if one was drawn. */
+    /** Stops reporting, and erases the progress bar. */
     @Override
     public synchronized void close() {
+        if (ticker != null) {
+            ticker.cancel();
+            ticker = null;
+        }
+        erase();
+    }
+
+    /** Erases the progress bar, if one was drawn, so that the caller can print a line. */
+    public synchronized void erase() {
         if (terminal && shown != began) {
             out.print("\r\033[K");
             out.flush();

@@ -3,6 +3,7 @@ package dev.quoin.server.utl;
 import dev.quoin.api.host.DiskFile;
 import dev.quoin.cli.command.Command;
 import dev.quoin.cli.command.Flag;
+import dev.quoin.cli.print.Progress;
 import dev.quoin.core.etcdformat.EtcdFile;
 import dev.quoin.core.etcdformat.FileHash;
 import dev.quoin.core.etcdformat.SnapshotChecksum;
@@ -28,9 +29,12 @@ final class HashKvCommand {
         Output output = Output.of(with, given);
         FileWork.done("stat", () -> {
             DiskFile content = SnapshotInput.open(file, given);
-            try (EtcdFile read = EtcdFile.open(file, content, SnapshotChecksum.size(content))) {
-                output.print(values(FileHash.of(read, given.number("rev"))));
+            FileHash hash;
+            try (EtcdFile read = EtcdFile.open(file, content, SnapshotChecksum.size(content));
+                    Progress _ = Progress.elapsedAtTerminal(with.messages(), "hashing " + file)) {
+                hash = FileHash.of(read, given.number("rev"));
             }
+            output.print(values(hash));
         });
     }
 

@@ -66,7 +66,10 @@ final class RestoreCommand {
             DiskFile content = SnapshotInput.open(file, given);
             int trailer = checksum(content);
             try (EtcdFile read = EtcdFile.open(file, content, trailer)) {
-                byte[] checksum = SnapshotChecksum.of(file, content);
+                byte[] checksum;
+                try (Progress _ = Progress.elapsed(with.messages(), "hashing " + file)) {
+                    checksum = SnapshotChecksum.of(file, content);
+                }
                 ClusterHistory history =
                         Restored.history(read, checksum, cluster.identity().clusterId(), cluster.bumpRevision());
                 member.make(cluster.identity(), store -> {

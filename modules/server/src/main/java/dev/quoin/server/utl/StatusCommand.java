@@ -2,6 +2,7 @@ package dev.quoin.server.utl;
 
 import dev.quoin.api.host.DiskFile;
 import dev.quoin.cli.command.Command;
+import dev.quoin.cli.print.Progress;
 import dev.quoin.cli.text.HumanBytes;
 import dev.quoin.core.etcdformat.EtcdFile;
 import dev.quoin.core.etcdformat.FileStatus;
@@ -28,9 +29,12 @@ final class StatusCommand {
         Output output = Output.of(with, given);
         FileWork.done("stat", () -> {
             DiskFile content = SnapshotInput.open(file, given);
-            try (EtcdFile read = EtcdFile.open(file, content, SnapshotChecksum.size(content))) {
-                output.print(values(FileStatus.of(read)));
+            FileStatus status;
+            try (EtcdFile read = EtcdFile.open(file, content, SnapshotChecksum.size(content));
+                    Progress _ = Progress.elapsedAtTerminal(with.messages(), "checking " + file)) {
+                status = FileStatus.of(read);
             }
+            output.print(values(status));
         });
     }
 

@@ -3,6 +3,7 @@ package dev.quoin.ctl.command.cluster;
 import dev.quoin.cli.command.Command;
 import dev.quoin.cli.command.ExitCode;
 import dev.quoin.cli.command.ExitException;
+import dev.quoin.cli.print.Progress;
 import dev.quoin.cli.text.GoDuration;
 import dev.quoin.ctl.client.Client;
 import dev.quoin.ctl.client.RpcException;
@@ -39,11 +40,13 @@ public final class DefragCommand {
     private static boolean defragment(Run run, Client client, String endpoint) {
         long start = System.nanoTime();
         try {
-            client.call(
-                    EtcdMethods.MAINTENANCE_DEFRAGMENT,
-                    DefragmentRequest.getDefaultInstance(),
-                    DefragmentResponse.class,
-                    run.freshLimit());
+            try (Progress _ = Progress.elapsedAtTerminal(run.err(), "defragmenting " + endpoint)) {
+                client.call(
+                        EtcdMethods.MAINTENANCE_DEFRAGMENT,
+                        DefragmentRequest.getDefaultInstance(),
+                        DefragmentResponse.class,
+                        run.freshLimit());
+            }
             run.out().println("Finished defragmenting etcd member[" + endpoint + "]. took " + since(start));
             return true;
         } catch (RpcException e) {

@@ -5,6 +5,7 @@ import dev.quoin.cli.command.Command;
 import dev.quoin.cli.command.ExitCode;
 import dev.quoin.cli.command.ExitException;
 import dev.quoin.cli.command.Flag;
+import dev.quoin.cli.print.Progress;
 import dev.quoin.ctl.client.Client;
 import dev.quoin.ctl.client.RpcException;
 import dev.quoin.ctl.print.Printer.AtEndpoint;
@@ -73,7 +74,8 @@ public final class EndpointCommand {
         List<AtEndpoint<R>> responses = new ArrayList<>();
         String failure = "";
         for (String endpoint : Members.endpoints(run)) {
-            try (Client client = run.open(Members.at(run, endpoint))) {
+            try (Client client = run.open(Members.at(run, endpoint));
+                    Progress _ = Progress.elapsedAtTerminal(run.err(), "waiting for the " + what + " of " + endpoint)) {
                 responses.add(new AtEndpoint<>(endpoint, client.call(method, request, response, run.freshLimit())));
             } catch (RpcException e) {
                 failure = e.text();

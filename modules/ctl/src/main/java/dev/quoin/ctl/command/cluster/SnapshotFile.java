@@ -80,7 +80,11 @@ final class SnapshotFile {
                     SnapshotRequest.getDefaultInstance(),
                     SnapshotResponse.class,
                     limit);
-            for (SnapshotResponse chunk = chunks.next(); chunk != null; chunk = chunks.next()) {
+            SnapshotResponse chunk;
+            try (Progress _ = Progress.elapsedAtTerminal(System.err, "preparing the snapshot")) {
+                chunk = chunks.next();
+            }
+            for (; chunk != null; chunk = chunks.next()) {
                 version = version.isEmpty() ? chunk.getVersion() : version;
                 for (ByteBuffer buffer : chunk.getBlob().asReadOnlyByteBufferList()) {
                     target.write(buffer);

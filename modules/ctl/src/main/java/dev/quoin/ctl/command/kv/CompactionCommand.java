@@ -4,6 +4,7 @@ import dev.quoin.cli.command.Command;
 import dev.quoin.cli.command.ExitCode;
 import dev.quoin.cli.command.ExitException;
 import dev.quoin.cli.command.Flag;
+import dev.quoin.cli.print.Progress;
 import dev.quoin.cli.text.GoNumber;
 import dev.quoin.ctl.run.Groups;
 import dev.quoin.ctl.run.Run;
@@ -35,7 +36,9 @@ public final class CompactionCommand {
                 .setPhysical(run.flags().on("physical"))
                 .build();
         run.with(ExitCode.ERROR, client -> {
-            client.call(EtcdMethods.KV_COMPACT, request, CompactionResponse.class, run.limit());
+            try (Progress _ = Progress.elapsedAtTerminal(run.err(), "compacting")) {
+                client.call(EtcdMethods.KV_COMPACT, request, CompactionResponse.class, run.limit());
+            }
             run.out().println("compacted revision " + revision);
         });
     }

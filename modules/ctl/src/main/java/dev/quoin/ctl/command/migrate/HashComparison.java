@@ -1,5 +1,6 @@
 package dev.quoin.ctl.command.migrate;
 
+import dev.quoin.cli.print.Progress;
 import dev.quoin.ctl.run.Run;
 import dev.quoin.protocol.rpc.HashKVResponse;
 import java.util.ArrayList;
@@ -39,7 +40,7 @@ record HashComparison(List<HashKVResponse> hashes, List<String> failures) {
         List<HashKVResponse> hashes = new ArrayList<>();
         List<String> failures = new ArrayList<>();
         for (MemberState seen : members) {
-            try {
+            try (Progress _ = Progress.elapsedAtTerminal(run.err(), "waiting for the hash of " + seen.name())) {
                 hashes.add(seen.hash(run, revision));
             } catch (MemberState.NoResponseException e) {
                 failures.add(seen.name() + " returned no hash: " + e.getMessage());

@@ -1,5 +1,6 @@
 package dev.quoin.ctl.command.revert;
 
+import dev.quoin.cli.print.Progress;
 import dev.quoin.ctl.client.Client;
 import dev.quoin.ctl.client.RpcException;
 import dev.quoin.ctl.run.Run;
@@ -36,6 +37,8 @@ final class GuardedWrites {
 
     private final Run run;
     private final Client client;
+    private final Progress progress;
+    private long total;
     private long written;
     private long deleted;
     private long skipped;
@@ -44,11 +47,13 @@ final class GuardedWrites {
     GuardedWrites(Run run, Client client) {
         this.run = run;
         this.client = client;
+        this.progress = Progress.countAtTerminal(run.err(), "reverting keys");
     }
 
     /** Applies the plan, and returns the number of keys that were skipped. */
     long apply(RevertPlan plan) throws RpcException, IOException {
-        try {
+        total = plan.size();
+        try (progress) {
             if (fitsOneTransaction(plan)) {
                 // If the server has no space for the puts, the deletions must not happen either.
                 sendAll(plan.read(), write -> true);
@@ -107,9 +112,11 @@ final class GuardedWrites {
         String refusal = attempt(batch);
         if (refusal == null) {
             written += batch.size();
+            progress.show(written + skipped, total);
             deleted += batch.stream().filter(write -> write.getVersion() == 0).count();
         } else if (batch.size() == 1) {
             skipped++;
+            progress.erase();
             run.out().println("! " + Bytes.raw(batch.getFirst().getKey()) + ": skipped, " + refusal);
         } else {
             // The puts may need the quota that the deletions free.
@@ -165,6 +172,7 @@ final class GuardedWrites {
             }
             if (!throttled) {
                 throttled = true;
+                progress.erase();
                 run.err().println("the member limits the rate of writes; waiting");
             }
             LockSupport.parkNanos(RETRY_DELAY.toNanos());

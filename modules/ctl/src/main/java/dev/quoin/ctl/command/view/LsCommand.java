@@ -3,6 +3,7 @@ package dev.quoin.ctl.command.view;
 import dev.quoin.cli.command.Command;
 import dev.quoin.cli.command.ExitCode;
 import dev.quoin.cli.command.Flag;
+import dev.quoin.cli.print.Progress;
 import dev.quoin.ctl.command.kv.KeyRange;
 import dev.quoin.ctl.run.Groups;
 import dev.quoin.ctl.run.Run;
@@ -32,8 +33,10 @@ public final class LsCommand {
             Pages pages =
                     new Pages(run, client, KeyRange.prefix(prefix), run.flags().number("rev"), true);
             boolean fits = true;
-            for (KeyValue pair = pages.next(); pair != null && fits; pair = pages.next()) {
-                fits = tree.add(Bytes.raw(pair.getKey()).substring(prefix.length()));
+            try (Progress _ = Progress.elapsedAtTerminal(run.err(), "reading keys")) {
+                for (KeyValue pair = pages.next(); pair != null && fits; pair = pages.next()) {
+                    fits = tree.add(Bytes.raw(pair.getKey()).substring(prefix.length()));
+                }
             }
             tree.print(run.out(), prefix);
             if (!fits) {
