@@ -1,6 +1,7 @@
 package dev.quoin.api.storage;
 
 import java.nio.file.Path;
+import java.util.Optional;
 
 /**
  * An ordered store with one writer and many readers.
@@ -148,6 +149,20 @@ public interface StorageBackend extends AutoCloseable {
      * @throws UnsupportedOperationException if the engine lacks {@link StorageCapability#RECLAIM}
      */
     void reclaim();
+
+    /**
+     * Returns access to the store's files, if the engine has {@link StorageCapability#FILE_TRANSFER}.
+     *
+     * <p>Blocks: no.
+     */
+    default Optional<FileTransfer> fileTransfer() {
+        return Optional.empty();
+    }
+
+    /** Starts to fill this store, which must be new, if the engine has {@link StorageCapability#BULK_LOAD}. */
+    default Optional<BulkLoad> bulkLoad() {
+        return Optional.empty();
+    }
 
     /**
      * Syncs, then closes the store. Views, cursors and transactions that are still open are closed safely; their next

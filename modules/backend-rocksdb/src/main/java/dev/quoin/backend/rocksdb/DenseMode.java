@@ -21,7 +21,7 @@ import org.rocksdb.RocksDBException;
  */
 final class DenseMode {
     private static final System.Logger LOG = System.getLogger(DenseMode.class.getName());
-    private static final String MARKER = "DENSE";
+    static final String MARKER = "DENSE";
 
     private static final int LARGE_BYTES = 2 << 10;
 

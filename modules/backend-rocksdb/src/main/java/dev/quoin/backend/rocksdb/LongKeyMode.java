@@ -21,7 +21,7 @@ final class LongKeyMode {
     private static final System.Logger LOG = System.getLogger(LongKeyMode.class.getName());
 
     private static final int MAX_SHORT_KEY = 1024;
-    private static final String MARKER = "LONG-KEYS";
+    static final String MARKER = "LONG-KEYS";
 
     /** An index then stores a long shared prefix once for this many keys. */
     private static final int RESTART_INTERVAL = 16;

@@ -3,6 +3,7 @@ package dev.quoin.backend.rocksdb;
 import dev.quoin.api.storage.StorageException;
 import dev.quoin.api.storage.StorageStats;
 import dev.quoin.backend.support.Meter;
+import dev.quoin.backend.support.StorageErrors;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -128,6 +129,21 @@ final class Maintenance {
         }
     }
 
+    /** Checks that all files exist, and verifies the checksums of all blocks without decompressing them. */
+    void verifyFiles() {
+        try {
+            for (String name : store.db().getLiveFiles(false).files) {
+                Path file = Path.of(store.directory().toString(), name);
+                if (name.endsWith(".blob") && !Files.exists(file)) {
+                    throw StorageErrors.corrupt(file, "missing");
+                }
+            }
+            store.db().verifyChecksum();
+        } catch (RocksDBException e) {
+            throw store.error(e);
+        }
+    }
+
     void reclaim() {
         try {
             long left = 0;
@@ -140,7 +156,8 @@ final class Maintenance {
         }
     }
 
-    private void reclaim(List<ColumnFamilyHandle> families, long left) throws RocksDBException {
+    /** Compacts tables, of which about {@code left} bytes survive. */
+    void reclaim(List<ColumnFamilyHandle> families, long left) throws RocksDBException {
         try {
             diskSpace.allow(left);
             for (ColumnFamilyHandle family : families) {

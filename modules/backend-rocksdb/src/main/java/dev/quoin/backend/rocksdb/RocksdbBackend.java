@@ -1,17 +1,23 @@
 package dev.quoin.backend.rocksdb;
 
+import dev.quoin.api.storage.BulkLoad;
+import dev.quoin.api.storage.FileTransfer;
 import dev.quoin.api.storage.ReadView;
 import dev.quoin.api.storage.StorageBackend;
+import dev.quoin.api.storage.StorageException;
 import dev.quoin.api.storage.StorageStats;
 import dev.quoin.api.storage.WriteTxn;
 import dev.quoin.backend.support.StoreLife;
 import java.nio.file.Path;
+import java.util.Optional;
 import org.rocksdb.FlushOptions;
+import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
 
 /** An open RocksDB store. */
 final class RocksdbBackend implements StorageBackend {
     private final RocksdbStore store;
+    private final RocksdbConfig config;
     private final NativeObjects natives;
     private final DenseMode dense;
     private final DurableMark mark;
@@ -26,6 +32,7 @@ final class RocksdbBackend implements StorageBackend {
 
     RocksdbBackend(
             RocksdbStore store,
+            RocksdbConfig config,
             NativeOptions options,
             DenseMode dense,
             DurableMark mark,
@@ -33,6 +40,7 @@ final class RocksdbBackend implements StorageBackend {
             boolean readOnly,
             NativeObjects natives) {
         this.store = store;
+        this.config = config;
         this.dense = dense;
         this.mark = mark;
         this.readOnly = readOnly;
@@ -134,10 +142,66 @@ final class RocksdbBackend implements StorageBackend {
     }
 
     @Override
+    public Optional<BulkLoad> bulkLoad() {
+        return lifecycle.during(
+                () -> Optional.of(new SstLoad(store, config, room, maintenance, this::observe, snapshots::retire)));
+    }
+
+    private void observe(byte[] key, byte[] value) {
+        lifecycle.gate().check();
+        commits.longKeys().prepareFor(key);
+        dense.observe(key, value);
+    }
+
+    @Override
+    public Optional<FileTransfer> fileTransfer() {
+        return Optional.of(new Transfer());
+    }
+
+    void verifyFiles() {
+        maintenance.verifyFiles();
+    }
+
+    @Override
     public void close() {
         lifecycle.close(maintenance::stop, this::flush, () -> {
             snapshots.close();
             natives.close();
         });
+    }
+
+    private final class Transfer implements FileTransfer {
+        /** Must change with the set of transferred files, and with their meaning. */
+        private static final int LAYOUT = 1;
+
+        @Override
+        public String format() {
+            return "rocksdb " + RocksDB.rocksdbVersion() + ", layout " + LAYOUT + ", compression "
+                    + (config.adaptsCompression()
+                            ? "auto"
+                            : config.compression().name());
+        }
+
+        @Override
+        public FileTransfer.Export beginExport() {
+            return lifecycle.during(() -> {
+                if (room.isTight()) {
+                    // A flush could then compact whole tables, which takes too long.
+                    throw new StorageException(
+                            StorageException.Kind.FULL, store.directory() + ": too little free space to pin the files");
+                }
+                flush();
+                return new FileExport(store);
+            });
+        }
+
+        @Override
+        public FileTransfer.Import beginImport() {
+            if (appliedIndex() != 0) {
+                throw new IllegalStateException(store.directory() + ": only a new store can import files");
+            }
+            close();
+            return new FileImport(config, store.directory());
+        }
     }
 }

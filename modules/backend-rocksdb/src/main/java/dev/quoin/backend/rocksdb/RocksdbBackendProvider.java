@@ -28,7 +28,11 @@ public final class RocksdbBackendProvider implements StorageBackendProvider {
 
     @Override
     public Set<StorageCapability> capabilities() {
-        return EnumSet.of(StorageCapability.CHECKPOINT, StorageCapability.RECLAIM);
+        return EnumSet.of(
+                StorageCapability.CHECKPOINT,
+                StorageCapability.RECLAIM,
+                StorageCapability.FILE_TRANSFER,
+                StorageCapability.BULK_LOAD);
     }
 
     @Override

@@ -1,7 +1,6 @@
 package dev.quoin.backend.rocksdb;
 
 import dev.quoin.api.config.ConfigException;
-import dev.quoin.api.storage.StorageBackend;
 import dev.quoin.api.storage.StorageBackendContext;
 import dev.quoin.api.storage.StorageException;
 import dev.quoin.api.storage.StorageException.Kind;
@@ -35,7 +34,7 @@ final class StoreOpening {
      *
      * @param onlyReads true to change no file, unless a table must be created
      */
-    static StorageBackend open(RocksdbConfig config, StorageBackendContext context, boolean onlyReads) {
+    static RocksdbBackend open(RocksdbConfig config, StorageBackendContext context, boolean onlyReads) {
         Path directory = context.directory().toAbsolutePath().normalize();
         // JNI passes modified UTF-8, which encodes these characters differently than the file system does.
         if (directory.toString().codePoints().anyMatch(Character::isSupplementaryCodePoint)) {
@@ -83,12 +82,15 @@ final class StoreOpening {
                         ? RocksDB.openReadOnly(options.database, directory.toString(), descriptors, handles)
                         : RocksDB.open(options.database, directory.toString(), descriptors, handles));
         handles.forEach(natives::add);
+        if (!readOnly) {
+            Scratch.removeAll(directory);
+        }
         if (!readOnly && onDisk.memtableSize() < config.memtableSize()) {
             growMemtables(db, handles, config.memtableSize());
         }
         RocksdbStore store = new RocksdbStore(db, Families.of(families, handles, tables), directory);
         DenseMode dense = new DenseMode(store, onDisk, tables);
-        return new RocksdbBackend(store, options, dense, mark, applied(store, mark), readOnly, natives);
+        return new RocksdbBackend(store, onDisk, options, dense, mark, applied(store, mark), readOnly, natives);
     }
 
     /**

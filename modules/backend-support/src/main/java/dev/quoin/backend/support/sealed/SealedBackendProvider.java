@@ -15,13 +15,14 @@ import dev.quoin.backend.support.layered.LayeredBackend;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
 
 /**
- * Wraps another backend and encrypts all of its data. The provider has the name, configuration and capabilities of the
- * wrapped backend. The wrapped backend keeps its files in a subdirectory, which is the only entry in the store's
- * directory. The presence of that subdirectory marks the store as encrypted.
+ * Wraps another backend and encrypts all of its data. The provider has the name and configuration of the wrapped
+ * backend. The wrapped backend keeps its files in a subdirectory, which is the only entry in the store's directory. The
+ * presence of that subdirectory marks the store as encrypted.
  */
 public class SealedBackendProvider implements StorageBackendProvider {
     /** Name of the subdirectory that holds the wrapped backend's files. */
@@ -67,7 +68,10 @@ public class SealedBackendProvider implements StorageBackendProvider {
 
     @Override
     public Set<StorageCapability> capabilities() {
-        return inner.capabilities();
+        // Each member encrypts with its own data keys, and scratch files would hold plaintext.
+        Set<StorageCapability> kept = EnumSet.of(StorageCapability.CHECKPOINT, StorageCapability.RECLAIM);
+        kept.retainAll(inner.capabilities());
+        return kept;
     }
 
     @Override

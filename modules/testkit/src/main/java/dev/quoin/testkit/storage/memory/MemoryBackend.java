@@ -2,6 +2,8 @@ package dev.quoin.testkit.storage.memory;
 
 import static dev.quoin.api.storage.StorageStats.UNKNOWN;
 
+import dev.quoin.api.storage.BulkLoad;
+import dev.quoin.api.storage.FileTransfer;
 import dev.quoin.api.storage.ReadView;
 import dev.quoin.api.storage.StorageBackend;
 import dev.quoin.api.storage.StorageBackendContext;
@@ -9,6 +11,7 @@ import dev.quoin.api.storage.StorageException;
 import dev.quoin.api.storage.StorageStats;
 import dev.quoin.api.storage.WriteTxn;
 import java.nio.file.Path;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** The model backend. Its committed state is one immutable value, so a view is just a reference to it. */
@@ -114,6 +117,21 @@ final class MemoryBackend implements StorageBackend {
     @Override
     public void reclaim() {
         throw new UnsupportedOperationException("the memory backend has nothing to reclaim");
+    }
+
+    @Override
+    public Optional<FileTransfer> fileTransfer() {
+        return Optional.of(new MemoryFiles(this, store));
+    }
+
+    @Override
+    public Optional<BulkLoad> bulkLoad() {
+        return Optional.of(new MemoryBulkLoad(this));
+    }
+
+    MemoryState committed() {
+        checkOpen();
+        return committed;
     }
 
     /** Makes every method fail from now on, as after a crash. */

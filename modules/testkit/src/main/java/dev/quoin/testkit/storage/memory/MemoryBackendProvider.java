@@ -48,7 +48,7 @@ public final class MemoryBackendProvider implements StorageBackendProvider {
 
     @Override
     public Set<StorageCapability> capabilities() {
-        return EnumSet.of(StorageCapability.CHECKPOINT);
+        return EnumSet.of(StorageCapability.CHECKPOINT, StorageCapability.FILE_TRANSFER, StorageCapability.BULK_LOAD);
     }
 
     @Override
