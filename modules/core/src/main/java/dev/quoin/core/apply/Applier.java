@@ -314,7 +314,7 @@ public final class Applier implements StateMachine {
         StoreView view = store.openView();
         ReadView rows = view.backend();
         SnapshotMeta meta = new SnapshotMeta(appliedIndex(), term, ClusterTable.configuration(rows));
-        return new OutgoingSnapshot(meta, view);
+        return backend.transfers().withFiles(new OutgoingSnapshot(meta, view), store.inUseBytes());
     }
 
     @Override

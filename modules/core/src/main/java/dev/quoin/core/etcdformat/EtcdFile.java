@@ -3,17 +3,22 @@ package dev.quoin.core.etcdformat;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.quoin.api.host.DiskFile;
+import dev.quoin.api.storage.BulkLoad;
 import dev.quoin.core.wire.WireException;
 import dev.quoin.etcd.files.bbolt.BboltException;
 import dev.quoin.etcd.files.bbolt.BboltFile;
 import dev.quoin.etcd.files.bbolt.Bucket;
 import dev.quoin.etcd.files.bbolt.BucketCursor;
+import dev.quoin.etcd.files.bbolt.Leaf;
 import java.io.Closeable;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.Map;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -91,7 +96,39 @@ public final class EtcdFile implements Closeable {
         if (bucket == null) {
             return;
         }
-        BucketCursor rows = bucket.rows();
+        rows(name, bucket.rows(), reader);
+    }
+
+    /**
+     * Visits the rows of a bucket in the order of their pages, so that the file is read sequentially.
+     *
+     * @param leaves an empty sorter
+     */
+    void rowsInFileOrder(byte[] name, BulkLoad.Sorter leaves, RowReader reader) throws IOException {
+        Bucket bucket = required(name);
+        // The lower bound keeps the keys distinct, even if a damaged file refers to a page twice.
+        bucket.leaves(leaf -> leaves.add(
+                ByteBuffer.allocate(Long.BYTES + leaf.from().length)
+                        .putLong(leaf.page())
+                        .put(leaf.from())
+                        .array(),
+                leaf.below()));
+        try {
+            leaves.drain((key, below) -> {
+                Leaf leaf = new Leaf(
+                        ByteBuffer.wrap(key).getLong(), Arrays.copyOfRange(key, Long.BYTES, key.length), below);
+                try {
+                    rows(name, bucket.rows(leaf), reader);
+                } catch (IOException e) {
+                    throw new UncheckedIOException(e);
+                }
+            });
+        } catch (UncheckedIOException e) {
+            throw Objects.requireNonNull(e.getCause());
+        }
+    }
+
+    private void rows(byte[] name, BucketCursor rows, RowReader reader) throws IOException {
         while (rows.next()) {
             if (rows.isBucket()) {
                 throw damaged(name, rows.key(), "is a bucket, expected a value");

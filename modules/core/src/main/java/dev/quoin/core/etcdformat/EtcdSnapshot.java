@@ -10,6 +10,7 @@ import dev.quoin.core.store.StoreView;
 import dev.quoin.etcd.files.bbolt.BboltStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -71,10 +72,16 @@ public final class EtcdSnapshot implements SnapshotSource {
      * @param file the snapshot; the caller closes it
      * @throws IOException naming the invalid page or row
      */
-    public static void install(EtcdFile file, StorageBackend fresh, SnapshotMeta meta) throws IOException {
+    public static void install(EtcdFile file, StorageBackend fresh, SnapshotMeta meta, LongConsumer progress)
+            throws IOException {
         Restorer.Target target = new Restorer.Target(meta.index(), meta.term(), 0, null, meta.membership());
-        Restorer.run(file, fresh, target, bytes -> {});
+        Restorer.run(file, fresh, target, progress);
         StateRules.takeOver(fresh);
+    }
+
+    /** Fills an empty backend without reporting progress. */
+    public static void install(EtcdFile file, StorageBackend fresh, SnapshotMeta meta) throws IOException {
+        install(file, fresh, meta, bytes -> {});
     }
 
     @Override

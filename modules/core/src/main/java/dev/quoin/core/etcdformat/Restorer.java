@@ -11,7 +11,6 @@ import dev.quoin.core.cluster.ClusterHistory;
 import dev.quoin.core.cluster.ClusterTable;
 import dev.quoin.core.cluster.EtcdJson;
 import dev.quoin.core.store.Keys;
-import dev.quoin.core.store.KvRecord;
 import dev.quoin.core.store.RevisionBump;
 import dev.quoin.core.store.RevisionLoader;
 import dev.quoin.core.store.Tables;
@@ -31,15 +30,14 @@ import org.jspecify.annotations.Nullable;
 public final class Restorer {
     private final EtcdFile file;
     private final RevisionLoader loader;
-    private final LongConsumer progress;
-    private long readBytes;
-    /** The revision of the last row in the key bucket, or 0 if it has none. */
-    private long lastRevision;
 
-    private Restorer(EtcdFile file, StorageBackend backend, LongConsumer progress) {
+    /** The revision of the last row in the key bucket, or 0 if it has none. */
+    private final long lastRevision;
+
+    private Restorer(EtcdFile file, RevisionLoader loader, long lastRevision) {
         this.file = file;
-        this.loader = new RevisionLoader(backend);
-        this.progress = progress;
+        this.loader = loader;
+        this.lastRevision = lastRevision;
     }
 
     /**
@@ -72,9 +70,9 @@ public final class Restorer {
      */
     public static void run(EtcdFile file, StorageBackend backend, Target target, LongConsumer progress)
             throws IOException {
-        Restorer restorer = new Restorer(file, backend, progress);
-        try (RevisionLoader loader = restorer.loader) {
-            restorer.keys();
+        KeyImport keys = new KeyImport(file, progress);
+        try (RevisionLoader loader = keys.load(backend)) {
+            Restorer restorer = new Restorer(file, loader, keys.lastRevision());
             file.rows(EtcdBuckets.LEASE, restorer::lease);
             file.rows(EtcdBuckets.ALARM, restorer::alarm);
             file.rows(EtcdBuckets.CLUSTER, restorer::cluster);
@@ -86,37 +84,9 @@ public final class Restorer {
         }
     }
 
-    private void keys() throws IOException {
-        file.rows(EtcdBuckets.KEY, (key, value) -> {
-            RevisionKey revision = RevisionKey.read(key);
-            if (revision.tombstone()) {
-                loader.delete(revision.main(), (int) revision.sub(), tombstoneKey(value));
-            } else if (value.hasRemaining()) {
-                loader.set(revision.main(), (int) revision.sub(), value);
-            } else {
-                bump(revision.main());
-            }
-            lastRevision = revision.main();
-            count(key, value);
-        });
-    }
-
     private void bump(long revision) {
         RevisionBump.write(loader.rows(Long.BYTES), revision);
         loader.pass(revision);
-    }
-
-    private static byte[] tombstoneKey(ByteBuffer value) {
-        byte[] key = KvRecord.keyOf(value);
-        if (key.length == 0) {
-            throw new IllegalArgumentException("the tombstone has no key, expected one");
-        }
-        return key;
-    }
-
-    private void count(ByteBuffer key, ByteBuffer value) {
-        readBytes += key.remaining() + value.remaining();
-        progress.accept(readBytes);
     }
 
     private void put(Table table, ByteBuffer key, byte[] value) {
@@ -128,7 +98,6 @@ public final class Restorer {
             throw new IllegalArgumentException("lease id has " + key.remaining() + " bytes, expected 8");
         }
         put(Tables.LEASE, key, LeaseCodec.fromEtcd(key.getLong(key.position()), value));
-        count(key, value);
     }
 
     private void alarm(ByteBuffer key, ByteBuffer value) {

@@ -10,6 +10,8 @@ import dev.quoin.api.peer.PeerLanguage;
 import dev.quoin.api.peer.PeerRequest;
 import dev.quoin.api.peer.PeerResponse;
 import dev.quoin.api.peer.PeerTransport;
+import dev.quoin.core.snapshot.FileSnapshot;
+import dev.quoin.core.snapshot.FileTransfers;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.channels.ReadableByteChannel;
@@ -27,6 +29,7 @@ public final class PeerHub implements PeerTransport {
     private final PeerTransport transport;
     private final boolean joinsRestore;
     private final Map<String, RpcHandler> handlers = new ConcurrentHashMap<>();
+    private final Map<Long, List<URI>> peerUrls = new ConcurrentHashMap<>();
     private final LegacyMembers early = new LegacyMembers();
     private final FallbackPeerRpcClient rpcClient = new FallbackPeerRpcClient();
     private volatile DirectoryIdGuard directoryIdGuard = DirectoryIdGuard.NONE;
@@ -100,11 +103,13 @@ public final class PeerHub implements PeerTransport {
 
     @Override
     public void setPeer(long memberId, List<URI> urls) {
+        peerUrls.put(memberId, List.copyOf(urls));
         transport.setPeer(memberId, urls);
     }
 
     @Override
     public void removePeer(long memberId) {
+        peerUrls.remove(memberId);
         transport.removePeer(memberId);
     }
 
@@ -153,7 +158,14 @@ public final class PeerHub implements PeerTransport {
         byte[] sent = directoryIdGuard.stamped(memberId, message);
         // With a shared log, no message precedes a snapshot. If it overtakes the announcement, it is requested again.
         announce(memberId, Lane.URGENT, sent);
-        transport.sendSnapshot(memberId, sent, source, done);
+        Runnable send = () -> transport.sendSnapshot(memberId, sent, source, done);
+        List<URI> urls = peerUrls.getOrDefault(memberId, List.of());
+        if (source instanceof FileSnapshot files && !urls.isEmpty()) {
+            files.offer(
+                    (offer, response) -> transport.call(urls.getFirst(), FileTransfers.OFFER, offer, response), send);
+        } else {
+            send.run();
+        }
     }
 
     @Override

@@ -1,7 +1,9 @@
 package dev.quoin.core.snapshot;
 
 import dev.quoin.api.storage.StorageBackend;
+import java.io.IOException;
 import java.nio.file.Path;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The location of a node's storage backend, with space to stage a replacement. Implemented by the owner of the data
@@ -23,9 +25,19 @@ public interface BackendHome {
     /** Reserves disk space after a successful write, if none is reserved and enough is free. Thread-safe. */
     default void reserveSpace() {}
 
+    /** Returns an existing directory for the temporary files of sorts, or null if sorts must fit in memory. */
+    default @Nullable Path scratchDirectory() {
+        return null;
+    }
+
     /** An empty backend that is being filled. */
     interface Staged {
         StorageBackend backend();
+
+        /** Opens the staged directory again, after a file import has closed the backend and replaced its files. */
+        default void reopen() throws IOException {
+            throw new IOException("this member cannot open received files");
+        }
 
         /**
          * Returns a scratch file that may be used while the staged backend is being filled. A leftover scratch file is

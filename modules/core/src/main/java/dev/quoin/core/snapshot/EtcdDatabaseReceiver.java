@@ -1,7 +1,7 @@
 package dev.quoin.core.snapshot;
 
 import dev.quoin.api.consensus.SnapshotMeta;
-import dev.quoin.api.host.Disk;
+import dev.quoin.api.host.Host;
 import dev.quoin.api.storage.StorageBackend;
 import dev.quoin.core.etcdformat.EtcdFile;
 import dev.quoin.core.etcdformat.EtcdSnapshot;
@@ -20,11 +20,13 @@ final class EtcdDatabaseReceiver implements StateReceiver {
     private final SnapshotMeta meta;
     private final StorageBackend backend;
     private final ScratchFile scratch;
+    private final ProgressLog progress;
 
-    EtcdDatabaseReceiver(SnapshotMeta meta, StorageBackend backend, Disk disk, Path path) throws IOException {
+    EtcdDatabaseReceiver(SnapshotMeta meta, StorageBackend backend, Host host, Path path) throws IOException {
         this.meta = meta;
         this.backend = backend;
-        this.scratch = new ScratchFile(disk, path);
+        this.scratch = new ScratchFile(host.disk(), path);
+        this.progress = new ProgressLog(host.clock()::nanoTime, "loading the snapshot from etcd");
     }
 
     @Override
@@ -37,7 +39,7 @@ final class EtcdDatabaseReceiver implements StateReceiver {
         scratch.end();
         // Closes the scratch file, too.
         try (EtcdFile database = EtcdFile.open(scratch.path(), scratch, 0)) {
-            EtcdSnapshot.install(database, backend, meta);
+            EtcdSnapshot.install(database, backend, meta, bytes -> progress.show(bytes, database.size()));
         }
     }
 

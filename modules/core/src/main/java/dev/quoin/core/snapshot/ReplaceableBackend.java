@@ -1,8 +1,8 @@
 package dev.quoin.core.snapshot;
 
 import dev.quoin.api.host.Agent;
-import dev.quoin.api.host.Disk;
 import dev.quoin.api.host.Host;
+import dev.quoin.api.storage.FileTransfer;
 import dev.quoin.api.storage.ReadView;
 import dev.quoin.api.storage.StorageBackend;
 import dev.quoin.api.storage.StorageException;
@@ -11,6 +11,7 @@ import dev.quoin.api.storage.WriteTxn;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.Optional;
 
 /**
  * The node's backend. A snapshot from another member may replace the backend while reads continue. Reads that started
@@ -22,7 +23,8 @@ public final class ReplaceableBackend implements StorageBackend {
     private static final long RETIRE_AFTER = 30_000_000_000L;
 
     private final BackendHome home;
-    private final Disk disk;
+    private final Host host;
+    private final FileTransfers transfers;
     private final Agent retirement;
     private final Deque<StorageBackend> retired = new ArrayDeque<>();
     private volatile StorageBackend current;
@@ -30,18 +32,22 @@ public final class ReplaceableBackend implements StorageBackend {
     /** Opens the current backend. */
     public ReplaceableBackend(Host host, BackendHome home) {
         this.home = home;
-        this.disk = host.disk();
+        this.host = host;
         this.current = home.open();
         this.retirement = host.startAgent("backend-retirement", INBOX, () -> {});
+        this.transfers = new FileTransfers(host, this, retirement);
     }
 
     public BackendHome home() {
         return home;
     }
 
-    /** Returns the disk for a snapshot's scratch file. */
-    Disk disk() {
-        return disk;
+    Host host() {
+        return host;
+    }
+
+    public FileTransfers transfers() {
+        return transfers;
     }
 
     /** Durably replaces the current backend with a filled one. No transaction may be open. */
@@ -128,6 +134,11 @@ public final class ReplaceableBackend implements StorageBackend {
     @Override
     public void checkpoint(Path target) {
         current.checkpoint(target);
+    }
+
+    @Override
+    public Optional<FileTransfer> fileTransfer() {
+        return current.fileTransfer();
     }
 
     @Override

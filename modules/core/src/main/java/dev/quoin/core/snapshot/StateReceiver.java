@@ -8,6 +8,11 @@ interface StateReceiver {
     /** Consumes the next bytes. */
     void take(ByteBuffer part) throws IOException;
 
+    /** Returns the approximate size of the snapshot, or 0 if it is unknown. */
+    default long totalBytes() {
+        return 0;
+    }
+
     /** Called after the last byte. Writes the remaining data to the new backend and syncs it. */
     void end() throws IOException;
 

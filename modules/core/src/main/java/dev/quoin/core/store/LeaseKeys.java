@@ -73,7 +73,7 @@ public final class LeaseKeys {
         return Keys.copy(row.slice(row.position() + Long.BYTES, row.remaining() - Long.BYTES));
     }
 
-    private static byte[] row(long lease, byte[] key) {
+    static byte[] row(long lease, byte[] key) {
         return ByteBuffer.allocate(Long.BYTES + key.length)
                 .putLong(lease)
                 .put(key)

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  * their revisions and leases. For each version, the loader looks up the key's previous version in the data that it has
  * loaded so far. Used by one thread.
  */
-public final class RevisionLoader implements AutoCloseable {
+public final class RevisionLoader implements VersionSink, AutoCloseable {
     private static final int BATCH_BYTES = 4 << 20;
 
     private final StorageBackend backend;
@@ -23,8 +23,9 @@ public final class RevisionLoader implements AutoCloseable {
     private int batchBytes;
     private long revision = Store.FIRST_REVISION;
 
-    /** Starts loading into a backend. */
-    public RevisionLoader(StorageBackend backend) {
+    /** Starts loading into a backend, to which a {@link SortingLoader} has written {@code size} bytes. */
+    public RevisionLoader(StorageBackend backend, long size) {
+        this.size = size;
         this.backend = backend;
         this.txn = backend.begin();
         this.counts = new BlockCounts(txn, BlockCounts.MAX_KEYS);
@@ -42,19 +43,11 @@ public final class RevisionLoader implements AutoCloseable {
         return txn;
     }
 
-    /**
-     * Adds a version.
-     *
-     * @param sub the position of the change within its revision
-     * @throws IllegalArgumentException if the record is invalid or belongs to another revision
-     */
+    @Override
     public void set(long main, int sub, ByteBuffer record) {
-        read(main, record);
+        byte[] version = canonical(main, record, after);
         byte[] key = after.key();
-        grow(record.remaining() + key.length);
-        byte[] value = after.value();
-        byte[] version = KvRecord.encode(
-                key, after.createRevision(), main, after.version(), value, 0, value.length, after.lease());
+        grow(version.length + key.length);
         KvRecord before = keys.change(main, sub, key, txn.getArray(Tables.HEAD, key));
         if (before != null && before.modRevision() >= main) {
             throw notEarlier(before, main);
@@ -63,7 +56,8 @@ public final class RevisionLoader implements AutoCloseable {
         revision = main;
     }
 
-    private void read(long main, ByteBuffer record) {
+    /** Validates an imported record, parses it into {@code after}, and returns it in the stored encoding. */
+    static byte[] canonical(long main, ByteBuffer record, KvRecord after) {
         if (KvRecord.keyOf(record).length == 0) {
             throw new IllegalArgumentException("the KeyValue has an empty key, expected one or more bytes");
         }
@@ -76,6 +70,9 @@ public final class RevisionLoader implements AutoCloseable {
             throw new IllegalArgumentException(
                     "the KeyValue has revision " + after.modRevision() + ", expected " + main);
         }
+        byte[] value = after.value();
+        return KvRecord.encode(
+                after.key(), after.createRevision(), main, after.version(), value, 0, value.length, after.lease());
     }
 
     private static IllegalArgumentException notEarlier(KvRecord before, long main) {
@@ -88,7 +85,7 @@ public final class RevisionLoader implements AutoCloseable {
         revision = main;
     }
 
-    /** Adds a deletion. */
+    @Override
     public void delete(long main, int sub, byte[] key) {
         grow(key.length);
         KvRecord before = keys.change(main, sub, key, txn.getArray(Tables.HEAD, key));

@@ -5,6 +5,7 @@ import dev.quoin.api.internal.Fsync;
 import dev.quoin.api.storage.StorageBackend;
 import dev.quoin.core.snapshot.BackendHome;
 import dev.quoin.core.snapshot.ObsoleteBackends;
+import dev.quoin.core.snapshot.ProgressLog;
 import dev.quoin.core.snapshot.StoreCopy;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -102,7 +103,8 @@ public final class StoreHome implements BackendHome {
                 .log("rewriting the store because its encryption settings changed");
         Staged fresh = stage();
         try {
-            long rows = StoreCopy.copy(old, fresh.backend());
+            ProgressLog progress = new ProgressLog(System::nanoTime, "copying the store");
+            long rows = StoreCopy.copy(old, fresh.backend(), bytes -> progress.show(bytes, 0));
             fresh.backend().sync();
             fresh.promote();
             LOG.atInfo()
@@ -173,6 +175,11 @@ public final class StoreHome implements BackendHome {
     }
 
     @Override
+    public Path scratchDirectory() {
+        return dir;
+    }
+
+    @Override
     public Staged stage() {
         try {
             return new StagedStore(current + 1);
@@ -217,7 +224,7 @@ public final class StoreHome implements BackendHome {
 
     private final class StagedStore implements Staged {
         private final int number;
-        private final StorageBackend backend;
+        private StorageBackend backend;
 
         StagedStore(int number) throws IOException {
             this.number = number;
@@ -230,6 +237,11 @@ public final class StoreHome implements BackendHome {
         @Override
         public StorageBackend backend() {
             return backend;
+        }
+
+        @Override
+        public void reopen() {
+            backend = opener.apply(store(number));
         }
 
         @Override

@@ -5,6 +5,7 @@ import dev.quoin.api.peer.ClusterException;
 import dev.quoin.api.storage.StorageException;
 import dev.quoin.core.etcdformat.EtcdDirectory;
 import dev.quoin.core.etcdformat.Restored;
+import dev.quoin.core.snapshot.ProgressLog;
 import dev.quoin.server.config.NodeOptions;
 import dev.quoin.server.data.DurableDirectories;
 import dev.quoin.server.data.EtcdSource;
@@ -87,7 +88,13 @@ final class StartupImport {
             if (etcd.torn() != null) {
                 LOG.warn(etcd.torn());
             }
-            writer.write(newData, newLog, etcd.identity(), store -> Restored.takeOver(etcd, store, bytes -> {}));
+            ProgressLog progress = new ProgressLog(System::nanoTime, "loading etcd's keys");
+            long size = etcd.database().size();
+            writer.write(
+                    newData,
+                    newLog,
+                    etcd.identity(),
+                    store -> Restored.takeOver(etcd, store, bytes -> progress.show(bytes, size)));
         }
     }
 

@@ -52,7 +52,7 @@ final class MigrateCommand {
             given.require("to-backend");
         }
         with.plugins().complete();
-        new Migration(with.plugins(), MemberFlags.sealing(given), with.out())
+        new Migration(with, MemberFlags.sealing(given))
                 .run(source, given.path("wal-dir"), target, given.text("to-backend"), consensus);
     }
 

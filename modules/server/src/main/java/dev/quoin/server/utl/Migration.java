@@ -7,6 +7,7 @@ import dev.quoin.api.host.Sealing;
 import dev.quoin.api.peer.MemberIdentity;
 import dev.quoin.api.storage.StorageBackend;
 import dev.quoin.api.storage.StorageBackendProvider;
+import dev.quoin.cli.print.Progress;
 import dev.quoin.core.snapshot.StoreCopy;
 import dev.quoin.server.data.DataDirectory;
 import dev.quoin.server.data.DurableDirectories;
@@ -30,11 +31,13 @@ final class Migration {
     private final PluginCatalog plugins;
     private final Sealing sealing;
     private final PrintStream out;
+    private final PrintStream messages;
 
-    Migration(PluginCatalog plugins, Sealing sealing, PrintStream out) {
-        this.plugins = plugins;
+    Migration(ToolContext with, Sealing sealing) {
+        this.plugins = with.plugins();
         this.sealing = sealing;
-        this.out = out;
+        this.out = with.out();
+        this.messages = with.messages();
     }
 
     /**
@@ -106,8 +109,9 @@ final class Migration {
             StorageBackendProvider to,
             MemberIdentity owner) {
         try (StorageBackend old = NewMember.openForReading(source, from, sealing, owner);
-                StorageBackend fresh = NewMember.open(copy, to, sealing, owner)) {
-            return StoreCopy.copy(old, fresh);
+                StorageBackend fresh = NewMember.open(copy, to, sealing, owner);
+                Progress progress = Progress.bytes(messages, "copying the store")) {
+            return StoreCopy.copy(old, fresh, bytes -> progress.show(bytes, 0));
         } catch (IOException e) {
             throw DurableDirectories.cannotAccess("the store in", source.store(), e);
         }

@@ -87,7 +87,7 @@ final class BboltTarget implements Target {
         read(disk);
         try (StorageBackend backend = SimulatedMember.emptyBackend();
                 EtcdFile file = EtcdFile.open(FILE, disk.openForRead(FILE), 0)) {
-            EtcdSnapshot.install(file, backend, new SnapshotMeta(100, 1, Membership.empty()));
+            EtcdSnapshot.install(file, backend, new SnapshotMeta(100, 1, Membership.empty()), bytes -> {});
         } catch (IOException e) {
             require(e.getMessage() != null, "the error has a message");
         }

@@ -6,6 +6,7 @@ import dev.quoin.core.node.Node;
 import dev.quoin.core.snapshot.BackendHome;
 import dev.quoin.testkit.cluster.MemberSite;
 import dev.quoin.testkit.storage.memory.MemoryBackendProvider;
+import java.nio.file.Path;
 import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -39,10 +40,21 @@ final class SiteStores implements BackendHome {
     }
 
     @Override
+    public Path scratchDirectory() {
+        return Path.of("/member");
+    }
+
+    @Override
     public Staged stage() {
         int number = site.newStore();
-        StorageBackend backend = open(number);
         return new Staged() {
+            private StorageBackend backend = open(number);
+
+            @Override
+            public void reopen() {
+                backend = open(number);
+            }
+
             @Override
             public StorageBackend backend() {
                 return backend;

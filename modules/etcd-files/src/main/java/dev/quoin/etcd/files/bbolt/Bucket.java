@@ -3,6 +3,7 @@ package dev.quoin.etcd.files.bbolt;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** A bucket: rows sorted by key, some of which may be nested buckets. Thread-safe. */
@@ -52,6 +53,23 @@ public final class Bucket {
     /** Returns a cursor positioned before the first row. */
     public BucketCursor rows() {
         return new BucketCursor(file, this);
+    }
+
+    /** Returns a cursor positioned before the first row of one of this bucket's {@linkplain #leaves leaves}. */
+    public BucketCursor rows(Leaf leaf) throws IOException {
+        BucketCursor cursor = rows();
+        if (leaf.page() != 0) {
+            cursor.limitTo(leaf);
+        }
+        return cursor;
+    }
+
+    /**
+     * Visits the leaves, but reads only the first. A caller that needs no key order can sort them by page ID, and then
+     * read the file sequentially.
+     */
+    public void leaves(Consumer<Leaf> visitor) throws IOException {
+        rows().leaves(visitor);
     }
 
     /** Returns the value of a key, or null if the key is absent or names a bucket. */

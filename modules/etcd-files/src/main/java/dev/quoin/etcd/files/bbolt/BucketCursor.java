@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -77,6 +78,49 @@ public final class BucketCursor {
             step.at = Math.max(0, found < 0 ? -found - 2 : found);
             enterChild(step);
         }
+    }
+
+    void limitTo(Leaf leaf) throws IOException {
+        begun = true;
+        enter(
+                file.page(leaf.page()),
+                ByteBuffer.wrap(leaf.from()),
+                leaf.below().length == 0 ? null : ByteBuffer.wrap(leaf.below()));
+        path.getLast().at = -1;
+    }
+
+    void leaves(Consumer<Leaf> found) throws IOException {
+        if (!next() || path.size() == 1) {
+            found.accept(new Leaf(0, new byte[0], new byte[0]));
+            return;
+        }
+        int branchLevels = path.size() - 1;
+        path.clear();
+        enter(bucket.rootPage(), null, null);
+        leaves(branchLevels, found);
+    }
+
+    private void leaves(int branchLevels, Consumer<Leaf> found) throws IOException {
+        Step step = path.getLast();
+        Page page = step.page;
+        if (page.isLeaf()) {
+            found.accept(leaf(page.id(), page.key(0), step.below));
+        }
+        for (; page.isBranch() && step.at < page.count(); step.at++) {
+            if (path.size() < branchLevels) {
+                enterChild(step);
+                leaves(branchLevels, found);
+            } else {
+                file.requireInside(page.child(step.at), "child " + step.at + " of page " + page.id());
+                boolean last = step.at + 1 == page.count();
+                found.accept(leaf(page.child(step.at), page.key(step.at), last ? step.below : page.key(step.at + 1)));
+            }
+        }
+        path.removeLast();
+    }
+
+    private static Leaf leaf(long page, ByteBuffer from, @Nullable ByteBuffer below) {
+        return new Leaf(page, Bytes.copy(from), below == null ? new byte[0] : Bytes.copy(below));
     }
 
     private static int search(Page page, ByteBuffer wanted) {

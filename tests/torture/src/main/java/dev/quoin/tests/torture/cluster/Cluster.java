@@ -92,6 +92,7 @@ public final class Cluster implements AutoCloseable {
                 member.flag("--backend", backend(member));
                 flags.forEach(member.spec()::flag);
                 environment.forEach(member.spec()::environment);
+                member.spec().environment("QUOIN_JAVA_OPTS", javaOptions(member));
             }
         }
         journal.fork("check processes", () -> {
@@ -328,10 +329,13 @@ public final class Cluster implements AutoCloseable {
             environment.put(SkippedFsync.VARIABLE, setup.skipFsync());
         }
         environment.put("LD_PRELOAD", String.join(":", preloaded));
-        environment.put(
-                "QUOIN_JAVA_OPTS",
-                "-XX:ErrorFile=" + setup.directory().resolve("crash-%p.log") + " " + setup.javaOptions());
         return environment;
+    }
+
+    /** Lets two of three machines send snapshots as files, although their stores are small. The third sends rows. */
+    private String javaOptions(Member member) {
+        return "-XX:ErrorFile=" + setup.directory().resolve("crash-%p.log")
+                + (member.host() % 3 == 0 ? " " : " -Dquoin.tuning=core.files-above-bytes=1 ") + setup.javaOptions();
     }
 
     private String secretFile(String name, String content) {

@@ -205,6 +205,11 @@ public final class Member {
             journal.found(describeExit());
         }
         for (String line : log.newLines()) {
+            if (line.contains("receiving the files of another member's store")) {
+                journal.count("file transfers begun", 1);
+            } else if (line.contains("installed the received files")) {
+                journal.count("file transfers installed", 1);
+            }
             journal.require(!line.contains("OutOfMemoryError"), () -> this + " ran out of memory: " + line);
         }
     }
