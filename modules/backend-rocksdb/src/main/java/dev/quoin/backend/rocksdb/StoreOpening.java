@@ -159,9 +159,12 @@ final class StoreOpening {
         }
         try (DirectoryStream<Path> files = Files.newDirectoryStream(directory, "{*.sst,MANIFEST-*}")) {
             for (Path file : files) {
-                throw new StorageException(
-                        Kind.CORRUPT,
-                        directory.resolve("CURRENT") + ": missing, but " + file.getFileName() + " exists");
+                // RocksDB writes the first manifest before CURRENT, and replaces it before it stores any data.
+                if (!file.endsWith("MANIFEST-000001")) {
+                    throw new StorageException(
+                            Kind.CORRUPT,
+                            directory.resolve("CURRENT") + ": missing, but " + file.getFileName() + " exists");
+                }
             }
         } catch (IOException e) {
             throw StorageErrors.of(directory, e);
