@@ -3,7 +3,8 @@
 #   etcd: { local: { imageRepository: <registry>, imageTag: <tag> } }
 # See docs/kubernetes.md.
 #
-# An existing etcd cluster can be migrated online, one control plane node at a time. See docs/migration.md.
+# An existing etcd cluster can be migrated online, one control plane node at a time.
+# See docs/migration-kubernetes.md.
 #
 # For etcd 3.5, kubeadm writes --experimental-initial-corrupt-check=true and --experimental-watch-progress-notify-interval=5s
 # in place of --feature-gates and --watch-progress-notify-interval. Quoin accepts both forms.

@@ -3,7 +3,7 @@ image: quoin:0.1.0
 
 # Use an odd number. New members join automatically. Before scaling down, remove the highest-numbered members:
 #   quoinctl member remove ID
-# See docs/kubernetes.md.
+# See docs/helm.md.
 replicas: 3
 
 # To lower replicas, set this to the same number. It confirms that the surplus members have been removed.

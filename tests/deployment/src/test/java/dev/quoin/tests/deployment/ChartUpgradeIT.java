@@ -108,13 +108,13 @@ class ChartUpgradeIT {
         assertRefused(UPGRADE + " --reuse-values --set storage.directory=restored", "would change from data");
         // A cluster that needs a restore is rarely healthy.
         setReady(0, false);
-        assertRefused("token=incomplete\n" + manual("storage.directory="), "restored");
+        assertRefused("token=incomplete\n" + switchToRestoredData(), "restored");
         assertThat(statefulSet()).containsEntry("replicas", 3);
         assertRefused(UPGRADE + " --reuse-values --set stopped=true,replicas=1", "replicas would fall from 3 to 1");
         shell(UPGRADE + " --reuse-values --set stopped=true").expectSuccess();
         assertRefused(UPGRADE + " --reuse-values --set stopped=false,replicas=1", "replicas would fall from 3 to 1");
         shell(UPGRADE + " --reuse-values --set stopped=false").expectSuccess();
-        shell("restored=restored\n" + manual("storage.directory=")).expectSuccess();
+        shell("restored=restored\n" + switchToRestoredData()).expectSuccess();
         assertThat(statefulSet()).containsEntry("replicas", 3);
         assertThat(statefulSet().toString()).contains("--data-dir=/var/lib/quoin/restored");
         setReady(0, true);
@@ -141,7 +141,11 @@ class ChartUpgradeIT {
 
     /** Returns the block of the manual's chart section that contains a text. */
     private static String manual(String text) throws IOException {
-        return Page.of("kubernetes").block("The Helm chart", text);
+        return Page.of("helm").block(text);
+    }
+
+    private static String switchToRestoredData() throws IOException {
+        return Page.of("restore").block("storage.directory=");
     }
 
     private void assertRefused(String commands, String message) {

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Replaces etcd with Quoin on two of three control plane nodes, and rolls one of them back. Uses the commands in
- * docs/migration.md, which migrate-cluster also prints. Requires etcd.
+ * docs/migration-kubernetes.md, which migrate-cluster also prints. Requires etcd.
  */
 class EtcdExchangeIT {
     private static final Duration TIMEOUT = Duration.ofMinutes(1);
@@ -93,7 +93,7 @@ class EtcdExchangeIT {
 
     /** Returns the step of the manual that has a command with this prefix. */
     private static Step step(String prefix) throws IOException {
-        return Page.of("migration").section("Migrate a kubeadm cluster").stream()
+        return Page.of("migration-kubernetes").section("Migrate a kubeadm cluster").stream()
                 .filter(step -> step.commands().stream().anyMatch(command -> command.startsWith(prefix)))
                 .findFirst()
                 .orElseThrow();

@@ -8,6 +8,7 @@ import dev.quoin.tests.harness.Peer;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -15,8 +16,6 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Runs the commands on the manual's pages in order, on simulated machines that have the Debian package. Most pages
@@ -45,11 +44,60 @@ class ManualIT {
         run(Page.of("cluster").steps());
     }
 
-    @ParameterizedTest
-    @ValueSource(strings = {"recovery", "security"})
-    void pagesForThreeMembers(String name) throws IOException {
+    @Test
+    void recovery() throws IOException {
         run(Page.of("cluster").section(BOOTSTRAP_SECTION));
-        run(Page.of(name).steps());
+        run(Page.of("backup").section("Take a snapshot"));
+        run(Page.of("revert").section("Read deleted keys"));
+        Page restore = Page.of("restore");
+        run(restore, "Stop the members", "Restore from a snapshot", "Start the members");
+        run(Page.of("recovery").steps());
+    }
+
+    /** Uses a directory instead of S3, and the time before a deletion instead of the page's example. */
+    @Test
+    void restoreToTime() throws IOException {
+        Page backup = Page.of("backup");
+        run(Page.of("cluster").section(BOOTSTRAP_SECTION));
+        run(edited(backup.section("Turn on continuous backup"), "s3://bucket", "file://" + directory));
+        run("m1", "quoinctl put greeting hello");
+        awaitBackup(2);
+        Instant time = Instant.now();
+        run(backup.section("Verify the backup"));
+        run("m1", "quoinctl del greeting");
+        awaitBackup(3);
+
+        Page restore = Page.of("restore");
+        run(restore, "Stop the members");
+        List<Step> steps = edited(restore.section("Restore from the continuous backup"), "10m ago", time.toString());
+        String point = run(machine("m1"), steps.getFirst()).replaceAll("(?s).*with: ([^\n]*).*", "$1");
+        run(edited(steps.subList(1, steps.size()), "--timeline TIMELINE --to-index INDEX", point));
+        run(restore, "Start the members");
+    }
+
+    private void awaitBackup(int revision) throws IOException {
+        String dryRun = "quoinutl backup restore --dry-run --to-revision " + revision;
+        run("m1", "(set -a && . /etc/quoin/member.env && until " + dryRun + "; do sleep 1; done)");
+    }
+
+    private static List<Step> edited(List<Step> steps, String text, String replacement) {
+        return steps.stream()
+                .map(step -> step.edited(line -> line.replace(text, replacement)))
+                .toList();
+    }
+
+    @Test
+    void newTlsCluster() throws IOException {
+        run(Page.of("security"), "Create certificates", "Start a new cluster with TLS", "Connect a client");
+    }
+
+    @Test
+    void security() throws IOException {
+        run(Page.of("cluster").section(BOOTSTRAP_SECTION));
+        Page tls = Page.of("security");
+        run(tls, "Create certificates", "Enable TLS on a running cluster", "Connect a client", "Renew certificates");
+        run(Page.of("authentication").steps());
+        run(Page.of("encryption").steps());
     }
 
     /**
@@ -59,7 +107,7 @@ class ManualIT {
     @Test
     void maintenancePages() throws IOException {
         run(Page.of("cluster").section(BOOTSTRAP_SECTION));
-        for (String name : List.of("faq", "monitoring", "tuning")) {
+        for (String name : List.of("monitoring", "tuning")) {
             run(Page.of(name).steps());
         }
         for (String version : List.of("0.1.0", "0.2.0")) {
@@ -75,7 +123,7 @@ class ManualIT {
 
     @Test
     void everyAlertIsExplained() throws IOException {
-        String page = Files.readString(Path.of("../../docs/monitoring.md"));
+        String page = Files.readString(Path.of("../../docs/alerts.md"));
         String alerts = Files.readString(Path.of("../../deploy/monitoring/alerts.yaml"));
         assertThat(ALERT.matcher(alerts).results())
                 .hasSizeGreaterThan(10)
@@ -83,9 +131,8 @@ class ManualIT {
     }
 
     /**
-     * Runs the migration page on three etcd members. To bootstrap those members, the test takes the commands from the
-     * cluster page and substitutes etcd's variable and directory names. The test skips the kubeadm section of the
-     * migration page, because EtcdExchangeIT covers that section.
+     * Runs the migration guides on three etcd members. To bootstrap those members, the test takes the commands from the
+     * cluster page and substitutes etcd's variable and directory names. EtcdExchangeIT covers the guide for kubeadm.
      */
     @Test
     void migration() throws IOException {
@@ -102,7 +149,7 @@ class ManualIT {
                     .replace("/var/lib/quoin", "/var/lib/etcd")
                     .replaceFirst("^(systemctl .*) quoin$", "$1 etcd"))));
         }
-        Page page = Page.of("migration");
+        Page page = Page.of("migration-service");
         run(page.section("Rehearse with a snapshot"));
         run(page.section("Prepare the machines"));
 
@@ -117,15 +164,11 @@ class ManualIT {
 
         Path dropIns = Files.createDirectories(directory.resolve("m2/etc/systemd/system/etcd.service.d"));
         Path ownSettings = Files.writeString(dropIns.resolve("override.conf"), "[Service]\n");
-        Files.writeString(dropIns.resolve("quoin.conf"), """
-                [Service]
-                Environment=QUOIN_IMPORT_ETCD_DATA=true
-                ExecStart=
-                ExecStart=/usr/lib/quoin/bin/quoin
-                """);
-        run("m2", "systemctl restart etcd");
+        Page swap = Page.of("migration");
+        run(swap, "Prerequisites");
+        run(machine("m2"), swap.section("Migrate the members").getFirst());
         run("m2", "test -f /var/lib/etcd/member/identity && quoinctl put program swapped");
-        run(machine("m2"), page.section("Migrate by swapping the program").getFirst());
+        run(machine("m2"), swap.section("Roll back to etcd").getFirst());
         assertThat(run("m2", "test ! -e /var/lib/etcd/member/identity && quoinctl get program"))
                 .contains("swapped");
         assertThat(ownSettings).exists();
@@ -167,6 +210,12 @@ class ManualIT {
 
     private String run(String name, String command) throws IOException {
         return run(machine(name), new Step(command, 0, List.of(name), List.of(command), List.of()));
+    }
+
+    private void run(Page page, String... headings) throws IOException {
+        for (String heading : headings) {
+            run(page.section(heading));
+        }
     }
 
     private void run(List<Step> steps) throws IOException {

@@ -77,6 +77,11 @@ public final class Page {
         return only(section(heading).stream().map(step -> String.join("\n", step.commands())), heading, text);
     }
 
+    /** Returns the commands of the page's only step that contains a text. */
+    public String block(String text) {
+        return only(steps.stream().map(step -> String.join("\n", step.commands())), "any heading", text);
+    }
+
     /** Returns the only YAML block under a heading that contains a text. */
     public String yaml(String heading, String text) {
         return only(yamlBlocks.getOrDefault(heading, List.of()).stream(), heading, text);

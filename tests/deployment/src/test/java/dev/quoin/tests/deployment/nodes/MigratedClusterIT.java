@@ -35,7 +35,8 @@ class MigratedClusterIT {
     private final ControlPlane cluster = new ControlPlane(LAB);
     private final Writes writes = cluster.writes();
     private final Page kubernetes = Page.of("kubernetes");
-    private final Page migration = Page.of("migration");
+    private final Page migration = Page.of("migration-kubernetes");
+    private final Page restore = Page.of("restore");
 
     MigratedClusterIT() throws IOException {}
 
@@ -102,18 +103,17 @@ class MigratedClusterIT {
             LAB.run("cp1", "kubectl create configmap after-snapshot && cp /backup/kubernetes.db /share");
             LAB.runOnAll(NODES, "mkdir -p /backup && cp /share/kubernetes.db /backup");
             LAB.run("cp1", "rm /share/kubernetes.db");
-            LAB.runOnAll(NODES, kubernetes.block(RESTORE, "/var/lib/etcd.old"));
+            LAB.runOnAll(NODES, restore.block(RESTORE, "/var/lib/etcd.old"));
             for (String node : NODES) {
                 String own = "--name %s --initial-advertise-peer-urls https://%s:2380";
                 LAB.run(
                         node,
-                        kubernetes
-                                .block(RESTORE, "snapshot restore")
+                        restore.block(RESTORE, "snapshot restore")
                                 .replace(
                                         own.formatted("cp1", "10.0.0.1"),
                                         own.formatted(node, ControlPlane.address(node))));
             }
-            LAB.runOnAll(NODES, SYSTEMCTL + kubernetes.block(RESTORE, "restart kubelet"));
+            LAB.runOnAll(NODES, SYSTEMCTL + restore.block(RESTORE, "restart kubelet"));
         });
         cluster.awaitWorking();
         assertThat(LAB.run("cp1", "kubectl get configmaps -o name")).doesNotContain("after-snapshot");

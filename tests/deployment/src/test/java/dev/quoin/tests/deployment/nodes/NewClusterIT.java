@@ -37,7 +37,7 @@ class NewClusterIT {
 
     private final Page manual = Page.of("kubernetes");
     private final ControlPlane cluster = new ControlPlane(LAB);
-    private final Release release = new Release(LAB, manual);
+    private final Release release = new Release(LAB, Page.of("helm"));
     private final Writes writes = release.writes();
 
     NewClusterIT() throws IOException {}
@@ -142,11 +142,12 @@ class NewClusterIT {
 
     @Test
     @Order(6)
-    void restoresChart() {
+    void restoresChart() throws IOException {
+        Page restore = Page.of("restore");
         writes.aroundRestore(
                 pods(3),
                 () -> LAB.run("cp1", release.block("snapshot save")),
-                () -> LAB.run("cp1", release.block("snapshot restore") + "\n" + release.block("stopped=true")));
+                () -> LAB.run("cp1", restore.block("kubectl cp") + "\n" + restore.block("stopped=true")));
     }
 
     /** Follows the restore and the scaling, because an upgrade must undo neither. */

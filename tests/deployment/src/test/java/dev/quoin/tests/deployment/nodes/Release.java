@@ -13,7 +13,6 @@ import java.util.stream.IntStream;
 
 /** The Helm release {@code quoin} on cp1. */
 final class Release {
-    private static final String SECTION = "The Helm chart";
 
     /** The requests are small enough for five members on two cores. */
     private static final String LAB_VALUES = """
@@ -37,15 +36,15 @@ final class Release {
         return new Writes(lab.state("chart.keys"), pod -> Member.inPod(lab, pod));
     }
 
-    /** Returns the block of the manual's chart section that contains a text. */
+    /** Returns the block of the Helm guide that contains a text. */
     String block(String text) {
-        return manual.block(SECTION, text);
+        return manual.block(text);
     }
 
     /** Installs the chart with continuous backup, enables authentication, and adds the user of {@link Member}. */
     void install() {
         lab.run("cp1", "./addons volumes '' 7 && ./addons certificate-type && ./addons s3");
-        lab.write("backup.yaml", manual.yaml(SECTION, "credentialsSecret"));
+        lab.write("backup.yaml", manual.yaml("Continuous backup with the chart", "credentialsSecret"));
         lab.write("lab.yaml", LAB_VALUES);
         lab.run("cp1", ". ./s3.env\n" + block("create secret"));
         CompletableFuture<String> certificate = lab.runAsync("cp1", "./addons issue quoin");
