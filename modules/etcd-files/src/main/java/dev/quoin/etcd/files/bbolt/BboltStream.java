@@ -16,8 +16,8 @@ import org.jspecify.annotations.Nullable;
  * at the end of the file, as they do in bbolt after deletions. With 64 KiB leaves, about 3% of the pages are unused.
  *
  * <p>The alternative is an extra pass to count pages. That would double the cost of a backup, because the rows of
- * etcd's {@code key} bucket are looked up one by one in revision order. Computing the upper bounds is cheaper, because
- * it needs only the sizes of the rows, which can be read in any order.
+ * etcd's {@code key} bucket must be brought into revision order. Computing the upper bounds is cheaper, because it
+ * needs only the sizes of the rows, which can be read in any order.
  */
 public final class BboltStream implements AutoCloseable {
     private static final long ROOT_LEAF = Format.META_PAGES;
@@ -35,6 +35,7 @@ public final class BboltStream implements AutoCloseable {
         META,
         ROOT,
         REGIONS,
+        FREE_LIST,
         END
     }
 
@@ -50,9 +51,9 @@ public final class BboltStream implements AutoCloseable {
         long next = ROOT_LEAF + rootLeafPages;
         long mostFree = 0;
         for (BucketSource bucket : buckets) {
-            Region region = Region.of(next, bucket.size());
+            Region region = Region.of(next, bucket.size(), bucket.detached());
             regions.add(region);
-            mostFree += region.mostFree();
+            mostFree += region.mostFree() - bucket.detached().pages();
             next = region.end();
         }
         this.free = new FreePages(next, mostFree);
@@ -79,11 +80,12 @@ public final class BboltStream implements AutoCloseable {
                 yield rootLeaf();
             }
             case REGIONS -> nextOfRegions();
+            case FREE_LIST -> free.next();
             case END -> null;
         };
     }
 
-    private ByteBuffer nextOfRegions() {
+    private @Nullable ByteBuffer nextOfRegions() {
         while (writing != null || begun < buckets.size()) {
             TreeWriter tree = writing;
             if (tree == null) {
@@ -97,8 +99,8 @@ public final class BboltStream implements AutoCloseable {
             }
             writing = null;
         }
-        stage = Stage.END;
-        return free.page();
+        stage = Stage.FREE_LIST;
+        return free.next();
     }
 
     /**
@@ -143,5 +145,6 @@ public final class BboltStream implements AutoCloseable {
             writing.close();
             writing = null;
         }
+        buckets.forEach(BucketSource::close);
     }
 }

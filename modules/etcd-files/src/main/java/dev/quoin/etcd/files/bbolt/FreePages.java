@@ -1,17 +1,21 @@
 package dev.quoin.etcd.files.bbolt;
 
 import java.nio.ByteBuffer;
-import java.util.ArrayList;
-import java.util.List;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Tracks the unused pages and encodes them as the free list. In each bucket's region, the unused pages lie just before
  * the root page.
  */
 final class FreePages {
+    private static final int CHUNK_PAGES = 16;
+
     private final long start;
     private final long pages;
-    private final List<Run> runs = new ArrayList<>();
+    private final Deque<Run> runs = new ArrayDeque<>();
+    private long encodedPages;
 
     private record Run(long first, long count) {}
 
@@ -39,19 +43,29 @@ final class FreePages {
         return start + pages;
     }
 
-    /** Encodes the free list. Call this after all free pages are known. */
-    ByteBuffer page() {
-        long count = runs.stream().mapToLong(Run::count).sum();
-        boolean many = count >= Format.MANY;
-        ByteBuffer page = PageWriter.header(start, Format.FREELIST, many ? Format.MANY : (int) count, pages);
-        if (many) {
-            page.putLong(count);
+    /** Encodes the next pages of the free list, or returns null at its end. All free pages must be known. */
+    @Nullable
+    ByteBuffer next() {
+        int chunkPages = (int) Math.min(CHUNK_PAGES, pages - encodedPages);
+        if (chunkPages == 0) {
+            return null;
         }
-        for (Run run : runs) {
-            for (long id = run.first(); id < run.first() + run.count(); id++) {
-                page.putLong(id);
+        ByteBuffer chunk = PageWriter.allocate(chunkPages);
+        if (encodedPages == 0) {
+            long count = runs.stream().mapToLong(Run::count).sum();
+            PageWriter.header(chunk, start, Format.FREELIST, (int) Math.min(count, Format.MANY), pages);
+            if (count >= Format.MANY) {
+                chunk.putLong(count);
             }
         }
-        return page.clear();
+        while (chunk.hasRemaining() && !runs.isEmpty()) {
+            Run run = runs.remove();
+            if (run.count() > 0) {
+                chunk.putLong(run.first());
+                runs.addFirst(new Run(run.first() + 1, run.count() - 1));
+            }
+        }
+        encodedPages += chunkPages;
+        return chunk.clear();
     }
 }

@@ -45,6 +45,12 @@ final class PageWriter {
         dataSize += size;
     }
 
+    /** Removes the last element of a branch, and returns its page. */
+    long removeLastChild() {
+        dataSize -= keySizes[--count];
+        return extras[count];
+    }
+
     int count() {
         return count;
     }
@@ -77,7 +83,8 @@ final class PageWriter {
     }
 
     private ByteBuffer write(long id, int flags, long pages) {
-        ByteBuffer page = header(id, flags, count, pages);
+        ByteBuffer page = allocate(pages);
+        header(page, id, flags, count, pages);
         int at = Format.PAGE_HEADER + count * Format.ELEMENT;
         int end = at + dataSize;
         for (int i = 0; i < count; i++) {
@@ -98,10 +105,13 @@ final class PageWriter {
         return page.clear();
     }
 
-    /** Allocates a page, writes its header and returns it positioned at the body. */
-    static ByteBuffer header(long id, int flags, int count, long pages) {
-        ByteBuffer page =
-                ByteBuffer.allocate(Math.toIntExact(pages * Format.PAGE_SIZE)).order(ByteOrder.LITTLE_ENDIAN);
-        return page.putLong(id).putShort((short) flags).putShort((short) count).putInt((int) (pages - 1));
+    /** Allocates zeroed pages. */
+    static ByteBuffer allocate(long pages) {
+        return ByteBuffer.allocate(Math.toIntExact(pages * Format.PAGE_SIZE)).order(ByteOrder.LITTLE_ENDIAN);
+    }
+
+    /** Writes the header of a page that takes the given number of pages. */
+    static void header(ByteBuffer target, long id, int flags, int count, long pages) {
+        target.putLong(id).putShort((short) flags).putShort((short) count).putInt((int) (pages - 1));
     }
 }

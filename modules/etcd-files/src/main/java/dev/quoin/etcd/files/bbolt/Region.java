@@ -2,8 +2,9 @@ package dev.quoin.etcd.files.bbolt;
 
 /**
  * The pages reserved for a bucket, computed from upper bounds on the number and size of its rows. A small bucket is a
- * single leaf, and a large bucket is a tree. The tree's root is always at the end of the region. The other nodes may
- * need less space than was reserved, and the gap between them and the root becomes free pages.
+ * single leaf, and a large bucket is a tree. The leaves of detached rows come first. The tree's root is always at the
+ * end of the region. The other nodes may need less space than was reserved, and the gap between them and the root
+ * becomes free pages.
  *
  * @param start the first page
  * @param pages the number of pages
@@ -17,25 +18,27 @@ record Region(long start, long pages, int branchKeys, int branchPages) {
      */
     static final int LEAF_BYTES = 1 << 16;
 
-    private static final int SMALLEST_BRANCH = 2;
+    private static final int SMALLEST_BRANCH = 3;
     private static final int BODY = Format.PAGE_SIZE - Format.PAGE_HEADER;
 
     /** Computes the region for a bucket with the given size bounds. */
-    static Region of(long start, BucketSource.Size size) {
+    static Region of(long start, BucketSource.Size size, BucketSource.Detached detached) {
         long elements = size.elementBytes();
-        if (size.rows() == 0) {
+        if (size.rows() + detached.rows() == 0) {
             return new Region(start, 0, 0, 0);
         }
-        if (elements <= LEAF_BYTES) {
+        if (detached.rows() == 0 && (elements <= LEAF_BYTES || size.rows() == 1)) {
             return new Region(start, pagesFor(Format.PAGE_HEADER + elements), 0, 0);
         }
         int entry = Format.ELEMENT + size.longestKey();
         int keys = Math.max(SMALLEST_BRANCH, BODY / entry);
         int branchPages = (int) pagesFor(Format.PAGE_HEADER + (long) keys * entry);
-        long leaves = elements / LEAF_BYTES + 1;
+        // The first leaf, the last one and those before detached rows need not be full.
+        long leaves = elements / LEAF_BYTES + 2 + detached.splits();
         // Each leaf also needs a page header, and wastes less than one page when it is rounded up to whole pages.
         long leafPages = pagesFor(elements + leaves * Format.PAGE_HEADER) + leaves;
-        return new Region(start, leafPages + branches(leaves, keys) * branchPages, keys, branchPages);
+        long branches = branches(leaves + detached.rows(), keys - 1);
+        return new Region(start, detached.pages() + leafPages + branches * branchPages, keys, branchPages);
     }
 
     /** Returns the maximum number of branches, including the root, for this many leaves. */

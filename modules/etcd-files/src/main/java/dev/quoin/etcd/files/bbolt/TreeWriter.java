@@ -11,6 +11,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Writes one bucket's region sequentially as rows arrive, emitting each leaf and branch when it is full. It keeps only
  * one leaf and one branch per tree level in memory.
+ *
+ * <p>bbolt panics if it rebalances the only child of a branch, so every branch gets at least two children.
  */
 final class TreeWriter {
     private static final int ZERO_PAGES = 16;
@@ -24,6 +26,9 @@ final class TreeWriter {
     private final List<PageWriter> levels = new ArrayList<>();
     private final Queue<ByteBuffer> ready = new ArrayDeque<>();
     private @Nullable Rows rows;
+    private @Nullable Rows detached;
+    private long detachedWritten;
+    private long detachedLinked;
     private byte @Nullable [] lastKey;
     private boolean onRow;
     private long nextPage;
@@ -47,8 +52,33 @@ final class TreeWriter {
             requireNoMore();
             return null;
         }
-        fillLeaf();
+        if (detachedWritten < source.detached().rows()) {
+            return detachedLeaf();
+        }
+        while (ready.isEmpty()) {
+            fillLeaf();
+        }
         return ready.poll();
+    }
+
+    private ByteBuffer detachedLeaf() {
+        if (detached == null) {
+            detached = source.openDetached();
+        }
+        if (!detached.next() || region.start() + detached.detachedAt() != nextPage) {
+            throw otherDetachedRows();
+        }
+        leaf.row(0, detached.key(), detached.value());
+        long pages = Region.pagesFor(Format.PAGE_HEADER + leaf.size());
+        ByteBuffer page = leaf.leaf(nextPage, pages);
+        nextPage += pages;
+        detachedWritten++;
+        return page;
+    }
+
+    /** The first leaf of a tree ends after one row, so that the root has a second child. */
+    private boolean isLeafFull() {
+        return region.isTree() && (leaf.size() >= Region.LEAF_BYTES || (levels.isEmpty() && leaf.count() > 0));
     }
 
     private Rows rows() {
@@ -72,7 +102,7 @@ final class TreeWriter {
 
     private void fillLeaf() {
         Rows from = rows();
-        while (onRow && !(region.isTree() && leaf.size() >= Region.LEAF_BYTES)) {
+        while (onRow && from.detachedAt() < 0 && !isLeafFull()) {
             requireAscending(from.key());
             leaf.row(0, from.key(), from.value());
             onRow = from.next();
@@ -86,6 +116,13 @@ final class TreeWriter {
             long pages = Region.pagesFor(Format.PAGE_HEADER + leaf.size());
             lastKey = Bytes.copy(leaf.lastKey());
             write(leaf, 0, pages);
+        }
+        if (onRow && from.detachedAt() >= 0) {
+            requireAscending(from.key());
+            lastKey = Bytes.copy(from.key());
+            parentWithSpace(0).child(from.key(), region.start() + from.detachedAt());
+            detachedLinked++;
+            onRow = from.next();
         }
         if (!onRow) {
             endTree();
@@ -106,21 +143,27 @@ final class TreeWriter {
         return leaf.leaf(region.start(), region.pages());
     }
 
-    /**
-     * Writes a leaf or branch and adds it to its parent. If the current parent is full, first writes that parent and
-     * starts a new one.
-     */
+    /** Writes a leaf or branch and adds it to its parent. */
     private void write(PageWriter page, int level, long pages) {
+        PageWriter above = parentWithSpace(level);
         if (nextPage + pages > region.root()) {
             throw tooMuch();
-        }
-        PageWriter above = branch(level);
-        if (above.count() == region.branchKeys()) {
-            write(above, level + 1, region.branchPages());
         }
         above.child(page.firstKey(), nextPage);
         ready.add(level == 0 ? page.leaf(nextPage, pages) : page.branch(nextPage, pages));
         nextPage += pages;
+    }
+
+    /** Returns the open branch above a level. A full one is written first, and leaves its last child to the next. */
+    private PageWriter parentWithSpace(int level) {
+        PageWriter above = branch(level);
+        if (above.count() == region.branchKeys()) {
+            ByteBuffer key = ByteBuffer.wrap(Bytes.copy(above.lastKey()));
+            long child = above.removeLastChild();
+            write(above, level + 1, region.branchPages());
+            above.child(key, child);
+        }
+        return above;
     }
 
     private PageWriter branch(int level) {
@@ -132,6 +175,9 @@ final class TreeWriter {
 
     /** Writes the top branch as the root, at its fixed position. */
     private void endTree() {
+        if (detachedLinked != detachedWritten) {
+            throw otherDetachedRows();
+        }
         ended = true;
         for (int level = 0; level + 1 < levels.size(); level++) {
             write(levels.get(level), level + 1, region.branchPages());
@@ -156,6 +202,10 @@ final class TreeWriter {
         return new IllegalStateException("bucket " + name() + " has more rows than its declared bounds");
     }
 
+    private IllegalStateException otherDetachedRows() {
+        return new IllegalStateException("bucket " + name() + " does not have its declared detached rows");
+    }
+
     private String name() {
         return new String(source.name(), StandardCharsets.UTF_8);
     }
@@ -165,5 +215,10 @@ final class TreeWriter {
             rows.close();
             rows = null;
         }
+        if (detached != null) {
+            detached.close();
+            detached = null;
+        }
+        source.close();
     }
 }

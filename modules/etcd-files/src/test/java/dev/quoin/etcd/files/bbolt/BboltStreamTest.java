@@ -106,6 +106,22 @@ class BboltStreamTest {
         }
     }
 
+    /** bbolt panics if a deletion makes it rebalance the only child of a branch. */
+    @Test
+    void everyBranchHasTwoChildren() throws IOException {
+        TestBucket bucket = TestBucket.named("key");
+        for (int rows = 1; rows < 30; rows++) {
+            bucket.rows().put(ByteBuffer.allocate(1000).putInt(rows).array(), new byte[40_000]);
+            try (BboltStream stream = new BboltStream(List.of(bucket.bounded(0, 0)))) {
+                for (ByteBuffer page = stream.next(); page != null; page = stream.next()) {
+                    if (page.getShort(8) == Format.BRANCH) {
+                        assertThat((int) page.getShort(10)).as("%d rows", rows).isGreaterThan(1);
+                    }
+                }
+            }
+        }
+    }
+
     @Test
     void largeTreesWasteLittle() throws IOException {
         TestBucket bucket = TestBucket.named("key");
