@@ -30,7 +30,7 @@ public final class Compaction {
     private long upTo;
     /**
      * True if this scan resumes a compaction that a process exit interrupted. Some versions may then have been removed
-     * already.
+     * already. Rows are processed in order, so that ends at the first superseded version that still exists.
      */
     private boolean isResumed;
 
@@ -117,7 +117,7 @@ public final class Compaction {
 
         private void removeBefore(WriteTxn txn, LogRow row) {
             if (row.previous() != 0 && row.revision() > store.compactedDone()) {
-                remove(txn, row.key(), row.previous(), row.previousBytes());
+                isResumed &= remove(txn, row.key(), row.previous(), row.previousBytes()) == 0;
             }
         }
 
@@ -127,8 +127,11 @@ public final class Compaction {
             }
         }
 
-        /** Removes a version. {@code recordBytes} is its length, or -1 if the log row does not record it. */
-        private void remove(WriteTxn txn, byte[] key, long revision, int recordBytes) {
+        /**
+         * Removes a version, and returns its size. {@code recordBytes} is its length, or -1 if the log row does not
+         * record it.
+         */
+        private long remove(WriteTxn txn, byte[] key, long revision, int recordBytes) {
             byte[] history = HistoryKey.of(key, revision);
             long bytes;
             if (recordBytes >= 0 && !isResumed) {
@@ -141,6 +144,7 @@ public final class Compaction {
             store.prefixes().add(key, -bytes, 0);
             txn.delete(Tables.HISTORY, history);
             txn.delete(Tables.LOG, LogRow.key(revision, key));
+            return bytes;
         }
     }
 }
