@@ -1,5 +1,6 @@
 package dev.quoin.core.etcdformat;
 
+import dev.quoin.api.host.Disk;
 import dev.quoin.api.storage.StorageBackend;
 import dev.quoin.core.cluster.ClusterTable;
 import dev.quoin.core.store.ClientViews;
@@ -7,6 +8,7 @@ import dev.quoin.core.store.Store;
 import dev.quoin.core.store.StoreView;
 import dev.quoin.etcd.files.bbolt.BboltStream;
 import java.nio.ByteBuffer;
+import java.nio.file.Path;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.Objects;
@@ -15,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Streams the store as an etcd snapshot file: a bbolt file followed by its SHA-256. Reads from one view while writes
- * continue, and buffers only a few pages. Used by one thread at a time.
+ * continue. Used by one thread at a time.
  */
 public final class Backup implements AutoCloseable {
     /** The size of the checksum at the end. */
@@ -27,29 +29,34 @@ public final class Backup implements AutoCloseable {
     private static final ByteBuffer EMPTY = ByteBuffer.allocate(0);
 
     private final StoreView view;
-    private final long size;
+    private final long appliedIndex;
     private final MessageDigest digest = sha256();
     private final String version;
     private ClientViews.@Nullable Hold hold;
     /** Null once closed. A stalled call can keep a revoked backup reachable. */
+    private @Nullable KeyBucket keys;
+    /** Null until the store has been measured, and once closed. */
     private @Nullable BboltStream file;
+
+    private long size;
 
     private ByteBuffer rest = EMPTY;
     private boolean ended;
+    private long returned;
 
-    private Backup(StoreView view, BboltStream file) {
-        this.view = view;
-        this.file = file;
-        this.size = file.size() + TRAILER;
+    private Backup(Store.Pinned pinned) {
+        this.view = pinned.view();
+        this.appliedIndex = pinned.appliedIndex();
         this.version = Objects.requireNonNullElse(ClusterTable.version(view.backend()), "");
+        this.keys = new KeyBucket(view, view.tuning().ownLeafBytes());
     }
 
     /**
      * Starts a backup of the committed state for a client, within the {@linkplain ClientViews limits for clients}.
-     * Scans the whole store once, so it must not run on an event loop.
+     * Waits for the current batch of writes, so it must not run on an event loop.
      */
     public static Backup of(Store store) {
-        // Take the hold first, so that a refused download costs no scan.
+        // Take the hold first, so that a refused download takes no scratch space.
         AtomicReference<@Nullable Backup> begun = new AtomicReference<>();
         ClientViews.Hold held = store.clientViews().holdForDownload(() -> {
             Backup backup = begun.get();
@@ -75,18 +82,42 @@ public final class Backup implements AutoCloseable {
     public static Backup of(Store.Pinned pinned) {
         StoreView view = pinned.view();
         try {
-            EtcdView.Position position = new EtcdView.Position(pinned.appliedIndex(), view.term());
-            EtcdView content = new EtcdView(view, position, null).withHistory();
-            return new Backup(view, new BboltStream(content.buckets()));
+            return new Backup(pinned);
         } catch (RuntimeException e) {
             view.close();
             throw e;
         }
     }
 
-    /** Starts a backup of a backend that no member is using. */
-    public static Backup of(StorageBackend backend) {
-        return of(Store.open(backend).pin());
+    /** Starts a backup of a backend that no member is using, with scratch files in the given directory. */
+    public static Backup of(StorageBackend backend, Disk disk, Path scratch) {
+        return of(Store.open(backend).sortIn(disk, scratch).pin());
+    }
+
+    /**
+     * Does a bounded part of the scan that precedes the first byte, and returns true if the scan is complete. A caller
+     * that need not yield or stop can leave the scan to {@link #size} or {@link #next}.
+     */
+    public boolean prepare() {
+        if (size > 0) {
+            return true;
+        }
+        if (hold != null) {
+            hold.enter();
+        }
+        try {
+            KeyBucket bucket = Objects.requireNonNull(keys, "the backup is closed");
+            if (bucket.measure()) {
+                EtcdView content = new EtcdView(view, new EtcdView.Position(appliedIndex, view.term()), null);
+                file = new BboltStream(content.withHistory().buckets(bucket));
+                size = file.size() + TRAILER;
+            }
+            return size > 0;
+        } finally {
+            if (hold != null) {
+                hold.leave();
+            }
+        }
     }
 
     /** Returns the revision of the backup. */
@@ -101,24 +132,32 @@ public final class Backup implements AutoCloseable {
 
     /** Returns the size of the whole file, including its checksum. */
     public long size() {
+        while (size == 0) {
+            prepare();
+        }
         return size;
     }
 
     /** Returns the next chunk of the file, or null at its end. */
     public @Nullable ByteBuffer next() {
+        long left = size() - TRAILER - returned;
         ClientViews.Hold held = hold;
         if (held == null) {
             return read();
         }
         held.enter();
         try {
-            ByteBuffer source = rest.hasRemaining() ? rest : read();
-            if (source == null) {
-                return null;
+            if (left == 0) {
+                return read();
             }
-            rest = source;
-            byte[] chunk = new byte[Math.min(CLIENT_CHUNK_BYTES, source.remaining())];
-            source.get(chunk);
+            byte[] chunk = new byte[(int) Math.min(CLIENT_CHUNK_BYTES, left)];
+            for (int filled = 0; filled < chunk.length; ) {
+                rest = rest.hasRemaining() ? rest : Objects.requireNonNull(read());
+                int length = Math.min(chunk.length - filled, rest.remaining());
+                rest.get(chunk, filled, length);
+                filled += length;
+            }
+            returned += chunk.length;
             return ByteBuffer.wrap(chunk);
         } finally {
             held.leave();
@@ -160,6 +199,10 @@ public final class Backup implements AutoCloseable {
         if (file != null) {
             file.close();
         }
+        if (keys != null) {
+            keys.close();
+        }
+        keys = null;
         file = null;
         rest = EMPTY;
         view.close();

@@ -4,6 +4,7 @@ import com.google.protobuf.ByteString;
 import dev.quoin.api.consensus.LogReader;
 import dev.quoin.api.consensus.LoggedEntry;
 import dev.quoin.api.consensus.Membership;
+import dev.quoin.api.host.Disk;
 import dev.quoin.api.internal.Fsync;
 import dev.quoin.api.peer.MemberIdentity;
 import dev.quoin.api.storage.StorageBackend;
@@ -57,14 +58,21 @@ public final class EtcdExport {
     /**
      * Writes a data directory.
      *
+     * @param disk holds scratch files in the target directory
      * @param directory the empty target directory
      * @param version the lowest etcd version that must be able to start from the directory, such as 3.6.0
      * @param progress receives the bytes written and the total size
      */
     public static void run(
-            StorageBackend backend, LogReader log, Owner owner, Path directory, String version, Progress progress)
+            StorageBackend backend,
+            LogReader log,
+            Owner owner,
+            Disk disk,
+            Path directory,
+            String version,
+            Progress progress)
             throws IOException {
-        Store.Pinned pinned = Store.open(backend).pin();
+        Store.Pinned pinned = Store.open(backend).sortIn(disk, directory).pin();
         try (StoreView view = pinned.view()) {
             String conflict = StoredMembership.conflict(view.backend());
             if (conflict != null) {

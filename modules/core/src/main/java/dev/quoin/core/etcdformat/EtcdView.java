@@ -65,9 +65,24 @@ final class EtcdView {
         return this;
     }
 
+    /**
+     * Returns the buckets for a database that etcd runs on. It has no padded versions, because etcd's quota counts
+     * them.
+     */
     List<BucketSource> buckets() {
+        KeyBucket keys = new KeyBucket(store, 0);
+        try {
+            keys.size();
+            return buckets(keys);
+        } catch (RuntimeException e) {
+            keys.close();
+            throw e;
+        }
+    }
+
+    List<BucketSource> buckets(KeyBucket keys) {
         return List.of(
-                new KeyBucket(store),
+                keys,
                 leases(),
                 alarms(),
                 cluster(),

@@ -1,36 +1,99 @@
 package dev.quoin.core.etcdformat;
 
-import dev.quoin.api.storage.Cursor;
-import dev.quoin.api.storage.Table;
-import dev.quoin.core.store.HistoryKey;
-import dev.quoin.core.store.KvRecord;
-import dev.quoin.core.store.LogRow;
-import dev.quoin.core.store.RevisionBump;
+import dev.quoin.core.sort.SequentialIndex;
 import dev.quoin.core.store.StoreView;
-import dev.quoin.core.store.Tables;
+import dev.quoin.core.store.VersionScan;
 import dev.quoin.etcd.files.bbolt.BucketSource;
 import dev.quoin.etcd.files.bbolt.Rows;
 import java.nio.ByteBuffer;
+import org.jspecify.annotations.Nullable;
 
 /**
- * etcd's {@code key} bucket: all versions of all keys in revision order. The revision table provides the order and the
- * location of each version. Computing the bucket's size needs no order, so that computation sequentially scans each
- * table that stores versions.
+ * etcd's {@code key} bucket: all versions of all keys in revision order. The revision log provides the order. The scan
+ * that measures the bucket also sorts the versions of a large store, or {@linkplain DetachedVersions detaches} them, so
+ * that they need not be looked up. Used by one thread at a time.
  */
 final class KeyBucket implements BucketSource {
-    private final StoreView view;
-    private final Size size;
+    private static final int STEP_BYTES = 1 << 20;
+    /** The cost of a row toward {@link #STEP_BYTES}, in addition to its size. */
+    private static final int ROW_BYTES = 256;
 
-    KeyBucket(StoreView view) {
+    private final StoreView view;
+    private final SequentialIndex sorted;
+    private final DetachedVersions large;
+    private @Nullable VersionScan versions;
+    private @Nullable KeyRows log;
+    /** Null until the bucket has been measured. */
+    private @Nullable Detached detached;
+
+    private long rows;
+    private long bytes;
+    private long largeBytes;
+
+    /**
+     * Creates a bucket, which must be closed.
+     *
+     * @param ownLeafBytes the size from which versions are detached. That saves scratch space, but pads each of them to
+     *     whole pages. 0 detaches none
+     */
+    KeyBucket(StoreView view, int ownLeafBytes) {
         this.view = view;
-        Measure measure = new Measure();
-        measure.heads();
-        measure.history();
-        measure.deletedPut();
-        if (RevisionBump.read(view.backend()) != RevisionBump.NONE) {
-            measure.add(RevisionKey.SIZE, 0);
+        versions = new VersionScan(view);
+        // The file may be written to the same volume, and must still fit.
+        sorted = new SequentialIndex(view.scratch(), 2 * view.storeBytes());
+        large = new DetachedVersions(view, ownLeafBytes);
+    }
+
+    /** Does a bounded part of the measuring, and returns true if it is complete. */
+    boolean measure() {
+        if (versions != null && measureVersions(versions)) {
+            versions.close();
+            versions = null;
+            sorted.rewind();
+            large.rewind();
+            log = new KeyRows(view, sorted, large);
         }
-        this.size = new Size(measure.rows, measure.bytes, RevisionKey.TOMBSTONE_SIZE);
+        if (log != null && measureLog(log)) {
+            log.close();
+            log = null;
+            detached = large.finish();
+        }
+        return versions == null && log == null;
+    }
+
+    private boolean measureVersions(VersionScan scan) {
+        for (long work = 0; work < STEP_BYTES; ) {
+            if (!scan.next()) {
+                return true;
+            }
+            ByteBuffer record = scan.record();
+            work += ROW_BYTES + scan.key().length + record.remaining();
+            if (record.hasRemaining()) {
+                bytes += RevisionKey.SIZE + record.remaining();
+                if (large.offer(scan)) {
+                    largeBytes += RevisionKey.SIZE + record.remaining();
+                } else {
+                    sorted.add(scan.revision(), scan.key(), record);
+                }
+            }
+        }
+        return false;
+    }
+
+    private boolean measureLog(KeyRows row) {
+        for (long work = 0; work < STEP_BYTES; work += ROW_BYTES) {
+            if (!row.next()) {
+                return true;
+            }
+            rows++;
+            large.link(row);
+            if (!row.isStoredVersion()) {
+                int size = row.key().remaining() + row.value().remaining();
+                bytes += size;
+                work += size;
+            }
+        }
+        return false;
     }
 
     @Override
@@ -40,57 +103,38 @@ final class KeyBucket implements BucketSource {
 
     @Override
     public Size size() {
-        return size;
+        long largeRows = detached().rows();
+        return new Size(rows - largeRows, largeRows == 0 ? bytes : bytes - largeBytes, RevisionKey.TOMBSTONE_SIZE);
+    }
+
+    @Override
+    public Detached detached() {
+        while (detached == null) {
+            measure();
+        }
+        return detached;
+    }
+
+    @Override
+    public Rows openDetached() {
+        return large.open();
     }
 
     @Override
     public Rows open() {
-        return new KeyRows(view);
+        large.rewind();
+        return new KeyRows(view, sorted, large);
     }
 
-    /** Sums the rows and bytes that each table contributes to the bucket. */
-    private final class Measure {
-        private long rows;
-        private long bytes;
-
-        private interface Row {
-            void at(ByteBuffer key, ByteBuffer value);
+    @Override
+    public void close() {
+        sorted.close();
+        large.close();
+        if (versions != null) {
+            versions.close();
         }
-
-        private void sweep(Table table, Row row) {
-            try (Cursor cursor = view.backend().sweep(table, null, null)) {
-                for (boolean on = cursor.first(); on; on = cursor.next()) {
-                    row.at(cursor.key(), cursor.value());
-                }
-            }
-        }
-
-        private void add(int keySize, int valueSize) {
-            rows++;
-            bytes += keySize + valueSize;
-        }
-
-        void heads() {
-            sweep(Tables.HEAD, (key, value) -> add(RevisionKey.SIZE, value.remaining()));
-        }
-
-        void history() {
-            sweep(Tables.HISTORY, (key, value) -> {
-                if (value.hasRemaining()) {
-                    add(RevisionKey.SIZE, value.remaining());
-                } else {
-                    byte[] tombstone = KvRecord.encodeTombstone(HistoryKey.userKey(key), 0);
-                    add(RevisionKey.TOMBSTONE_SIZE, tombstone.length);
-                }
-            });
-        }
-
-        void deletedPut() {
-            sweep(Tables.LOG, (key, value) -> {
-                if (LogRow.hasDeletedPut(value)) {
-                    add(RevisionKey.SIZE, value.remaining());
-                }
-            });
+        if (log != null) {
+            log.close();
         }
     }
 }

@@ -2,6 +2,7 @@ package dev.quoin.core.etcdformat;
 
 import dev.quoin.api.storage.Cursor;
 import dev.quoin.api.storage.StorageException;
+import dev.quoin.core.sort.SequentialIndex;
 import dev.quoin.core.store.Change;
 import dev.quoin.core.store.KvRecord;
 import dev.quoin.core.store.LogRow;
@@ -11,10 +12,13 @@ import dev.quoin.core.store.StoreView;
 import dev.quoin.core.store.Tables;
 import dev.quoin.etcd.files.bbolt.Rows;
 import java.nio.ByteBuffer;
+import org.jspecify.annotations.Nullable;
 
 /** The rows of {@link KeyBucket}. Memory use does not depend on the number of changes in a revision. */
 final class KeyRows implements Rows {
     private final StoreView view;
+    private final SequentialIndex sorted;
+    private final DetachedVersions large;
     private final Cursor journal;
 
     private final RevisionChanges changes = new RevisionChanges();
@@ -25,10 +29,15 @@ final class KeyRows implements Rows {
 
     private boolean begun;
     private boolean on;
-    private ByteBuffer key = ByteBuffer.allocate(0);
-    private ByteBuffer value = ByteBuffer.allocate(0);
+    private RevisionKey key = new RevisionKey(0, 0, false);
+    /** Null on the row of the bump. */
+    private @Nullable Change current;
 
-    KeyRows(StoreView view) {
+    private long detachedAt;
+
+    KeyRows(StoreView view, SequentialIndex sorted, DetachedVersions large) {
+        this.sorted = sorted;
+        this.large = large;
         this.view = view;
         this.bump = RevisionBump.read(view.backend());
         this.journal = view.backend().sweep(Tables.LOG, null, null);
@@ -61,25 +70,37 @@ final class KeyRows implements Rows {
     }
 
     private void showBump() {
-        key = ByteBuffer.wrap(new RevisionKey(bump, 0, false).encode());
-        value = ByteBuffer.allocate(0);
+        key = new RevisionKey(bump, 0, false);
+        current = null;
+        detachedAt = -1;
         bump = RevisionBump.NONE;
     }
 
     private void show(Change change) {
-        LogRow row = change.row();
-        LogRow.DeletedPut deletedPut = change.deletedPut();
-        boolean tombstone = change.isDeletion();
-        key = ByteBuffer.wrap(new RevisionKey(row.revision(), change.sub(), tombstone).encode());
-        if (tombstone) {
-            value = ByteBuffer.wrap(KvRecord.encodeTombstone(row.key(), 0));
-        } else {
-            value = deletedPut != null ? ByteBuffer.wrap(deletedPut.record()) : version(row);
-        }
+        key = new RevisionKey(change.row().revision(), change.sub(), change.isDeletion());
+        current = change;
+        detachedAt = large.positionOf(change.row());
+    }
+
+    long sub() {
+        return key.sub();
+    }
+
+    /** Returns true if the value is in the head or history table, and false if it follows from the revision log. */
+    boolean isStoredVersion() {
+        return current != null && !current.row().deletion();
+    }
+
+    @Override
+    public long detachedAt() {
+        return detachedAt;
     }
 
     private ByteBuffer version(LogRow row) {
-        ByteBuffer found = view.madeAt(row.key(), row.revision());
+        ByteBuffer found = sorted.find(row.revision(), row.key());
+        if (found == null) {
+            found = view.madeAt(row.key(), row.revision());
+        }
         if (found == null || !found.hasRemaining()) {
             throw new StorageException(
                     StorageException.Kind.CORRUPT,
@@ -90,12 +111,19 @@ final class KeyRows implements Rows {
 
     @Override
     public ByteBuffer key() {
-        return key;
+        return ByteBuffer.wrap(key.encode());
     }
 
     @Override
     public ByteBuffer value() {
-        return value;
+        if (current == null) {
+            return ByteBuffer.allocate(0);
+        }
+        if (current.isDeletion()) {
+            return ByteBuffer.wrap(KvRecord.encodeTombstone(current.row().key(), 0));
+        }
+        LogRow.DeletedPut deletedPut = current.deletedPut();
+        return deletedPut == null ? version(current.row()) : ByteBuffer.wrap(deletedPut.record());
     }
 
     @Override

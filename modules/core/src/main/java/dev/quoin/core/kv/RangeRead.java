@@ -12,6 +12,7 @@ import dev.quoin.core.wire.WireBuffer;
 import dev.quoin.protocol.rpc.RangeResponse;
 import java.nio.ByteBuffer;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
 
@@ -48,6 +49,9 @@ public final class RangeRead implements AutoCloseable {
     private long sent;
     private boolean more;
     private int uncounted;
+    /** The keys after a page that has reached its limit, or null. */
+    private @Nullable KeyRange rest;
+
     /**
      * The total size of the records that {@link #measureRest} left out of the response. {@code unreadFrom} is the key
      * of the first such record.
@@ -105,7 +109,24 @@ public final class RangeRead implements AutoCloseable {
         if (wantsAnother() && !scan().nextRecords(this::appendNext)) {
             return true;
         }
-        return scanRemaining(counting);
+        return countKnownRest() || scanRemaining(counting);
+    }
+
+    /** Completes a full page without further reads if the previous page of the list has counted the keys. */
+    private boolean countKnownRest() {
+        if (rest != null || !query.isPlain() || wantsAnother()) {
+            return false;
+        }
+        rest = new KeyRange(
+                Keys.after(KvRecord.keyOf(scan().record())), query.range().to(), false);
+        long known = query.revision() > 0 ? view.knownCount(query.range(), revision) : -1;
+        if (known <= sent) {
+            return false;
+        }
+        count = known;
+        more = true;
+        view.rememberCount(rest, revision, count - sent);
+        return true;
     }
 
     /**
@@ -161,6 +182,7 @@ public final class RangeRead implements AutoCloseable {
     private boolean countRest() {
         byte[] last = fields.read(scan().record()).key();
         count += view.count(new KeyRange(Keys.after(last), query.range().to(), false), revision);
+        view.rememberCount(Objects.requireNonNull(rest), revision, count - sent);
         return true;
     }
 

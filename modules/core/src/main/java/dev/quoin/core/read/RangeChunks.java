@@ -116,9 +116,14 @@ final class RangeChunks implements PacedStream.ChunkSource {
     }
 
     private long rest(StoreView view) {
-        return query.range().single()
-                ? 0
-                : view.count(new KeyRange(from, query.range().to(), false), revision);
+        if (query.range().single()) {
+            return 0;
+        }
+        KeyRange rest = new KeyRange(from, query.range().to(), false);
+        long known = view.knownCount(query.range(), revision);
+        long keys = known < 0 ? view.count(rest, revision) : known - sent;
+        view.rememberCount(rest, revision, keys);
+        return keys;
     }
 
     /** Appends a record, and returns true if the chunk and the limit allow another. */

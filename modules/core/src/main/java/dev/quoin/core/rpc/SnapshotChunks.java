@@ -13,11 +13,11 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The response stream of {@code Maintenance.Snapshot}. As in etcd, the backup is sent in chunks of at most 32 KiB, and
- * the last chunk is the checksum. Starting a backup scans the store, so the backup is not started until a reader thread
- * produces the first chunk.
+ * the last chunk is the checksum. The scan before the first chunk runs in steps, so that other reads can use the thread
+ * in between.
  */
 final class SnapshotChunks implements PacedStream.ChunkSource {
-    private static final int CHUNK_BYTES = 32 << 10;
+
     /** The number of chunks sent before the thread yields to other tasks. */
     private static final int BURST = 32;
 
@@ -26,8 +26,7 @@ final class SnapshotChunks implements PacedStream.ChunkSource {
     private final Runnable sentAll;
     private byte[] version = {};
     private @Nullable Backup backup;
-    private @Nullable ByteBuffer rest;
-    private long left;
+    private long sentBytes;
 
     /**
      * Creates the stream.
@@ -43,16 +42,19 @@ final class SnapshotChunks implements PacedStream.ChunkSource {
     @Override
     public boolean send() {
         Backup source = begun();
+        if (!source.prepare()) {
+            return false;
+        }
         for (int sent = 0; sent < BURST && call.isReady(); sent++) {
-            ByteBuffer chunk = chunk(source);
+            ByteBuffer chunk = source.next();
             if (chunk == null) {
                 sentAll.run();
                 return true;
             }
-            left -= chunk.remaining();
+            sentBytes += chunk.remaining();
             // The count of remaining bytes excludes the checksum. The count is therefore 0 in both the last database
             // chunk and the checksum chunk.
-            send(chunk, Math.max(0, left - Backup.TRAILER));
+            send(chunk, Math.max(0, source.size() - sentBytes - Backup.TRAILER));
         }
         return false;
     }
@@ -62,25 +64,9 @@ final class SnapshotChunks implements PacedStream.ChunkSource {
         if (known == null) {
             known = Backup.of(store);
             backup = known;
-            left = known.size();
             version = known.version().getBytes(StandardCharsets.US_ASCII);
         }
         return known;
-    }
-
-    private @Nullable ByteBuffer chunk(Backup source) {
-        ByteBuffer from = rest;
-        if (from == null || !from.hasRemaining()) {
-            from = source.next();
-            rest = from;
-        }
-        if (from == null) {
-            return null;
-        }
-        int size = Math.min(CHUNK_BYTES, from.remaining());
-        ByteBuffer chunk = from.slice(from.position(), size);
-        from.position(from.position() + size);
-        return chunk;
     }
 
     private void send(ByteBuffer chunk, long remaining) {

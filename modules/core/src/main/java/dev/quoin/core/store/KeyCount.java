@@ -13,6 +13,9 @@ import org.jspecify.annotations.Nullable;
  * that correction, it scans instead.
  */
 final class KeyCount {
+    /** The number of record bytes that cost as much to scan as one row of the revision log. */
+    private static final int BYTES_PER_ROW = 256;
+
     private KeyCount() {}
 
     /** Counts the keys in a range at a validated revision of a view. */
@@ -20,40 +23,32 @@ final class KeyCount {
         if (range.isEmpty()) {
             return 0;
         }
-        long now = atHead(view.backend(), range.from(), range.to());
-        return view.isHead(revision) ? now : inPast(view, range, revision, now);
+        return view.isHead(revision) ? atHead(view.backend(), range.from(), range.to()) : inPast(view, range, revision);
     }
 
     /**
-     * Counts the keys at a past revision by correcting the current count, {@code now}, for the later changes. Scans the
-     * range instead if there are more changes than keys.
+     * Counts the keys at a past revision. Neither the size of the later changes nor that of the range is known, so the
+     * correction and the scan advance at equal cost until one of them ends. If an earlier page of the list was counted,
+     * the scan covers only the keys since that page, which other members may have served.
      */
-    private static long inPast(StoreView view, KeyRange range, long revision, long now) {
-        long maxRows = now + BlockCounts.MAX_KEYS;
-        if (view.revision() - revision < maxRows) {
-            try (Cursor rows = view.backend().cursor(Tables.LOG, LogRow.lowerBound(revision + 1), null)) {
-                long count = now;
-                boolean on = rows.first();
-                for (long seen = 0; on && seen < maxRows; seen++, on = rows.next()) {
-                    LogRow row = LogRow.read(rows.key(), rows.value());
-                    count -= range.contains(row.key()) ? change(row) : 0;
+    private static long inPast(StoreView view, KeyRange range, long revision) {
+        try (Correction correction = new Correction(view.backend(), range, revision)) {
+            if (correction.advance(BlockCounts.MAX_KEYS)) {
+                return correction.count();
+            }
+            PageCounts.Count earlier = view.enclosingCount(range, revision);
+            KeyRange scanned =
+                    earlier == null ? range : new KeyRange(earlier.range().from(), range.from(), false);
+            try (KeyScan scan = view.sweep(scanned, revision)) {
+                long keys = 0;
+                for (; scan.next(); keys++) {
+                    if (correction.advance(1 + scan.record().remaining() / BYTES_PER_ROW)) {
+                        return correction.count();
+                    }
                 }
-                if (!on) {
-                    return count;
-                }
+                return earlier == null ? keys : earlier.keys() - keys;
             }
         }
-        return scan(view, range, revision);
-    }
-
-    private static long scan(StoreView view, KeyRange range, long revision) {
-        long count = 0;
-        try (KeyScan all = view.scan(range, revision)) {
-            while (all.next()) {
-                count++;
-            }
-        }
-        return count;
     }
 
     private static long atHead(ReadView view, byte[] from, byte @Nullable [] to) {
@@ -100,5 +95,39 @@ final class KeyCount {
         LogRow.DeletedPut deletedPut = row.deletedPut();
         int before = deletedPut != null && deletedPut.creation() ? 1 : 0;
         return before + (row.deletion() ? -1 : row.creation() ? 1 : 0);
+    }
+
+    /** Sums the creations and deletions in a range after a revision. */
+    private static final class Correction implements AutoCloseable {
+        private final ReadView view;
+        private final KeyRange range;
+        private final Cursor rows;
+        private boolean on;
+        private long added;
+
+        Correction(ReadView view, KeyRange range, long revision) {
+            this.view = view;
+            this.range = range;
+            rows = view.cursor(Tables.LOG, LogRow.lowerBound(revision + 1), null);
+            on = rows.first();
+        }
+
+        /** Reads up to this many rows, and returns true if none remain. */
+        boolean advance(int maxRows) {
+            for (int seen = 0; on && seen < maxRows; seen++, on = rows.next()) {
+                LogRow row = LogRow.read(rows.key(), rows.value());
+                added += range.contains(row.key()) ? change(row) : 0;
+            }
+            return !on;
+        }
+
+        long count() {
+            return atHead(view, range.from(), range.to()) - added;
+        }
+
+        @Override
+        public void close() {
+            rows.close();
+        }
     }
 }

@@ -4,6 +4,8 @@ import static java.nio.charset.StandardCharsets.US_ASCII;
 
 import dev.quoin.api.storage.Cursor;
 import dev.quoin.core.response.RequestException;
+import dev.quoin.core.sort.CombinedCrc;
+import dev.quoin.core.sort.SequentialIndex;
 import java.nio.ByteBuffer;
 import java.util.function.BooleanSupplier;
 import java.util.zip.CRC32C;
@@ -14,7 +16,9 @@ import java.util.zip.CRC32C;
  * <p>The hash is a CRC-32C. Its input starts with etcd's bucket name. The stored versions follow in revision order,
  * each preceded by its revision. A version at or below the compacted revision is included only if it is still visible
  * at the requested revision. The hash is thus the same whether or not compaction has removed the other versions yet.
- * Computing it reads the whole store. Used by one thread.
+ *
+ * <p>The revision log provides the order. In a large store, a scan first computes the CRC of each version, and these
+ * are sorted by revision. Any version without such a CRC is looked up. Used by one thread.
  */
 public final class KeyHash {
     private static final byte[] BUCKET = "key".getBytes(US_ASCII);
@@ -29,8 +33,9 @@ public final class KeyHash {
     private final long compacted;
     private final BooleanSupplier stop;
     private final boolean hasNoLiveKeys;
-    private final CRC32C crc = new CRC32C();
+    private final CombinedCrc crc = new CombinedCrc();
     private final KvRecord fields = new KvRecord();
+    private long steps;
     /**
      * The revision of the {@link RevisionBump}. The value is {@code NONE} if the store has no bump, or if the bump has
      * already been hashed.
@@ -86,26 +91,54 @@ public final class KeyHash {
             return new Result((int) nothing.getValue(), requested, view.compacted());
         }
         KeyHash hash = new KeyHash(view, view.checkRevision(requested), stop);
-        hash.addAll();
-        return new Result((int) hash.crc.getValue(), hash.revision, hash.compacted);
+        try (SequentialIndex parts = new SequentialIndex(view.scratch())) {
+            hash.scan(parts);
+            parts.rewind();
+            hash.addAll(parts);
+        }
+        return new Result(hash.crc.value(), hash.revision, hash.compacted);
     }
 
-    private void addAll() {
-        crc.update(BUCKET);
+    /** Records the CRC and the length of each version, or an empty value if the hash omits the version. */
+    private void scan(SequentialIndex parts) {
+        ByteBuffer part = ByteBuffer.allocate(2 * Integer.BYTES);
+        try (VersionScan versions = new VersionScan(view)) {
+            while (!parts.isFull() && versions.next()) {
+                ByteBuffer record = versions.record();
+                if (versions.revision() <= revision && record.hasRemaining()) {
+                    part.clear();
+                    if (versions.revision() > compacted || versions.supersededAt() > visibleAt()) {
+                        part.putInt(crc.crcOf(record)).putInt(record.remaining());
+                    }
+                    parts.add(versions.revision(), versions.key(), part.flip());
+                }
+                pollStop();
+            }
+        }
+    }
+
+    private void pollStop() {
+        if (++steps % CHANGES_PER_STOP_CHECK == 0 && stop.getAsBoolean()) {
+            throw new Interrupted();
+        }
+    }
+
+    /** Returns the revision at which a compacted version must be visible to be included. */
+    private long visibleAt() {
+        return hasNoLiveKeys ? compacted : revision;
+    }
+
+    private void addAll(SequentialIndex parts) {
+        crc.append(ByteBuffer.wrap(BUCKET));
         try (Cursor rows = view.backend().sweep(Tables.LOG, null, LogRow.lowerBound(revision + 1));
                 RevisionChanges changes = new RevisionChanges()) {
-            long seen = 0;
             boolean on = rows.first();
             while (on) {
                 addBumpBefore(LogRow.revision(rows.key()));
                 on = changes.load(rows);
                 for (Change change = changes.next(view); change != null; change = changes.next(view)) {
-                    if (counts(change)) {
-                        add(change);
-                    }
-                    if (++seen % CHANGES_PER_STOP_CHECK == 0 && stop.getAsBoolean()) {
-                        throw new Interrupted();
-                    }
+                    add(change, parts);
+                    pollStop();
                 }
             }
         }
@@ -114,11 +147,7 @@ public final class KeyHash {
 
     private void addBumpBefore(long next) {
         if (bump != RevisionBump.NONE && bump < next) {
-            crc.update(ByteBuffer.allocate(REVISION_SIZE)
-                    .putLong(bump)
-                    .put(SEPARATOR)
-                    .putLong(0)
-                    .array());
+            addKey(bump, 0, false);
             bump = RevisionBump.NONE;
         }
     }
@@ -128,7 +157,7 @@ public final class KeyHash {
         if (row.revision() > compacted) {
             return true;
         }
-        return !row.deletion() && row.revision() == modRevisionAt(row.key(), hasNoLiveKeys ? compacted : revision);
+        return !row.deletion() && row.revision() == modRevisionAt(row.key(), visibleAt());
     }
 
     private long modRevisionAt(byte[] key, long atRevision) {
@@ -153,16 +182,27 @@ public final class KeyHash {
         return Keys.copy(found);
     }
 
-    private void add(Change change) {
-        ByteBuffer key = ByteBuffer.allocate(REVISION_SIZE + (change.isDeletion() ? 1 : 0))
-                .putLong(change.row().revision())
+    private void add(Change change, SequentialIndex parts) {
+        LogRow row = change.row();
+        ByteBuffer part = row.deletion() ? null : parts.find(row.revision(), row.key());
+        if (part == null && counts(change)) {
+            addKey(row.revision(), change.sub(), change.isDeletion());
+            crc.append(ByteBuffer.wrap(version(change)));
+        } else if (part != null && part.hasRemaining()) {
+            addKey(row.revision(), change.sub(), false);
+            crc.append(part.getInt(0), part.getInt(Integer.BYTES));
+        }
+    }
+
+    private void addKey(long main, long sub, boolean isDeletion) {
+        ByteBuffer key = ByteBuffer.allocate(REVISION_SIZE + 1)
+                .putLong(main)
                 .put(SEPARATOR)
-                .putLong(change.sub());
-        if (change.isDeletion()) {
+                .putLong(sub);
+        if (isDeletion) {
             key.put(DELETION_MARK);
         }
-        crc.update(key.array());
-        crc.update(version(change));
+        crc.append(key.flip());
     }
 
     /** Thrown if the computation is canceled. */

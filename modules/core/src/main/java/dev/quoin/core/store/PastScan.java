@@ -9,9 +9,12 @@ import org.jspecify.annotations.Nullable;
 /**
  * Scans a past revision by merging the history table with the head versions that already existed at that revision. Both
  * tables are sorted by user key, so each is traversed once. The scan seeks in the history table only for keys that have
- * history rows.
+ * many history rows.
  */
 final class PastScan implements KeyScan {
+    /** A seek visits every sorted run of the backend, so it costs as much as several steps. */
+    private static final int STEPS_BEFORE_SEEK = 3;
+
     private final StoreView owner;
     private final long revision;
     private final Cursor head;
@@ -19,6 +22,7 @@ final class PastScan implements KeyScan {
     private final KvRecord headRecord = new KvRecord();
     private byte @Nullable [] headKey;
     private byte @Nullable [] historyKey;
+    private long historyRevision;
     private ByteBuffer record = ByteBuffer.allocate(0);
     private boolean begun;
     private boolean closed;
@@ -27,6 +31,9 @@ final class PastScan implements KeyScan {
      * record is consumed.
      */
     private boolean headHeld;
+
+    /** The key of the current record if that record points into the history cursor's buffer, or else null. */
+    private byte @Nullable [] historyHeld;
 
     PastScan(StoreView owner, StoreView.Cursors cursors, KeyRange range, long revision) {
         this.owner = owner;
@@ -53,10 +60,13 @@ final class PastScan implements KeyScan {
         if (!begun) {
             begun = true;
             headKey = head.first() ? Keys.copy(head.key()) : null;
-            historyKey = history.first() ? HistoryKey.userKey(history.key()) : null;
+            historyMoved(history.first());
         } else if (headHeld) {
             headHeld = false;
             advanceHead();
+        } else if (historyHeld != null) {
+            skipHistory(historyHeld);
+            historyHeld = null;
         }
     }
 
@@ -67,9 +77,8 @@ final class PastScan implements KeyScan {
     /** Handles the case that the head cursor has the smallest key. That key may also have history rows. */
     private boolean tryHead() {
         byte[] key = Objects.requireNonNull(headKey);
-        boolean old = headRecord.read(head.value()).modRevision() <= revision;
-        if (old) {
-            record = head.value();
+        record = head.value();
+        if (headRecord.read(record).modRevision() <= revision) {
             headHeld = true;
             if (Arrays.equals(key, historyKey)) {
                 skipHistory(key);
@@ -89,13 +98,17 @@ final class PastScan implements KeyScan {
         if (key == null) {
             return false;
         }
-        byte[] bound = HistoryKey.lowerBound(key);
-        boolean found = history.seek(HistoryKey.of(key, revision)) && HistoryKey.belongsTo(history.key(), bound);
-        boolean alive = found && history.value().hasRemaining();
-        if (alive) {
-            record = ByteBuffer.wrap(Keys.copy(history.value()));
+        advanceHistory(key, revision);
+        boolean alive = false;
+        if (Arrays.equals(key, historyKey)) {
+            record = history.value();
+            alive = record.hasRemaining();
         }
-        skipHistory(key);
+        if (alive) {
+            historyHeld = key;
+        } else {
+            skipHistory(key);
+        }
         if (Arrays.equals(key, headKey)) {
             advanceHead();
         }
@@ -107,9 +120,24 @@ final class PastScan implements KeyScan {
     }
 
     private void skipHistory(byte[] key) {
-        // Revisions sort in descending order, and no version has revision 0. Seeking to revision 0 therefore skips all
-        // rows of the key.
-        historyKey = history.seek(HistoryKey.of(key, 0)) ? HistoryKey.userKey(history.key()) : null;
+        // No version has revision 0.
+        advanceHistory(key, 0);
+    }
+
+    /** Moves the history cursor past the rows of a key that are newer than a revision. */
+    private void advanceHistory(byte[] key, long newest) {
+        for (int steps = 0; Arrays.equals(key, historyKey) && historyRevision > newest; steps++) {
+            historyMoved(steps < STEPS_BEFORE_SEEK ? history.next() : history.seek(HistoryKey.of(key, newest)));
+        }
+    }
+
+    private void historyMoved(boolean isOnRow) {
+        historyKey = null;
+        if (isOnRow) {
+            ByteBuffer row = history.key();
+            historyKey = HistoryKey.userKey(row);
+            historyRevision = HistoryKey.revision(row);
+        }
     }
 
     @Override

@@ -1,13 +1,17 @@
 package dev.quoin.core.store;
 
 import dev.quoin.api.config.ConfigException;
+import dev.quoin.api.host.Disk;
 import dev.quoin.api.storage.ReadView;
 import dev.quoin.api.storage.StorageBackend;
 import dev.quoin.api.storage.StorageException;
 import dev.quoin.api.storage.WriteTxn;
+import dev.quoin.core.memory.HeapLimit;
 import dev.quoin.core.response.RequestException;
+import dev.quoin.core.sort.Scratch;
 import dev.quoin.core.tuning.Tuning;
 import dev.quoin.protocol.error.EtcdError;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.ReentrantLock;
@@ -36,7 +40,8 @@ public final class Store {
     private final StorageBackend backend;
     private final ReentrantLock writer = new ReentrantLock();
     private final ClientViews clientViews;
-    private final int partBytes;
+    private final Tuning tuning;
+    private final PageCounts pageCounts = new PageCounts();
     private final StoreSize size = new StoreSize();
     private final TrackedPrefixes prefixes = new TrackedPrefixes();
 
@@ -61,11 +66,13 @@ public final class Store {
     private volatile long revision;
     private volatile long compacted;
     private volatile long compactedDone;
+    private volatile Scratch scratch;
 
     private Store(StorageBackend backend, Tuning tuning) {
         this.backend = backend;
         this.clientViews = new ClientViews(backend);
-        this.partBytes = tuning.partBytes();
+        this.tuning = tuning;
+        this.scratch = Scratch.inMemory(tuning.sortBytes());
     }
 
     /**
@@ -119,6 +126,7 @@ public final class Store {
         try {
             swap.run();
             generation++;
+            pageCounts.clear();
             defragmented();
             load();
             BlockCounts.verify(backend, this::progressed);
@@ -165,6 +173,29 @@ public final class Store {
 
     public StorageBackend backend() {
         return backend;
+    }
+
+    public Tuning tuning() {
+        return tuning;
+    }
+
+    /** Lets the hashes and snapshots of a tool keep temporary files in a directory. */
+    public Store sortIn(Disk disk, Path directory) {
+        return sortIn(Scratch.on(disk, directory, tuning.sortBytes(), HeapLimit.unlimited()));
+    }
+
+    /** Sets the space for hashes and snapshots. By default, they sort only what fits in memory. */
+    public Store sortIn(Scratch space) {
+        scratch = space;
+        return this;
+    }
+
+    Scratch scratch() {
+        return scratch;
+    }
+
+    PageCounts pageCounts() {
+        return pageCounts;
     }
 
     public ClientViews clientViews() {
@@ -286,13 +317,14 @@ public final class Store {
         boolean partial = hasUnfinished;
         ReadView view = backend.openView();
         if ((before & 1) == 0 && commits.get() == before) {
-            return new StoreView(view, last, gone, partial);
+            return new StoreView(view, last, gone, partial).of(this);
         }
         return new StoreView(
-                view,
-                StoreMeta.REVISION.read(view, FIRST_REVISION),
-                StoreMeta.COMPACTED.read(view, -1),
-                UnfinishedRevision.isMarked(view));
+                        view,
+                        StoreMeta.REVISION.read(view, FIRST_REVISION),
+                        StoreMeta.COMPACTED.read(view, -1),
+                        UnfinishedRevision.isMarked(view))
+                .of(this);
     }
 
     /**
@@ -337,7 +369,7 @@ public final class Store {
                 throw new IllegalStateException("a large revision has failed; the store must be opened again");
             }
             prefixes.discard();
-            return new StoreTxn(this, backend.begin(), partBytes, listener);
+            return new StoreTxn(this, backend.begin(), tuning.partBytes(), listener);
         } catch (RuntimeException e) {
             writer.unlock();
             throw e;

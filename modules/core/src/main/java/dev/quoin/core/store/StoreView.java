@@ -4,8 +4,11 @@ import dev.quoin.api.storage.Cursor;
 import dev.quoin.api.storage.ReadView;
 import dev.quoin.api.storage.Table;
 import dev.quoin.core.response.RequestException;
+import dev.quoin.core.sort.Scratch;
+import dev.quoin.core.tuning.Tuning;
 import dev.quoin.protocol.error.EtcdError;
 import java.nio.ByteBuffer;
+import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /** The store at one point in time, or as an open transaction sees it. Used by one thread at a time. */
@@ -17,6 +20,8 @@ public class StoreView implements AutoCloseable {
     private final KvRecord probe = new KvRecord();
     private ClientViews.@Nullable Hold hold;
     private int openScans;
+    /** Null for the view of a transaction, whose results must not depend on what this member has cached. */
+    private @Nullable Store store;
 
     /** Wraps a backend view whose last revision and compacted revision are known. */
     public StoreView(ReadView view, long revision, long compacted) {
@@ -33,6 +38,27 @@ public class StoreView implements AutoCloseable {
         this.view = view;
         this.revision = revision;
         this.compacted = compacted;
+    }
+
+    /** Lets this view of committed state use the store's caches and scratch space. */
+    final StoreView of(Store owner) {
+        store = owner;
+        return this;
+    }
+
+    /** Returns the space for sorting all versions. A store that is small enough for lookups has none. */
+    public final Scratch scratch() {
+        return store != null && store.inUseBytes() > tuning().sortBytes() ? store.scratch() : Scratch.NONE;
+    }
+
+    /** Returns the store's current size, or 0 if it is unknown. */
+    public final long storeBytes() {
+        return store == null ? 0 : store.inUseBytes();
+    }
+
+    /** Returns the store's settings. */
+    public final Tuning tuning() {
+        return store == null ? Tuning.DEFAULT : store.tuning();
     }
 
     /** Returns the revision of the last change visible here. */
@@ -127,6 +153,23 @@ public class StoreView implements AutoCloseable {
     /** Counts the keys in a range at a validated revision. */
     public long count(KeyRange range, long atRevision) {
         return KeyCount.of(this, range, atRevision);
+    }
+
+    /** Records the number of keys in the range that remains after a page of a list. */
+    public final void rememberCount(KeyRange rest, long atRevision, long keys) {
+        if (store != null) {
+            store.pageCounts().add(new PageCounts.Count(rest, atRevision, keys));
+        }
+    }
+
+    /** Returns the {@linkplain #rememberCount recorded} number of keys in a range, or -1 if it is unknown. */
+    public final long knownCount(KeyRange range, long atRevision) {
+        PageCounts.Count known = enclosingCount(range, atRevision);
+        return known != null && Arrays.equals(known.range().from(), range.from()) ? known.keys() : -1;
+    }
+
+    final PageCounts.@Nullable Count enclosingCount(KeyRange range, long atRevision) {
+        return store == null ? null : store.pageCounts().enclosing(range, atRevision);
     }
 
     /** Scans the keys in a range at a validated revision. */

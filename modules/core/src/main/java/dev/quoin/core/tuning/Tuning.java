@@ -19,9 +19,23 @@ import dev.quoin.api.host.Knobs;
  *     floods the prefix then uses little CPU, but each waiting call keeps its stream open
  * @param scanAboveBytes the store size above which the corruption check scans the store instead of hashing it at each
  *     compaction. {@code hashkv} at the compacted revision then covers the state after the compaction
+ * @param sortBytes the memory for sorting versions by revision, for hashes and snapshot files. A larger store is
+ *     scanned and sorted, which takes scratch space. The versions of a smaller one are looked up
+ * @param ownLeafBytes the size from which a version gets its own leaf in the snapshot file of such a larger store. It
+ *     then needs no scratch space, but is padded to whole pages
+ * @param checkAfterStartBytes the store size above which the initial corruption check runs after the member has
+ *     started. The start does not wait for a scan, but a diverged member serves clients until the check ends
  */
 public record Tuning(
-        int loopKeys, int sweepBytes, int compactionRest, int partBytes, int pacedRejections, int scanAboveBytes) {
+        int loopKeys,
+        int sweepBytes,
+        int compactionRest,
+        int partBytes,
+        int pacedRejections,
+        int scanAboveBytes,
+        int sortBytes,
+        int ownLeafBytes,
+        int checkAfterStartBytes) {
     /** The default values, for tools that have no host to read them from. */
     public static final Tuning DEFAULT = of((name, defaultValue) -> defaultValue);
 
@@ -33,6 +47,9 @@ public record Tuning(
                 knobs.number("core.compaction-rest", 6),
                 knobs.number("core.part-bytes", 4 << 20),
                 knobs.number("core.paced-rejections", 4096),
-                knobs.number("core.scan-above-bytes", 32 << 20));
+                knobs.number("core.scan-above-bytes", 32 << 20),
+                knobs.number("core.sort-bytes", 32 << 20),
+                knobs.number("core.own-leaf-bytes", 6 << 10),
+                knobs.number("core.check-after-start-bytes", 256 << 20));
     }
 }

@@ -25,6 +25,7 @@ import dev.quoin.protocol.raft.Entry;
 import dev.quoin.protocol.raft.EntryType;
 import dev.quoin.protocol.raft.HardState;
 import dev.quoin.protocol.wal.Snapshot;
+import dev.quoin.testkit.host.SimHost;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -268,7 +269,14 @@ class EtcdDirectoryTest {
         RandomStore made = new RandomStore(1);
         made.environment();
         EtcdExport.Owner owner = new EtcdExport.Owner(new MemberIdentity(2, MEMBER), 0);
-        EtcdExport.run(made.store().backend(), new EmptyLog(1, 3, 0), owner, directory, "3.6.0", (bytes, of) -> {});
+        EtcdExport.run(
+                made.store().backend(),
+                new EmptyLog(1, 3, 0),
+                owner,
+                SimHost.alone(1).disk(),
+                directory,
+                "3.6.0",
+                (bytes, of) -> {});
         StorageBackend imported = RandomStore.backend();
         try (EtcdDirectory etcd = EtcdDirectory.open(directory, null)) {
             Restored.takeOver(etcd, imported, bytes -> {});

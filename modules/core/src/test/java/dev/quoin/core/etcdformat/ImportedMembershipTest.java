@@ -29,6 +29,7 @@ import dev.quoin.protocol.raft.SnapshotMetadata;
 import dev.quoin.protocol.rpc.Member;
 import dev.quoin.protocol.wal.Snapshot;
 import dev.quoin.protocol.wal.SnapshotFile;
+import dev.quoin.testkit.host.SimHost;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -204,7 +205,8 @@ class ImportedMembershipTest {
             txn.commit(RESTORED);
         }
         EtcdExport.Owner owner = new EtcdExport.Owner(new MemberIdentity(2, 1), 0);
-        assertThatThrownBy(() -> EtcdExport.run(backend, new EmptyLog(), owner, directory, "3.5.0", (bytes, of) -> {}))
+        assertThatThrownBy(() -> EtcdExport.run(
+                        backend, new EmptyLog(), owner, SimHost.alone(1).disk(), directory, "3.5.0", (bytes, of) -> {}))
                 .isInstanceOf(IOException.class)
                 .hasMessageContaining("Raft voters [1] differ from the voting members [1, 2, 3]");
     }
@@ -222,7 +224,8 @@ class ImportedMembershipTest {
         try (Recording recording = new Recording()) {
             recording.enable("jdk.FileForce").withoutThreshold();
             recording.start();
-            EtcdExport.run(backend, new EmptyLog(), owner, directory, "3.5.0", (bytes, of) -> {});
+            EtcdExport.run(
+                    backend, new EmptyLog(), owner, SimHost.alone(1).disk(), directory, "3.5.0", (bytes, of) -> {});
             recording.dump(events);
         }
         assertThat(RecordingFile.readAllEvents(events).stream()

@@ -255,7 +255,7 @@ final class BackupInput {
                 with.messages().println("Warning: " + e.getMessage() + "; starting from an older base");
                 continue;
             }
-            try (Replay replay = replay(backend, plan.timeline(), base, plan.lastSegment());
+            try (Replay replay = replay(backend, plan.timeline(), base, plan.lastSegment(), scratch);
                     Progress progress = Progress.count(with.messages(), "replaying entries")) {
                 long first = base.point().index();
                 LongConsumer show =
@@ -288,8 +288,8 @@ final class BackupInput {
         }
     }
 
-    Replay replay(StorageBackend backend, Timeline timeline, Checkpoint base, long lastSegment) {
-        return new Replay(host, backend, timeline, base, lastSegment);
+    Replay replay(StorageBackend backend, Timeline timeline, Checkpoint base, long lastSegment, Path scratch) {
+        return new Replay(host, backend, timeline, base, lastSegment).sortIn(new FileDisk(false, sealing), scratch);
     }
 
     /** Loads a base. The backend is not touched until the whole base has been downloaded and checked. */

@@ -67,7 +67,8 @@ final class BackupVerification {
                 .toList();
         try (ScratchStore scratch = new ScratchStore(input)) {
             input.load(range.timeline(), base, scratch.backend(), ScratchStore.FOUNDERS, scratch.path());
-            try (Replay replay = input.replay(scratch.backend(), range.timeline(), base, range.lastSegment())) {
+            try (Replay replay =
+                    input.replay(scratch.backend(), range.timeline(), base, range.lastSegment(), scratch.path())) {
                 for (Checkpoint at : between) {
                     replay.advanceTo(at.point(), index -> {});
                     replay.requireHash(at);

@@ -98,7 +98,7 @@ final class ExportCommand {
                 throw damage;
             });
             EtcdExport.Owner owner = new EtcdExport.Owner(member.identity(), member.directoryId());
-            EtcdExport.run(store, entries, owner, target.path(), version + ".0", progress::show);
+            EtcdExport.run(store, entries, owner, new FileDisk(), target.path(), version + ".0", progress::show);
         }
         long bytes = Files.size(target.path().resolve("member/snap/db"));
         target.finish();

@@ -1,5 +1,6 @@
 package dev.quoin.server.utl;
 
+import dev.quoin.api.host.Sealing;
 import dev.quoin.api.internal.Fsync;
 import dev.quoin.api.storage.StorageBackend;
 import dev.quoin.api.storage.StorageBackendProvider;
@@ -7,9 +8,12 @@ import dev.quoin.cli.command.Command;
 import dev.quoin.cli.command.Flag;
 import dev.quoin.cli.print.Progress;
 import dev.quoin.core.etcdformat.Backup;
+import dev.quoin.seal.KeySealing;
+import dev.quoin.seal.KeySource;
 import dev.quoin.seal.SealedOutput;
 import dev.quoin.server.data.DataDirectory;
 import dev.quoin.server.data.MemberFile;
+import dev.quoin.server.host.FileDisk;
 import dev.quoin.server.plugin.Kind;
 import dev.quoin.server.tool.ToolArguments;
 import java.io.IOException;
@@ -63,23 +67,27 @@ final class SaveCommand {
     static void save(StorageBackend store, Path file, @Nullable Path keys, Progress progress, PrintStream out)
             throws IOException {
         Path part = file.resolveSibling(file.getFileName() + ".part");
-        try (Backup backup = Backup.of(store)) {
+        Sealing sealing = keys == null ? Sealing.NONE : KeySealing.on(KeySource.file(keys));
+        // Scratch files are as confidential as the snapshot, so they get its encryption and a private directory.
+        Path scratch = Files.createTempDirectory(file.toAbsolutePath().getParent(), "quoin-scratch");
+        try (Backup backup = Backup.of(store, new FileDisk(false, sealing), scratch)) {
             try (progress) {
-                write(backup, part, keys, progress);
+                write(backup, part, sealing, progress);
             }
             Fsync.rename(part, file);
             out.println("Snapshot saved at " + file + ", revision " + backup.revision());
         } finally {
             Files.deleteIfExists(part);
+            Files.deleteIfExists(scratch);
         }
     }
 
-    private static void write(Backup backup, Path part, @Nullable Path keys, Progress progress) throws IOException {
+    private static void write(Backup backup, Path part, Sealing keys, Progress progress) throws IOException {
         try (FileChannel target = FileChannel.open(
                 part,
                 Set.of(StandardOpenOption.CREATE, StandardOpenOption.TRUNCATE_EXISTING, StandardOpenOption.WRITE),
                 PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")))) {
-            SealedOutput sealed = keys == null ? null : SealedOutput.begin(target, keys);
+            SealedOutput sealed = keys.isOn() ? SealedOutput.begin(target, keys) : null;
             long written = 0;
             for (ByteBuffer chunk = backup.next(); chunk != null; chunk = backup.next()) {
                 written += chunk.remaining();

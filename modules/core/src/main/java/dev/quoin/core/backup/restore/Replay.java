@@ -1,5 +1,6 @@
 package dev.quoin.core.backup.restore;
 
+import dev.quoin.api.host.Disk;
 import dev.quoin.api.host.Host;
 import dev.quoin.api.storage.StorageBackend;
 import dev.quoin.core.apply.Replayer;
@@ -14,6 +15,7 @@ import dev.quoin.core.store.Store;
 import dev.quoin.core.store.StoreView;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.nio.file.Path;
 import java.util.function.LongConsumer;
 
 /** Advances a store that holds a base through the commands of its timeline. Used by one thread. */
@@ -43,6 +45,12 @@ public final class Replay implements AutoCloseable {
         this.replayer = new Replayer(host, store);
         this.compactor = new Compactor(host, store, 0);
         this.chain = new SegmentChain(host, timeline, base, lastSegment);
+    }
+
+    /** Lets the comparison of hashes keep temporary files in a directory. */
+    public Replay sortIn(Disk disk, Path directory) {
+        store.sortIn(disk, directory);
+        return this;
     }
 
     /**

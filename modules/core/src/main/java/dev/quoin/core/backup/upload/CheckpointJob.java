@@ -20,8 +20,7 @@ record CheckpointJob(Timeline timeline, Checkpoint at, PinnedState state, long p
     private static final int COPY_BYTES = 64 << 10;
 
     /**
-     * Runs the job and closes its view. The base is streamed from the view to the archive, without using the local
-     * disk.
+     * Runs the job and closes its view. The base is streamed from the view to the archive.
      *
      * @param baseUploaded runs as soon as the base is complete
      */
@@ -30,6 +29,9 @@ record CheckpointJob(Timeline timeline, Checkpoint at, PinnedState state, long p
         try (state;
                 Backup snapshot = withBase ? state.read(Backup::of) : null) {
             if (snapshot != null) {
+                while (!state.read(pinned -> snapshot.prepare())) {
+                    requireRunning(stop);
+                }
                 objects.write(timeline.baseName(at), out -> copy(snapshot, out, stop));
                 baseUploaded.run();
             }
@@ -41,9 +43,7 @@ record CheckpointJob(Timeline timeline, Checkpoint at, PinnedState state, long p
     private void copy(Backup snapshot, OutputStream out, BooleanSupplier stop) throws IOException {
         byte[] copy = new byte[COPY_BYTES];
         for (Optional<ByteBuffer> next = next(snapshot); next.isPresent(); next = next(snapshot)) {
-            if (stop.getAsBoolean()) {
-                throw new IOException("the member is stopping");
-            }
+            requireRunning(stop);
             for (ByteBuffer chunk = next.get(); chunk.hasRemaining(); ) {
                 int count = Math.min(copy.length, chunk.remaining());
                 chunk.get(copy, 0, count);
@@ -54,5 +54,11 @@ record CheckpointJob(Timeline timeline, Checkpoint at, PinnedState state, long p
 
     private Optional<ByteBuffer> next(Backup snapshot) throws IOException {
         return state.read(pinned -> Optional.ofNullable(snapshot.next()));
+    }
+
+    private static void requireRunning(BooleanSupplier stop) throws IOException {
+        if (stop.getAsBoolean()) {
+            throw new IOException("the member is stopping");
+        }
     }
 }
