@@ -11,7 +11,6 @@ import dev.quoin.core.corruption.HashReply.State;
 import dev.quoin.core.peer.PeerDirectory;
 import dev.quoin.core.store.Store;
 import dev.quoin.core.store.StoreView;
-import dev.quoin.protocol.rpc.AlarmType;
 import java.net.URI;
 import java.time.Duration;
 import java.util.List;
@@ -23,11 +22,15 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Periodically compares the members' hashes while this member is the leader, and raises a CORRUPT alarm for members
- * that differ. Hashing reads the whole store, so the pause between comparisons is at least 20 times the duration of the
- * last hash. With automatic repair, a member that a majority of the voters contradicts is told to stop instead.
+ * that differ. Hashing reads the whole store, so the pause between comparisons is 20 times the duration of the last
+ * hash, unless a repair waits for the result. With automatic repair, a member that a majority of the voters contradicts
+ * is told to stop instead.
  *
  * <p>If {@link HashPolicy} prefers it, the members first compare the much cheaper scan checksum, and compute hashes
  * only if the checksums differ. A member without peers scans too, because that reveals damaged files.
+ *
+ * <p>A member with a large store also runs its initial check here, whatever its role, until a majority of the voters
+ * confirms its data.
  */
 public final class CorruptionCheck {
     private static final Logger LOG = LoggerFactory.getLogger(CorruptionCheck.class);
@@ -38,7 +41,10 @@ public final class CorruptionCheck {
     /** The minimum number of ticks per comparison period. */
     private static final long TICKS_PER_PERIOD = 10;
 
-    private static final long PAUSE_FACTOR = 20;
+    /**
+     * The wait for slower members once the voters have decided an urgent comparison, in addition to the hashing time.
+     */
+    private static final long GRACE_NANOS = 5 * SECOND;
     /** The timeout of a comparison, in addition to twice this member's hashing time. Slower members are skipped. */
     private static final long TIMEOUT_NANOS = 600 * SECOND;
 
@@ -48,7 +54,8 @@ public final class CorruptionCheck {
     private final Store store;
     private final ConsensusNode consensus;
     private final PeerTransport peers;
-    private final AlarmRaiser alarms;
+    private final CheckResults results;
+    private final CheckPause pause = new CheckPause();
     private final DivergentMembers divergent;
     private final HashKeeper hashes;
     private final long ownId;
@@ -62,7 +69,12 @@ public final class CorruptionCheck {
     private HashPoint complete = new HashPoint(-1, -1);
     private long lastAtCompaction;
     private long lastAtPresent;
-    private long pausedUntil;
+    /** This member's part of the current round. */
+    private HashReply own = HashReply.PENDING;
+    /** The time at which the current round was {@linkplain HashRound#isDecided decided}, or null. */
+    private @Nullable Long decidedAt;
+
+    private volatile boolean isInitialCheckDue;
     private boolean roundIsAtPresent;
     private boolean confirmationWanted;
     /** True if the last scan found a difference or missed a member, so that the next comparison needs hashes. */
@@ -91,7 +103,7 @@ public final class CorruptionCheck {
         this.consensus = context.consensus();
         this.ownId = context.id();
         this.peers = peers;
-        this.alarms = alarms;
+        this.results = new CheckResults(alarms, hashes.host());
         this.divergent = divergent;
         this.hashes = hashes;
         this.options = options;
@@ -110,12 +122,26 @@ public final class CorruptionCheck {
         return period.isZero() ? Long.MAX_VALUE : period.toNanos();
     }
 
+    /**
+     * Takes over the initial corruption check if the store is too large for the start to wait for its hash. Called
+     * before {@link #start}.
+     *
+     * @return false if the caller must run the {@link InitialCheck}
+     */
+    public boolean takeOverInitialCheck() {
+        int maxBytes = store.tuning().checkAfterStartBytes();
+        isInitialCheckDue = maxBytes > 0 && store.inUseBytes() > maxBytes;
+        if (isInitialCheckDue) {
+            LOG.info("starting initial corruption check in the background, because the store is large");
+        }
+        return isInitialCheckDue;
+    }
+
     /** Starts the periodic check. */
     public void start() {
         agent.offer(() -> {
             lastAtCompaction = now();
             lastAtPresent = now();
-            pausedUntil = now();
             tick();
         });
     }
@@ -134,26 +160,51 @@ public final class CorruptionCheck {
         boolean leader = consensus.status().leader();
         if (!leader) {
             confirmedAt = null;
+            confirmationWanted = false;
+        }
+        if (!judges()) {
             forgetScan();
         }
+        boolean isUrgent = confirmationWanted || isInitialCheckDue || (!leader && divergent.hasReport());
         if (round != null) {
             proceed(round);
-        } else if (now() - pausedUntil >= 0) {
-            if (leader) {
+        } else if (pause.isOver(now(), isUrgent)) {
+            if (isUrgent) {
+                beginUrgent();
+            } else if (leader) {
                 beginIfDue();
-            } else {
-                beginIfReported();
             }
         }
     }
 
-    /** Verifies a report that this member's hash is wrong. The report may be outdated, or not come from the leader. */
-    private void beginIfReported() {
-        HashPoint reported = divergent.takeReport();
-        if (reported != null) {
-            roundIsAtPresent = false;
-            begin(reported);
+    /** Returns true if this member acts on the differences of all members, and not only on its own. */
+    private boolean judges() {
+        return isInitialCheckDue || consensus.status().leader();
+    }
+
+    /** Begins a comparison for a repair, for the initial check, or of a report that this member's hash is wrong. */
+    private void beginUrgent() {
+        // A report may be outdated, or not come from the leader.
+        HashPoint reported = judges() ? null : divergent.takeReport();
+        if (reported == null && consensus.status().leaderId() == 0) {
+            return;
         }
+        pause.urgentAttemptBegan();
+        confirmationWanted = false;
+        roundIsAtPresent = reported == null;
+        lastAtPresent = now();
+        if (reported != null) {
+            begin(reported);
+        } else {
+            begin(
+                    policy.prefersScan() && !isHashDue && !isCompacting()
+                            ? present().ofScan()
+                            : present());
+        }
+    }
+
+    private boolean isCompacting() {
+        return store.compactedDone() < store.compacted();
     }
 
     private void beginIfDue() {
@@ -162,11 +213,11 @@ public final class CorruptionCheck {
             begin(present());
             return;
         }
-        if (!confirmationWanted && policy.prefersScan()) {
+        if (policy.prefersScan()) {
             beginScanIfDue();
             return;
         }
-        if (!confirmationWanted && isDue(options.atCompactions().toNanos(), lastAtCompaction)) {
+        if (isDue(options.atCompactions().toNanos(), lastAtCompaction)) {
             lastAtCompaction = now();
             HashPoint compaction = compaction();
             if (compaction.revision() > 0 && !compaction.equals(complete)) {
@@ -175,8 +226,7 @@ public final class CorruptionCheck {
                 return;
             }
         }
-        if (confirmationWanted || isDue(options.atPresent().toNanos(), lastAtPresent)) {
-            confirmationWanted = false;
+        if (isDue(options.atPresent().toNanos(), lastAtPresent)) {
             roundIsAtPresent = true;
             lastAtPresent = now();
             begin(present());
@@ -189,7 +239,7 @@ public final class CorruptionCheck {
         if (isCompacted || isDue(options.atPresent().toNanos(), lastAtPresent)) {
             lastAtCompaction = now();
             lastAtPresent = now();
-            roundIsAtPresent = false;
+            roundIsAtPresent = true;
             begin(present().ofScan());
         }
     }
@@ -221,9 +271,11 @@ public final class CorruptionCheck {
 
     private void begin(HashPoint point) {
         Map<Long, List<URI>> others = PeerDirectory.others(store, ownId);
-        if (!others.isEmpty() || point.isScan()) {
+        if (!others.isEmpty() || point.isScan() || isInitialCheckDue) {
             HashRound begun = new HashRound(point, now(), others);
             round = begun;
+            own = HashReply.PENDING;
+            decidedAt = null;
             proceed(begun);
         } else {
             forgetScan();
@@ -231,53 +283,91 @@ public final class CorruptionCheck {
     }
 
     private void proceed(HashRound current) {
-        HashReply own = hashes.query(current.point());
+        boolean isScan = current.point().isScan();
+        if (own.state() != State.KNOWN) {
+            own = hashes.query(current.point());
+        }
         current.query(peers);
         boolean late = !hashes.isComputing() && now() - current.begunNanos() > TIMEOUT_NANOS + 2 * hashes.lastNanos();
-        if (own.state() == State.GONE || late && own.state() != State.KNOWN) {
-            end();
+        if (own.state() != State.KNOWN) {
             // A scan waits for the end of a compaction, which never comes if compactions overlap. A hash does not.
-            isHashDue |= current.point().isScan();
-        } else if (own.state() == State.KNOWN
-                && (current.isOver() || late)
-                && current.point().isScan()) {
-            endScan(current, own.hash());
-        } else if (own.state() == State.KNOWN && (current.isOver() || late)) {
-            end();
-            suspects = suspects.stream()
-                    .filter(id -> id == 0 || id == ownId || current.members().contains(id))
-                    .toList();
-            Set<Long> voters = consensus.status().membership().voters();
-            List<Long> outvoted = HashVerdict.outvoted(current.hashes(ownId, own.hash()), voters);
-            if (!consensus.status().leader()) {
-                if (divergent.isEnabled() && outvoted != null && outvoted.contains(ownId)) {
-                    divergent.diverge(current.point());
-                }
-            } else if (!divergent.isEnabled() || !stopOutvoted(current, outvoted)) {
-                judge(current, current.verdict(ownId, own.hash(), voters));
+            if (own.state() == State.GONE
+                    || late
+                    || (isScan && confirmationWanted && isCompacting() && !hashes.isComputing())) {
+                end();
+                isHashDue |= isScan;
             }
-            // A suspect that did not respond is compared again.
-            if (current.hashes(ownId, own.hash()).keySet().containsAll(suspects) || suspects.contains(0L)) {
-                forgetScan();
+            return;
+        }
+        // Responses arrive on other threads, so test for the end before reading them.
+        boolean isOver = late || current.isOver();
+        Set<Long> voters = consensus.status().membership().voters();
+        boolean isDecided = current.isDecided(ownId, own.hash(), voters);
+        List<Long> outvoted = HashVerdict.outvoted(current.hashes(ownId, own.hash()), voters);
+        boolean isConfirmed = outvoted != null && !outvoted.contains(ownId);
+        if (isDecided && decidedAt == null) {
+            decidedAt = now();
+            if (isConfirmed && roundIsAtPresent) {
+                confirmedAt = now();
+                confirmationWanted = false;
+                pause.confirmed();
+            }
+        }
+        if (!isConfirmed && (isDecided || isOver)) {
+            confirmedAt = null;
+        }
+        if (isOver || skipsSlowMembers(current)) {
+            end();
+            if (isScan) {
+                endScan(current, voters);
+            } else {
+                endHash(current, voters, outvoted);
+            }
+            if (isInitialCheckDue && isConfirmed && (!isScan || suspects.isEmpty())) {
+                isInitialCheckDue = false;
+                LOG.atInfo()
+                        .addKeyValue("local-member-id", Long.toHexString(ownId))
+                        .log("initial corruption checking passed; no corruption");
             }
         }
     }
 
+    /** Only a leader's routine comparison without a difference waits until the timeout for a stalled member. */
+    private boolean skipsSlowMembers(HashRound current) {
+        boolean isRoutine = consensus.status().leader()
+                && !isInitialCheckDue
+                && Set.copyOf(current.hashes(ownId, own.hash()).values()).size() == 1;
+        return decidedAt != null
+                && (confirmationWanted || (!isRoutine && now() - decidedAt > GRACE_NANOS + hashes.lastNanos()));
+    }
+
+    private void endHash(HashRound over, Set<Long> voters, @Nullable List<Long> outvoted) {
+        suspects = suspects.stream()
+                .filter(id -> id == 0 || id == ownId || over.members().contains(id))
+                .toList();
+
+        if (divergent.isEnabled() && outvoted != null && !outvoted.isEmpty()) {
+            stopOutvoted(over, outvoted);
+        } else if (judges()) {
+            judge(over, over.verdict(ownId, own.hash(), voters));
+        }
+        // A suspect that did not respond is compared again.
+        if (over.hashes(ownId, own.hash()).keySet().containsAll(suspects) || suspects.contains(0L)) {
+            forgetScan();
+        }
+    }
+
     /** Ends a comparison of checksums. Only etcd's hash decides which member is corrupt. */
-    private void endScan(HashRound over, int ownChecksum) {
-        end();
-        HashVerdict verdict =
-                over.verdict(ownId, ownChecksum, consensus.status().membership().voters());
+    private void endScan(HashRound over, Set<Long> voters) {
+        HashVerdict verdict = over.verdict(ownId, own.hash(), voters);
         if (verdict.corrupt().isEmpty()) {
-            judge(over, verdict);
-            isHashDue = over.missedRunningMember();
-        } else if (consensus.status().leader()) {
-            LOG.atWarn()
-                    .addKeyValue("revision", over.point().revision())
-                    .log("members have different checksums; comparing their hashes");
+            judge(over, verdict); // An etcd member is silent in a scan, and may not have reported its version yet.
+            isHashDue = over.missedRunningMember() || (isInitialCheckDue && !verdict.complete());
+        } else if (judges()) {
+            results.checksumsDiffer(over.point());
             suspects = verdict.corrupt();
             isHashDue = true;
-            pausedUntil = now();
+            pause.skip();
         }
     }
 
@@ -288,64 +378,26 @@ public final class CorruptionCheck {
 
     private void end() {
         round = null;
-        pausedUntil = now() + PAUSE_FACTOR * hashes.lastNanos();
+        pause.begin(now(), hashes.lastNanos());
     }
 
-    /** Stops the members that a majority of the voters contradicts. Returns false if there are none. */
-    private boolean stopOutvoted(HashRound over, @Nullable List<Long> outvoted) {
-        if (outvoted == null || outvoted.contains(ownId)) {
-            confirmedAt = null;
-        } else if (roundIsAtPresent) {
-            confirmedAt = now();
-        }
-        if (outvoted == null) {
-            return false;
-        }
+    /** Stops the members that a majority of the voters contradicts. */
+    private void stopOutvoted(HashRound over, List<Long> outvoted) {
         HashPoint point = over.point();
         for (long member : outvoted) {
-            divergent.tell(member, over.urls(member), point, () -> agent.offer(() -> raise(member, point)));
+            if (judges()) {
+                divergent.tell(member, over.urls(member), point, () -> agent.offer(() -> results.raise(member, point)));
+            } else if (member == ownId) {
+                divergent.diverge(point);
+            }
         }
-        return !outvoted.isEmpty();
     }
 
     private void judge(HashRound over, HashVerdict verdict) {
-        HashPoint point = over.point();
-        if (!verdict.corrupt().isEmpty()) {
-            verdict.corrupt().forEach(member -> raise(member, point));
-        } else if (verdict.complete() && !suspects.isEmpty()) {
-            complete = point;
-            LOG.atError()
-                    .addKeyValue(
-                            "member-ids",
-                            suspects.stream().map(Long::toHexString).toList())
-                    .log("members have different checksums but the same hash; if this repeats, replace them");
-        } else if (verdict.complete()) {
-            complete = point;
-            LOG.atInfo()
-                    .addKeyValue("revision", point.revision())
-                    .addKeyValue("compact-revision", point.compacted())
-                    .log(
-                            over.members().isEmpty()
-                                    ? "scanned the store without an error"
-                                    : "all members have the same hash");
+        if (verdict.complete() && verdict.corrupt().isEmpty()) {
+            complete = over.point();
         }
-    }
-
-    private void raise(long member, HashPoint point) {
-        if (alarms.isRaised(AlarmType.CORRUPT, member)) {
-            return;
-        }
-        LOG.atError()
-                .addKeyValue("member-id", Long.toHexString(member))
-                .addKeyValue("revision", point.revision())
-                .addKeyValue("compact-revision", point.compacted())
-                .log(
-                        member == 0
-                                ? "members have different hashes and no majority agrees; raising the CORRUPT alarm"
-                                : "a member's hash differs from that of the majority; raising the CORRUPT alarm");
-        alarms.raise(AlarmType.CORRUPT, member, () -> {
-            // If the proposal fails, the next comparison raises the alarm again.
-        });
+        results.report(over, verdict, suspects);
     }
 
     private long now() {

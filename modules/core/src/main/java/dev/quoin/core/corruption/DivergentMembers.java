@@ -93,6 +93,10 @@ public final class DivergentMembers {
         respond.done(new byte[0]);
     }
 
+    boolean hasReport() {
+        return reported.get() != null;
+    }
+
     /** Returns and forgets the last point at which a peer reported this member's hash as wrong, or null. */
     @Nullable
     HashPoint takeReport() {

@@ -129,6 +129,10 @@ public final class HashKeeper implements AutoCloseable {
         return HashReply.PENDING;
     }
 
+    Host host() {
+        return host;
+    }
+
     synchronized boolean isComputing() {
         return computing != null;
     }

@@ -90,6 +90,12 @@ final class HashRound {
         return replies.size() == others.size();
     }
 
+    /** Returns true if the members that have yet to respond cannot change which hash a majority of the voters has. */
+    synchronized boolean isDecided(long ownId, int ownHash, Set<Long> voters) {
+        return HashVerdict.outvoted(hashes(ownId, ownHash), voters) != null
+                || voters.stream().allMatch(id -> !others.containsKey(id) || replies.containsKey(id));
+    }
+
     /** Returns true if a peer has no hash, although it responds. */
     synchronized boolean missedRunningMember() {
         return !isOver() || replies.values().stream().anyMatch(reply -> reply.state() == State.GONE);
