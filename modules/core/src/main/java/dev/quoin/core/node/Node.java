@@ -100,8 +100,8 @@ public final class Node implements AutoCloseable {
 
     /**
      * Checks whether this member may start. Verifies its stored membership and, if the initial corruption check is
-     * enabled, compares its data with the data of its peers. The caller must wait for the result before it calls
-     * {@link #start}.
+     * enabled, compares its data with the data of its peers. A large store is compared after the start instead. The
+     * caller must wait for the result before it calls {@link #start}.
      *
      * @param done receives {@code Join}, {@code Repair} or {@code Refuse}; must not block
      */
@@ -127,7 +127,10 @@ public final class Node implements AutoCloseable {
         boolean repairs = config.options().cluster().repairs();
         // The peers of a restored member may have another history, and must not get it repaired.
         boolean protectsRestore = repairs && log.history.isUnconfirmed();
-        if (soFar instanceof Verdict.Join && config.options().corruption().initial() && !protectsRestore) {
+        if (soFar instanceof Verdict.Join
+                && config.options().corruption().initial()
+                && !protectsRestore
+                && !log.corruption.takeOverInitialCheck()) {
             check.compareHashes(storage.store, storage.hashes, repairs, done);
         } else {
             done.accept(soFar);

@@ -15,15 +15,19 @@ import dev.quoin.core.memory.HeapLimit;
 import dev.quoin.core.quota.PrefixQuotas;
 import dev.quoin.core.response.ResponseHeaders;
 import dev.quoin.core.snapshot.ReplaceableBackend;
+import dev.quoin.core.sort.Scratch;
 import dev.quoin.core.store.Store;
 import dev.quoin.core.store.StoreView;
 import dev.quoin.core.tuning.Tuning;
 import dev.quoin.core.watch.WatchHub;
 import dev.quoin.core.watch.WatchLimits;
 import dev.quoin.core.watch.WatchRules;
+import java.nio.file.Path;
 
 /** The first stage of assembly: the store and the components that depend only on it. */
 final class StorageParts {
+    private static final int SORT_HEAP_DIVISOR = 8;
+
     final Tuning tuning;
     final ReplaceableBackend backend;
     final Store store;
@@ -69,6 +73,11 @@ final class StorageParts {
                 options.requests().storeHeapBytes(),
                 options.watch().heapBytes(),
                 host.meters());
+        Path scratch = environment.home().scratchDirectory();
+        if (scratch != null) {
+            long memory = Math.min(tuning.sortBytes(), options.requests().totalHeapBytes() / SORT_HEAP_DIVISOR);
+            store.sortIn(Scratch.on(host.disk(), scratch, memory, heap));
+        }
         watches = parts.add(new WatchHub(store, host, headers, limits, rules, heap));
     }
 

@@ -19,31 +19,31 @@ public final class Scratch {
     private final @Nullable Disk disk;
     private final Path directory;
     private final long memoryBytes;
-    private final HeapLimit.Resource heap;
+    private final HeapLimit.@Nullable Resource heap;
     private final AtomicLong usedMemory = new AtomicLong();
     private final AtomicLong fileBytes = new AtomicLong();
 
-    private Scratch(@Nullable Disk disk, Path directory, long memoryBytes, HeapLimit limit) {
+    private Scratch(@Nullable Disk disk, Path directory, long memoryBytes, @Nullable HeapLimit limit) {
         this.disk = disk;
         this.directory = directory;
         this.memoryBytes = memoryBytes;
-        this.heap = limit.register("sorts", usedMemory::get);
+        this.heap = limit == null ? null : limit.register("sorts", usedMemory::get);
     }
 
     /** Returns scratch space without files. */
     public static Scratch inMemory(long memoryBytes) {
-        return new Scratch(null, Path.of(""), memoryBytes, HeapLimit.unlimited());
+        return new Scratch(null, Path.of(""), memoryBytes, null);
     }
 
-    /** Returns scratch space with files in an existing directory. */
-    public static Scratch on(Disk disk, Path directory, long memoryBytes, HeapLimit limit) {
+    /** Returns scratch space with files in an existing directory. A tool has no heap limit. */
+    public static Scratch on(Disk disk, Path directory, long memoryBytes, @Nullable HeapLimit limit) {
         return new Scratch(disk, directory, memoryBytes, limit);
     }
 
     /** Takes half of the free memory, so that a stalled download cannot keep a later sort from getting some. */
     synchronized int takeMemory() {
         int bytes = (int) ((memoryBytes - usedMemory.get()) / 2);
-        while (bytes > 0 && heap.refusal(bytes) != null) {
+        while (bytes > 0 && heap != null && heap.refusal(bytes) != null) {
             bytes /= 2;
         }
         usedMemory.addAndGet(bytes);

@@ -6,7 +6,6 @@ import dev.quoin.api.storage.ReadView;
 import dev.quoin.api.storage.StorageBackend;
 import dev.quoin.api.storage.StorageException;
 import dev.quoin.api.storage.WriteTxn;
-import dev.quoin.core.memory.HeapLimit;
 import dev.quoin.core.response.RequestException;
 import dev.quoin.core.sort.Scratch;
 import dev.quoin.core.tuning.Tuning;
@@ -181,7 +180,7 @@ public final class Store {
 
     /** Lets the hashes and snapshots of a tool keep temporary files in a directory. */
     public Store sortIn(Disk disk, Path directory) {
-        return sortIn(Scratch.on(disk, directory, tuning.sortBytes(), HeapLimit.unlimited()));
+        return sortIn(Scratch.on(disk, directory, tuning.sortBytes(), null));
     }
 
     /** Sets the space for hashes and snapshots. By default, they sort only what fits in memory. */
