@@ -64,6 +64,7 @@
     <module>modules/ctl</module>
     <module>modules/server</module>
     <module>modules/training</module>
+    <module>modules/resolver</module>
     <module>distribution</module>
     <module>tests/harness</module>
     <!-- The longest tests come first, so that a parallel build does not end with one of them alone. -->
@@ -107,6 +108,7 @@
     <netty.version>4.2.17.Final</netty.version>
     <tcnative.version>2.0.81.Final</tcnative.version>
     <protobuf.version>4.36.2</protobuf.version>
+    <mima.version>2.4.48</mima.version>
     <lmdbjava.version>0.9.3</lmdbjava.version>
     <lmdb-native.version>0.9.33-5</lmdb-native.version>
     <mapdb.version>3.1.0</mapdb.version>
@@ -355,6 +357,11 @@
       <dependency>
         <groupId>dev.quoin</groupId>
         <artifactId>quoin-training</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.quoin</groupId>
+        <artifactId>quoin-resolver</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

@@ -49,6 +49,18 @@
       <artifactId>grpc-protobuf</artifactId>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <!-- for its place in the build order -->
+      <groupId>dev.quoin</groupId>
+      <artifactId>quoin-resolver</artifactId>
+      <scope>test</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
   </dependencies>
 
   <properties>

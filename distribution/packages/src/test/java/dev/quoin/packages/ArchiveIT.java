@@ -53,6 +53,11 @@ class ArchiveIT {
                         sums.getParent().toString(),
                         sums.toString()))
                 .contains(".tar.gz: OK", ".cdx.json: OK");
+        Shell.run("sh", "-c", "cd \"$0\" && sha256sum --quiet -c SHA256SUMS", home.toString());
+        assertThat(home.resolve("licences/parts.txt"))
+                .content()
+                .contains("rocksdbjni")
+                .doesNotContain("unknown");
     }
 
     /**

@@ -4,6 +4,7 @@ import dev.quoin.api.config.ConfigException;
 import dev.quoin.api.peer.ClusterException;
 import dev.quoin.api.storage.StorageException;
 import dev.quoin.server.assemble.Assembly;
+import dev.quoin.server.config.DistributionDefaults;
 import dev.quoin.server.config.FlagTable;
 import dev.quoin.server.config.Help;
 import dev.quoin.server.config.HelpWanted;
@@ -25,6 +26,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** The entry point that {@code bin/quoin} starts. */
@@ -61,6 +63,11 @@ public final class Main {
             FlagTable table =
                     StartSettings.read(arguments, System.getenv(), plugins).table();
             out().print(Help.of(table, asEtcd() ? HelpWanted.ALL : settings.help()));
+            Map<String, String> defaults = DistributionDefaults.settings(plugins.defaults(), Map.of());
+            if (!defaults.isEmpty()) {
+                out().println("\nThis distribution replaces these defaults:");
+                defaults.forEach((flag, value) -> out().println("  --" + flag + "=" + value));
+            }
             return;
         }
         NodeProcess.run(settings, plugins);

@@ -3,44 +3,55 @@ package dev.quoin.server.assemble;
 import dev.quoin.api.config.ConfigException;
 import dev.quoin.cli.command.Command;
 import dev.quoin.cli.command.Flag;
+import dev.quoin.server.config.UsageException;
 import dev.quoin.server.plugin.FoundProvider;
 import dev.quoin.server.plugin.PluginCatalog;
+import dev.quoin.server.plugin.PluginWarnings;
 import dev.quoin.server.tool.ToolArguments;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.FileSystemException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 
 /** Implements {@code quoin assemble}. */
 public final class Assembly {
     private static final String PROGRAM = "quoin assemble";
 
     private final ToolArguments given;
-    private final boolean uncompressed;
 
     private Assembly(ToolArguments given) {
         this.given = given;
-        this.uncompressed = given.on("uncompressed");
     }
 
     /** Returns the command definition. */
     public static Command command(Path home, PluginCatalog plugins, PrintStream out) {
         return new Command(
                         "assemble",
-                        "--with PART,... [--plugin JAR_OR_FOLDER]... [--java FOLDER] [--without-cache] [--uncompressed]"
-                                + " --output FOLDER",
+                        "(--recipe FILE | --with PART,... [--plugin JAR_OR_FOLDER]...) [--java FOLDER] [--without-cache]"
+                                + " [--uncompressed] --output FOLDER",
                         "Builds a distribution with selected parts and a bundled Java runtime.")
                 .flags(
+                        Flag.string("recipe", "", "a YAML file with parts, plugins and default settings"),
+                        Flag.string(
+                                "tools",
+                                "",
+                                "the program quoin-tools, which downloads plugins that have Maven coordinates"),
                         Flag.strings(
                                 "with",
                                 "",
                                 "parts to include, such as backend-lmdb, consensus-raft, transport-grpc; quoinctl; or all"),
                         Flag.repeated("plugin", "an additional plugin to include, as a jar or a directory"),
                         Flag.string("java", "", "a Java 25 installation for another architecture to build for"),
+                        Flag.string(
+                                "sbom",
+                                "",
+                                "a CycloneDX file that describes the jars of a source build, which has none"),
                         Flag.string("output", "", "the output directory, which must be new or empty"),
                         Flag.bool("without-cache", "skips the AOT caches; bin/make-cache can create them later"),
                         Flag.bool(
@@ -56,40 +67,117 @@ public final class Assembly {
     }
 
     private void run(Path home, PluginCatalog plugins, PrintStream out) {
-        given.require("with");
-        Path output = given.required("output");
-        try {
-            make(home, output.toAbsolutePath().normalize(), plugins, out);
+        Recipe recipe = recipe().withSwitches(given.on("without-cache"), given.on("uncompressed"));
+        Path output = given.required("output").toAbsolutePath().normalize();
+        try (Staging staging = new Staging(output)) {
+            List<String> notes = make(recipe, home, staging, plugins);
+            notes.forEach(out::println);
+            Sizes.print(staging.tree(), out);
+            staging.publish();
         } catch (FileSystemException e) {
-            throw new ConfigException("cannot access " + e.getFile() + ": " + e.getReason());
+            throw new ConfigException("cannot access " + e.getFile() + ": "
+                    + Objects.requireNonNullElse(e.getReason(), e.getClass().getSimpleName()));
         } catch (IOException e) {
             throw new ConfigException(String.valueOf(e.getMessage()));
         }
     }
 
-    private void make(Path home, Path dir, PluginCatalog plugins, PrintStream out) throws IOException {
-        List<Part> foreign = new ArrayList<>();
-        for (String plugin : given.texts("plugin")) {
-            Path path = Path.of(plugin).toAbsolutePath().normalize();
-            foreign.add(new Part(path, PluginCatalog.inspect(path)));
+    private Recipe recipe() {
+        Path file = given.path("recipe");
+        if (file == null) {
+            given.require("with");
+            return Recipe.ofFlags(given.texts("with"), given.texts("plugin"));
         }
-        PartSet set = PartSet.choose(given.texts("with"), parts(home.resolve("plugins"), plugins), foreign);
+        if (given.read().flags().isGiven("with") || given.read().flags().isGiven("plugin")) {
+            throw new UsageException(
+                    "--recipe cannot be combined with --with or --plugin: add those parts to the recipe");
+        }
+        return RecipeFile.read(file);
+    }
+
+    /** Builds the distribution, and returns a line for each thing that it omits. */
+    private List<String> make(Recipe recipe, Path home, Staging staging, PluginCatalog plugins) throws IOException {
+        Path dir = staging.tree();
+        SourceBom bundled = sourceBom(home);
+        List<Part> added = new ArrayList<>();
+        for (Recipe.Plugin plugin : recipe.plugins()) {
+            added.add(load(plugin, recipe, staging));
+        }
+        PartSet set = PartSet.choose(recipe, parts(home.resolve("plugins"), plugins), added);
+        Map<String, String> defaults = set.defaults(plugins.defaults(), recipe.defaults());
         Jdk jdk = Jdk.running();
-        MachineFiles machine = new MachineFiles(dir, Path.of(given.text("java")), uncompressed);
+        MachineFiles machine = new MachineFiles(dir, Path.of(given.text("java")), recipe.uncompressed());
         machine.requireLibraries(home);
-        NewTree tree = new NewTree(home, dir, uncompressed);
-        tree.create();
-        tree.fill(set, plugins);
-        machine.make(jdk, set, foreign.stream().map(Part::path).toList());
+        NewTree tree = new NewTree(home, dir, recipe.uncompressed());
+        tree.fill(set, plugins, defaults);
+        if (!added.isEmpty()) {
+            new TrialRun(dir).checkPlugins(recipe.plugins());
+        }
+        if (!recipe.defaults().isEmpty()) {
+            new TrialRun(dir).checkDefaults(recipe.defaults());
+        }
+        List<String> notes = Manifests.remove(dir.resolve("deploy"), Manifests.unusable(set, defaults));
+        List<Part> thirdParty = set.parts().stream()
+                .filter(part -> !plugins.isBundled(part.path()))
+                .toList();
+        machine.make(
+                jdk,
+                set,
+                thirdParty.stream()
+                        .map(part -> dir.resolve("plugins").resolve(part.dir()))
+                        .toList());
+        Files.writeString(dir.resolve("recipe.yaml"), recipe.yaml());
+        new Inventory(dir).write(bundled, thirdParty);
         tree.stamp();
-        if (!given.on("without-cache") && machine.isForeign() && !Jdk.runs(dir.resolve("runtime/bin/java"))) {
-            out.println(
+        if (recipe.aotCache() && machine.isForeign() && !Jdk.runs(dir.resolve("runtime/bin/java"))) {
+            notes.add(
                     "no AOT caches, because this machine cannot run that Java: bin/make-cache creates them on the target");
-        } else if (!given.on("without-cache")) {
+        } else if (recipe.aotCache()) {
             Jdk.run(dir.resolve("bin/make-cache").toString());
             tree.stamp();
+        } else if (!given.on("without-cache")) {
+            notes.add("no AOT caches, because they are not reproducible: run bin/make-cache for a faster startup");
         }
-        Sizes.print(dir, out);
+        return notes;
+    }
+
+    private SourceBom sourceBom(Path home) {
+        Path file = given.path("sbom");
+        if (file != null && !Files.isRegularFile(file)) {
+            throw new ConfigException("--sbom " + file + " is not a file");
+        }
+        return file == null ? SourceBom.in(home) : new SourceBom(file);
+    }
+
+    private Part load(Recipe.Plugin plugin, Recipe recipe, Staging staging) {
+        try {
+            Path path = plugin.maven()
+                    ? download(plugin, recipe, staging.scratch().resolve(plugin.name()))
+                    : Path.of(plugin.source());
+            if (staging.tree().startsWith(path)) {
+                throw new ConfigException("--output must not be inside the plugin " + path);
+            }
+            return new Part(path, plugin.name(), PluginCatalog.inspect(path));
+        } catch (ConfigException | IOException e) {
+            throw plugin.place().error(e.getMessage());
+        }
+    }
+
+    /** Runs Maven's resolver, which is in the tools archive so that the server contains no code to download plugins. */
+    private Path download(Recipe.Plugin plugin, Recipe recipe, Path directory) throws IOException {
+        if (given.text("tools").isEmpty()) {
+            throw new ConfigException(
+                    "Maven coordinates need the tools archive: run quoin-tools assemble with the same arguments");
+        }
+        List<String> words =
+                new ArrayList<>(List.of(given.text("tools"), "resolve", plugin.source(), directory.toString()));
+        recipe.repositories().forEach((id, url) -> words.add(id + "=" + url));
+        String prefix = "warning: ";
+        Jdk.run(new ProcessBuilder(words))
+                .lines()
+                .filter(line -> line.startsWith(prefix))
+                .forEach(line -> PluginWarnings.add(line.substring(prefix.length())));
+        return directory;
     }
 
     /**

@@ -49,8 +49,11 @@ record Jdk(Path home) {
     }
 
     static String run(String... words) throws IOException {
-        ProcessBuilder command = new ProcessBuilder(words).redirectErrorStream(true);
-        Process process = command.start();
+        return run(new ProcessBuilder(words));
+    }
+
+    static String run(ProcessBuilder command) throws IOException {
+        Process process = command.redirectErrorStream(true).start();
         process.getOutputStream().close();
         String toolOutput = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
         try {
@@ -60,7 +63,11 @@ record Jdk(Path home) {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
-        throw new ConfigException(
-                toolOutput.strip().lines().reduce((first, last) -> last).orElse(words[0] + " failed"));
+        throw new ConfigException(toolOutput
+                .strip()
+                .lines()
+                .filter(line -> !line.startsWith("Error: Could not create") && !line.startsWith("Error: A fatal"))
+                .reduce((first, last) -> last)
+                .orElse(command.command().getFirst() + " failed"));
     }
 }

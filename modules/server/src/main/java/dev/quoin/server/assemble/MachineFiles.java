@@ -50,7 +50,7 @@ record MachineFiles(Path dir, Path java, boolean uncompressed) {
         } else {
             runtime.link(added, uncompressed);
         }
-        NativeLibraries libraries = new NativeLibraries(dir);
+        NativeLibraries libraries = new NativeLibraries(dir, added);
         libraries.choose(set);
         Optional<CpuArchitecture> machine = CpuArchitecture.ofJava(dir.resolve("runtime"));
         if (machine.isEmpty()) {

@@ -1,16 +1,23 @@
 package dev.quoin.server.assemble;
 
 import dev.quoin.server.plugin.Kind;
+import dev.quoin.server.plugin.PluginWarnings;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 
-/** Reduces the size of a new distribution by removing unneeded native libraries and debug symbols. */
-record NativeLibraries(Path home) {
+/**
+ * Reduces the size of a new distribution by removing unneeded native libraries and debug symbols.
+ *
+ * @param added the third-party plugins in it, whose files stay unchanged
+ */
+record NativeLibraries(Path home, List<Path> added) {
     private static final String TLS = "libnetty_tcnative";
 
     /**
@@ -31,7 +38,16 @@ record NativeLibraries(Path home) {
 
     /** Removes the libraries for other architectures. */
     void keep(CpuArchitecture machine) throws IOException {
-        for (Path library : in(home)) {
+        for (Path plugin : added) {
+            Set<Optional<CpuArchitecture>> machines = new HashSet<>();
+            for (Path library : in(plugin)) {
+                machines.add(CpuArchitecture.of(library));
+            }
+            if (!machines.isEmpty() && !machines.contains(Optional.of(machine))) {
+                PluginWarnings.add("plugin " + plugin.getFileName() + " has native libraries, but none for " + machine);
+            }
+        }
+        for (Path library : bundled()) {
             if (!CpuArchitecture.of(library).equals(Optional.of(machine))) {
                 Files.delete(library);
             }
@@ -45,10 +61,16 @@ record NativeLibraries(Path home) {
                 .filter(Files::isExecutable)
                 .findFirst();
         if (tool.isPresent()) {
-            for (Path library : in(home)) {
+            for (Path library : bundled()) {
                 Jdk.run(tool.get().toString(), "--strip-unneeded", library.toString());
             }
         }
+    }
+
+    private List<Path> bundled() throws IOException {
+        return in(home).stream()
+                .filter(library -> added.stream().noneMatch(library::startsWith))
+                .toList();
     }
 
     static List<Path> in(Path dir) throws IOException {

@@ -1,17 +1,22 @@
 package dev.quoin.server.assemble;
 
-import dev.quoin.api.config.ConfigException;
+import dev.quoin.server.config.EffectiveConfig;
 import dev.quoin.server.plugin.PluginCatalog;
 import java.io.IOException;
+import java.nio.file.FileVisitOption;
 import java.nio.file.FileVisitResult;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.SimpleFileVisitor;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.nio.file.attribute.FileTime;
+import java.nio.file.attribute.PosixFilePermission;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.regex.Matcher;
 import java.util.stream.Stream;
 
 /**
@@ -40,23 +45,14 @@ final class NewTree {
         this.uncompressed = uncompressed;
     }
 
-    /** Creates the output directory, which must be empty if it exists. */
-    void create() throws IOException {
-        Files.createDirectories(to);
-        try (Stream<Path> files = Files.list(to)) {
-            if (files.findAny().isPresent()) {
-                throw new ConfigException("--output " + to + " is not empty");
-            }
-        }
-    }
-
-    void fill(PartSet set, PluginCatalog plugins) throws IOException {
+    void fill(PartSet set, PluginCatalog plugins, Map<String, String> defaults) throws IOException {
+        Files.createDirectory(to);
         for (String name : ALWAYS) {
             copy(from.resolve(name), to.resolve(name));
         }
         Files.createDirectories(to.resolve("plugins"));
         for (Part part : set.parts()) {
-            copy(part.path(), to.resolve("plugins").resolve(part.dir()));
+            copy(part.path(), to.resolve("plugins").resolve(part.dir()), plugins.isBundled(part.path()));
         }
         if (set.client()) {
             copy(from.resolve("lib/ctl"), to.resolve("lib/ctl"));
@@ -68,7 +64,7 @@ final class NewTree {
         if (!set.client()) {
             Files.deleteIfExists(to.resolve("compat/bin/etcdctl"));
         }
-        Map<String, String> defaults = set.defaults(plugins.defaults());
+
         write("lib/defaults", defaults);
         show(defaults);
         List<String> ours = set.parts().stream()
@@ -96,15 +92,22 @@ final class NewTree {
         Path file = to.resolve("conf/quoin.yaml");
         String text = Files.readString(file);
         for (Map.Entry<String, String> value : defaults.entrySet()) {
-            text = text.replaceFirst(
-                    "(?m)^#" + value.getKey() + ":.*$", "#" + value.getKey() + ": [" + value.getValue() + "]");
+            String shown =
+                    value.getKey().equals("transport") && value.getValue().contains(",")
+                            ? "[" + value.getValue() + "]"
+                            : EffectiveConfig.quoted(value.getValue());
+            text = text.replaceFirst("(?m)^(#?" + value.getKey() + ":).*$", "$1 " + Matcher.quoteReplacement(shown));
         }
-        Files.writeString(file, text.replaceAll("(?m)^(#[a-z-]+: )\\[([a-z0-9-]+)]$", "$1$2"));
+        Files.writeString(file, text);
     }
 
     /** Copies a file or directory, except for files that are generated for each distribution. */
     private void copy(Path source, Path target) throws IOException {
-        Files.walkFileTree(source, new SimpleFileVisitor<>() {
+        copy(source, target, true);
+    }
+
+    private void copy(Path source, Path target, boolean bundled) throws IOException {
+        Files.walkFileTree(source, Set.of(FileVisitOption.FOLLOW_LINKS), Integer.MAX_VALUE, new SimpleFileVisitor<>() {
             @Override
             public FileVisitResult preVisitDirectory(Path dir, BasicFileAttributes attributes) throws IOException {
                 if (!dir.equals(source) && (MADE_ANEW.contains(from.relativize(dir)) || isOfJar(dir))) {
@@ -121,7 +124,7 @@ final class NewTree {
                 }
                 Path copy = file.equals(source) ? target : target.resolve(source.relativize(file));
                 if (file.toString().endsWith(".jar")) {
-                    SlimJar.copy(file, copy, uncompressed);
+                    SlimJar.copy(file, copy, uncompressed, bundled);
                     Licences.of(file, to.resolve("licences"));
                 } else {
                     Files.copy(file, copy);
@@ -139,11 +142,18 @@ final class NewTree {
         return from.resolve("licences").equals(dir.getParent());
     }
 
-    /** Sets the fixed timestamp on all files. */
+    /** Sets the fixed timestamp on all files, and permissions that do not depend on the umask. */
     void stamp() throws IOException {
         try (Stream<Path> files = Files.walk(to)) {
             for (Path file : files.filter(f -> !Files.isSymbolicLink(f)).toList()) {
                 Files.setLastModifiedTime(file, TIME);
+                // The root keeps its permissions, so that the umask still decides who can read the distribution.
+                if (!file.equals(to)) {
+                    boolean executable =
+                            Files.getPosixFilePermissions(file).contains(PosixFilePermission.OWNER_EXECUTE);
+                    Files.setPosixFilePermissions(
+                            file, PosixFilePermissions.fromString(executable ? "rwxr-xr-x" : "rw-r--r--"));
+                }
             }
         }
     }

@@ -1,10 +1,14 @@
 package dev.quoin.server.assemble;
 
 import dev.quoin.api.config.ConfigException;
+import dev.quoin.net.client.NetOptions;
+import dev.quoin.server.config.DistributionDefaults;
+import dev.quoin.server.config.FlagTable;
+import dev.quoin.server.config.NodeKeys;
+import dev.quoin.server.plugin.FoundProvider;
 import dev.quoin.server.plugin.Kind;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.Collection;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -12,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The optional parts that a new distribution includes: its plugins and the command-line client.
@@ -28,38 +33,62 @@ record PartSet(List<Part> parts, boolean client) {
     /**
      * Selects parts by name.
      *
-     * @param added parts that are always included; if an added part and a known part share a name, the added part
+     * @param added the recipe's plugins, in its order; if an added part and a known part share a name, the added part
      *     replaces the known part
      * @throws ConfigException if a name is unknown or a required kind of plugin is missing
      */
-    static PartSet choose(Collection<String> names, List<Part> known, List<Part> added) {
+    static PartSet choose(Recipe recipe, List<Part> known, List<Part> added) {
         Set<Part> chosen = new LinkedHashSet<>();
         boolean client = false;
-        for (String name : names) {
+        for (Recipe.PartName entry : recipe.parts()) {
+            String name = entry.name();
             client |= name.equals(CLIENT) || name.equals(ALL);
             List<Part> named = known.stream()
                     .filter(part -> name.equals(ALL) || part.names().contains(name))
                     .toList();
             if (named.isEmpty() && !name.equals(CLIENT)) {
-                throw new ConfigException(
-                        "unknown part \"" + name + "\" for --with: found " + CLIENT + ", " + names(known, ""));
+                throw entry.place()
+                        .error("unknown part \"" + name + "\" for "
+                                + entry.place().partsKey() + ": found " + CLIENT + ", " + names(known, ""));
             }
             chosen.addAll(named);
         }
         chosen.removeIf(part -> added.stream().anyMatch(other -> !Collections.disjoint(part.names(), other.names())));
-        chosen.addAll(added);
+        for (int i = 0; i < added.size(); i++) {
+            requireDistinct(added.get(i), chosen, recipe.plugins().get(i).place());
+            chosen.add(added.get(i));
+        }
         PartSet set = new PartSet(List.copyOf(chosen), client);
-        set.requireServing(known);
+        set.requireServing(known, recipe.place());
         return set;
     }
 
-    private void requireServing(List<Part> known) {
+    private static void requireDistinct(Part part, Set<Part> others, Recipe.Place place) {
+        for (Part other : others) {
+            if (!Collections.disjoint(part.names(), other.names())) {
+                throw place.error(
+                        "the plugins " + other.dir() + " and " + part.dir() + " have the same provider: remove one");
+            }
+            if (other.dir().equals(part.dir())) {
+                throw place.error(
+                        "two plugins would be installed as plugins/" + part.dir() + ": give one another name");
+            }
+        }
+    }
+
+    /** Returns the providers of all parts. */
+    Stream<FoundProvider> providers() {
+        return parts.stream().flatMap(part -> part.provides().stream());
+    }
+
+    private void requireServing(List<Part> known, Recipe.Place place) {
         List<String> missing = NEEDED.stream()
                 .filter(kind -> provided(kind).isEmpty())
                 .map(kind -> "a " + kind.flag() + " (" + names(known, kind.flag() + "-") + ")")
                 .toList();
         if (!missing.isEmpty()) {
-            throw new ConfigException("required parts are missing: --with lacks " + String.join(", and ", missing));
+            throw place.error(
+                    "required parts are missing: " + place.partsKey() + " lacks " + String.join(", and ", missing));
         }
     }
 
@@ -71,15 +100,16 @@ record PartSet(List<Part> parts, boolean client) {
                 .collect(Collectors.joining(", "));
     }
 
-    private List<String> provided(Kind kind) {
+    List<String> provided(Kind kind) {
         return parts.stream().flatMap(part -> part.provided(kind)).toList();
     }
 
     /**
      * Returns the default plugins of each kind. The source distribution's defaults are kept if the new distribution
-     * includes them. If it includes none of them, the first included plugin of that kind becomes the default.
+     * includes them. If it includes none of them, the first included plugin of that kind becomes the default. The
+     * recipe's settings are validated and added.
      */
-    Map<String, String> defaults(Map<String, String> old) {
+    Map<String, String> defaults(Map<String, String> old, List<Recipe.Setting> settings) {
         Map<String, String> defaults = new LinkedHashMap<>();
         for (Kind kind : List.of(Kind.BACKEND, Kind.CONSENSUS, Kind.TRANSPORT, Kind.PEER_TRANSPORT)) {
             List<String> there = provided(kind);
@@ -88,6 +118,16 @@ record PartSet(List<Part> parts, boolean client) {
             kept.retainAll(there);
             String first = there.isEmpty() ? "none" : there.getFirst();
             defaults.put(kind.flag(), kept.isEmpty() ? first : String.join(",", kept));
+        }
+        FlagTable table = new FlagTable(
+                NodeKeys.spec(),
+                Stream.concat(providers().map(FoundProvider::provider), Stream.of(NetOptions.KEYS))
+                        .toList());
+        for (Recipe.Setting setting : settings) {
+            defaults.put(
+                    setting.name(),
+                    setting.place()
+                            .attribute(() -> DistributionDefaults.text(table, setting.name(), setting.values())));
         }
         return defaults;
     }

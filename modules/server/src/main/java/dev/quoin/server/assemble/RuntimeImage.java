@@ -1,6 +1,7 @@
 package dev.quoin.server.assemble;
 
 import dev.quoin.api.config.ConfigException;
+import dev.quoin.server.config.TextFile;
 import java.io.IOException;
 import java.lang.module.FindException;
 import java.lang.module.ModuleDescriptor;
@@ -94,10 +95,13 @@ final class RuntimeImage {
         for (ModuleReference module : found(List.of(home.resolve("lib"), home.resolve("lib/ctl")))) {
             modules.addAll(required(module.descriptor()));
         }
-        for (Path plugin : list(home.resolve("plugins"))) {
-            for (ModuleReference module : found(List.of(plugin))) {
-                modules.addAll(required(module.descriptor()));
+        for (Path plugin : Staging.list(home.resolve("plugins"))) {
+            for (Path jar : jars(plugin)) {
+                if (saysWhatItRequires(jar)) {
+                    found(List.of(jar)).forEach(module -> modules.addAll(required(module.descriptor())));
+                }
             }
+            modules.addAll(addedByOptions(plugin.resolve("jvm.options")));
         }
         for (Path plugin : foreign) {
             modules.addAll(referred(plugin));
@@ -121,16 +125,18 @@ final class RuntimeImage {
     private List<String> referred(Path plugin) throws IOException {
         List<String> arguments =
                 new ArrayList<>(List.of("--ignore-missing-deps", "--print-module-deps", "--multi-release", "25"));
-        List<Path> jars = Files.isDirectory(plugin) ? list(plugin) : List.of(plugin);
-        List<String> unsaid = jars.stream()
-                .filter(jar -> jar.toString().endsWith(".jar") && !saysWhatItRequires(jar))
+
+        List<String> unsaid = jars(plugin).stream()
+                .filter(jar -> !saysWhatItRequires(jar))
                 .map(Path::toString)
                 .toList();
         if (unsaid.isEmpty()) {
             return List.of();
         }
         arguments.addAll(unsaid);
-        return Arrays.stream(jdk.run("jdeps", arguments).strip().split(","))
+        // Warnings about split packages precede the result.
+        String output = jdk.run("jdeps", arguments).strip();
+        return Arrays.stream(output.substring(output.lastIndexOf('\n') + 1).split(","))
                 .filter(name -> name.startsWith("java.") || name.startsWith("jdk."))
                 .toList();
     }
@@ -148,9 +154,21 @@ final class RuntimeImage {
         }
     }
 
-    private static List<Path> list(Path dir) throws IOException {
-        try (Stream<Path> files = Files.list(dir)) {
-            return files.sorted().toList();
-        }
+    private static List<Path> jars(Path plugin) throws IOException {
+        return Files.isDirectory(plugin)
+                ? Staging.list(plugin).stream()
+                        .filter(file -> file.toString().endsWith(".jar"))
+                        .toList()
+                : List.of(plugin);
+    }
+
+    private static List<String> addedByOptions(Path file) {
+        return (Files.exists(file) ? TextFile.read(file) : "")
+                .lines()
+                .map(String::strip)
+                .filter(line -> line.startsWith("--add-modules"))
+                .flatMap(line -> Arrays.stream(line.split("[=, ]")))
+                .filter(name -> name.startsWith("java.") || name.startsWith("jdk."))
+                .toList();
     }
 }

@@ -21,14 +21,17 @@ final class SlimJar {
 
     private SlimJar() {}
 
-    /** Copies the jar, without compression if {@code stored} is true. */
-    static void copy(Path jar, Path target, boolean stored) throws IOException {
+    /**
+     * Copies the jar, without compression if {@code stored} is true. A third-party jar keeps its native libraries,
+     * because it may not look for them elsewhere.
+     */
+    static void copy(Path jar, Path target, boolean stored, boolean bundled) throws IOException {
         Path extracted = jar.resolveSibling("native");
         try (ZipFile full = new ZipFile(jar.toFile())) {
             List<ZipEntry> entries = full.stream().map(ZipEntry.class::cast).toList();
-            boolean slim = entries.stream().anyMatch(entry -> isExtracted(entry, extracted));
+            boolean slim = bundled && entries.stream().anyMatch(entry -> isExtracted(entry, extracted));
             boolean isStored = entries.stream().noneMatch(entry -> entry.getMethod() == ZipEntry.DEFLATED);
-            if (!slim && stored == isStored) {
+            if (!slim && (stored == isStored || !stored && !bundled)) {
                 Files.copy(jar, target);
                 return;
             }

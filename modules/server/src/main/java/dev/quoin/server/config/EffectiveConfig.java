@@ -24,7 +24,10 @@ public final class EffectiveConfig {
 
     /** Returns true if a key's value must not be printed: the key is a secret, or the value includes a password. */
     static boolean isSecret(Settings settings, Flag flag) {
-        String given = Objects.requireNonNullElse(settings.text(flag.name()), "");
+        return isSecret(flag, Objects.requireNonNullElse(settings.text(flag.name()), ""));
+    }
+
+    static boolean isSecret(Flag flag, String given) {
         return flag.key().secret()
                 || URL_PASSWORD.matcher(given).find()
                 || (flag.name().equals("discovery-user") && given.contains(":"));
@@ -89,7 +92,7 @@ public final class EffectiveConfig {
     }
 
     /** Quotes a value unless it is unambiguous as a plain YAML scalar. */
-    private static String quoted(String value) {
+    public static String quoted(String value) {
         return value.matches("[A-Za-z0-9/.][A-Za-z0-9/.,:=_+-]*[A-Za-z0-9/]|[A-Za-z0-9]")
                 ? value
                 : "'" + value.replace("'", "''") + "'";

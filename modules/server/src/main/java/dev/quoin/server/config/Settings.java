@@ -94,6 +94,21 @@ public final class Settings {
         return new Settings(node, table, all, origins, gone, unknownVariables, file, help);
     }
 
+    /** Returns a copy in which the distribution's defaults apply to the flags that no source has set. */
+    public Settings withDefaults(Map<String, String> defaults) {
+        Map<String, String> unset = new LinkedHashMap<>(defaults);
+        unset.keySet().removeAll(texts.keySet());
+        Settings copy = with(unset);
+        for (String flag : unset.keySet()) {
+            copy.variables.put(flag, DistributionDefaults.ORIGIN);
+        }
+        return copy;
+    }
+
+    private boolean isDistributionDefault(String flag) {
+        return DistributionDefaults.ORIGIN.equals(variables.get(flag));
+    }
+
     /** Returns the requested help. */
     public HelpWanted help() {
         return help;
@@ -109,7 +124,7 @@ public final class Settings {
         if (!texts.containsKey(flag)) {
             return "default";
         }
-        return file != null ? "file " + file : variables.getOrDefault(flag, "flag");
+        return variables.getOrDefault(flag, file != null ? "file " + file : "flag");
     }
 
     /**
@@ -121,7 +136,7 @@ public final class Settings {
         String message = String.valueOf(error.getMessage());
         String origins = texts.keySet().stream()
                 .filter(flag -> isNamed(flag, message))
-                .map(flag -> file != null ? file.toString() : variables.getOrDefault(flag, ""))
+                .map(flag -> variables.getOrDefault(flag, file != null ? file.toString() : ""))
                 .filter(origin -> !origin.isEmpty() && !message.contains(origin))
                 .distinct()
                 .collect(Collectors.joining(", "));
@@ -178,7 +193,9 @@ public final class Settings {
         ConfigSpec spec = table.specOf(provider);
         for (ConfigKey key : spec.keys()) {
             String flag = key.flag(provider.name());
-            if (!texts.containsKey(flag) && node.key(key.name()).isPresent()) {
+            boolean overridden =
+                    isDistributionDefault(flag) && texts.containsKey(key.name()) && !isDistributionDefault(key.name());
+            if ((overridden || !texts.containsKey(flag)) && node.key(key.name()).isPresent()) {
                 flag = key.name();
             }
             String text = texts.get(flag);
@@ -212,7 +229,9 @@ public final class Settings {
      * @throws ConfigException naming the key and the provider
      */
     public void requireTaken(String key, Provider provider) {
-        if (texts.containsKey(key) && provider.configSpec().key(key).isEmpty()) {
+        if (texts.containsKey(key)
+                && !isDistributionDefault(key)
+                && provider.configSpec().key(key).isEmpty()) {
             throw new ConfigException(
                     "--" + key + " has no effect with " + provider.name() + ", which does not support it");
         }
@@ -228,7 +247,10 @@ public final class Settings {
         chosen.forEach(provider -> names.add(provider.name()));
         for (String name : texts.keySet()) {
             Flag flag = table.find(name);
-            if (flag != null && !flag.owner().isEmpty() && !names.contains(flag.owner())) {
+            if (flag != null
+                    && !flag.owner().isEmpty()
+                    && !names.contains(flag.owner())
+                    && !isDistributionDefault(name)) {
                 throw new ConfigException("--" + name + " is given, but its plugin " + flag.owner()
                         + " is not selected; selected plugins: " + String.join(", ", names));
             }

@@ -26,26 +26,35 @@ import org.snakeyaml.engine.v2.scanner.StreamReader;
  * {@code 1.10} or {@code 12e4} to a number and lose the spelling. Here, the type of a value is determined later by its
  * configuration key.
  */
-final class YamlFile {
+public final class YamlFile {
     private final Path file;
+    private final String kind;
 
-    private YamlFile(Path file) {
+    /** Prepares to read a file. Errors begin with its kind, such as "configuration file". */
+    public YamlFile(String kind, Path file) {
+        this.kind = kind;
         this.file = file;
     }
 
-    /** Returns the content as maps, lists and strings. Empty values are null. */
+    /** Returns the content of a configuration file. */
     static @Nullable Object read(Path file) {
-        return new YamlFile(file).root();
+        return new YamlFile("configuration file", file).content();
     }
 
-    private @Nullable Object root() {
+    /** Returns the content as maps, lists and strings. Empty values are null. */
+    public @Nullable Object content() {
+        Node root = root();
+        return root == null ? null : value(root);
+    }
+
+    /** Returns the syntax tree, which has line numbers, or null if the file is empty. */
+    public @Nullable Node root() {
         String text = TextFile.read(file);
         try {
             LoadSettings settings =
                     LoadSettings.builder().setLabel(file.toString()).build();
             ParserImpl parser = new ParserImpl(settings, new StreamReader(settings, text));
-            Node root = new Composer(settings, parser).getSingleNode().orElse(null);
-            return root == null ? null : value(root);
+            return new Composer(settings, parser).getSingleNode().orElse(null);
         } catch (MarkedYamlEngineException e) {
             throw wrong(e.getProblemMark().orElse(null), e.getProblem());
         } catch (YamlEngineException e) {
@@ -53,7 +62,8 @@ final class YamlFile {
         }
     }
 
-    private @Nullable Object value(Node node) {
+    /** Converts a node as {@link #content} does. */
+    public @Nullable Object value(Node node) {
         if (node.isRecursive()) {
             throw wrong(node.getStartMark().orElse(null), "this value refers to itself");
         }
@@ -92,7 +102,7 @@ final class YamlFile {
 
     private ConfigException wrong(@Nullable Mark mark, @Nullable String why) {
         String line = mark == null ? "" : " in line " + (mark.getLine() + 1);
-        return new ConfigException("configuration file " + file + " cannot be parsed" + line + ": "
+        return new ConfigException(kind + " " + file + " cannot be parsed" + line + ": "
                 + String.valueOf(why).strip().replaceAll("\\s*\\R\\s*", "; "));
     }
 }

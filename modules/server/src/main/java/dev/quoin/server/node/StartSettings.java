@@ -3,6 +3,7 @@ package dev.quoin.server.node;
 import dev.quoin.api.Provider;
 import dev.quoin.api.config.ConfigException;
 import dev.quoin.net.client.NetOptions;
+import dev.quoin.server.config.DistributionDefaults;
 import dev.quoin.server.config.NodeKeys;
 import dev.quoin.server.config.Settings;
 import dev.quoin.server.config.UsageException;
@@ -30,7 +31,8 @@ public final class StartSettings {
         while (true) {
             Settings settings;
             try {
-                settings = Settings.read(arguments, variables, NodeKeys.spec(plugins.defaults()), owners(plugins));
+                settings = Settings.read(arguments, variables, NodeKeys.spec(plugins.defaults()), owners(plugins))
+                        .withDefaults(DistributionDefaults.settings(plugins.defaults(), variables));
             } catch (UsageException | ConfigException e) {
                 if (loadOwner(unknownKey(e), plugins) || plugins.complete()) {
                     continue;
@@ -48,7 +50,7 @@ public final class StartSettings {
     private static String unknownKey(RuntimeException error) {
         String message = String.valueOf(error.getMessage());
         String word = message.substring(message.lastIndexOf(' ') + 1);
-        return word.startsWith("-") ? word.substring(1) : word;
+        return word.replaceFirst("^--?", "");
     }
 
     private static String flag(String variable) {

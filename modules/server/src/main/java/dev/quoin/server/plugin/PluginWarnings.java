@@ -13,7 +13,8 @@ public final class PluginWarnings {
 
     private PluginWarnings() {}
 
-    static synchronized void add(String warning) {
+    /** Reports a warning. */
+    public static synchronized void add(String warning) {
         receiver.accept(warning);
     }
 

@@ -16,7 +16,10 @@ class PartSetTest {
         Part consensus = part("plugins/raft", Kind.CONSENSUS);
         Part bundled = part("plugins/grpcjava", Kind.TRANSPORT);
         Part copy = part("copies/grpcjava", Kind.TRANSPORT);
-        assertThat(PartSet.choose(List.of("all"), List.of(backend, consensus, bundled), List.of(copy))
+        assertThat(PartSet.choose(
+                                Recipe.ofFlags(List.of("all"), List.of("copy")),
+                                List.of(backend, consensus, bundled),
+                                List.of(copy))
                         .parts())
                 .containsExactly(backend, consensus, copy);
     }

@@ -175,7 +175,7 @@ class LauncherTest {
                 "QUOIN_MEMORY", Objects.toString(memory, ""),
                 "QUOIN_JAVA_OPTS", Objects.toString(options, ""),
                 "command", Objects.toString(command, ""));
-        assertThat(run("choose memory jars given-options module-path java-options", "\"$*\"", variables))
+        assertThat(run("choose memory jars given-options plugin-files module-path java-options", "\"$*\"", variables))
                 .contains("-Xmx" + maximum * MEBI + " ");
     }
 
@@ -196,7 +196,7 @@ class LauncherTest {
 
     private String javaOptions(String variable, String value) throws Exception {
         return run(
-                "choose memory jars given-options module-path java-options",
+                "choose memory jars given-options plugin-files module-path java-options",
                 "\"$*\"",
                 Map.of(variable, value, "command", ""));
     }
@@ -220,8 +220,11 @@ class LauncherTest {
         write("lib/shipped-plugins", "raft\nrocksdb\n");
         Map<String, String> variables =
                 Map.of("QUOIN_JAVA_OPTS", options == null ? "" : options, "QUOIN_MEMORY", memory, "command", "");
-        String java =
-                run("choose memory jars given-options module-path java-options", "\"$*\"", variables, "--name=m1");
+        String java = run(
+                "choose memory jars given-options plugin-files module-path java-options",
+                "\"$*\"",
+                variables,
+                "--name=m1");
         assertThat(java).contains("-Dshipped=true", told).endsWith("dev.quoin.server.Main --name=m1");
         String kind = last.substring(0, last.startsWith("-Xmx") ? 4 : last.length());
         assertThat(java.substring(java.lastIndexOf(kind))).startsWith(last);
@@ -236,7 +239,8 @@ class LauncherTest {
         write("lib/aot/raft.aot", "");
         write("jdk/release", "IMPLEMENTOR=\"x\"\nJAVA_VERSION=\"" + version + "\"\n");
         Map<String, String> variables = Map.of("java", dir + "/jdk/bin/java", "command", "");
-        String java = run("choose memory jars given-options module-path java-options", "\"$*\"", variables);
+        String java =
+                run("choose memory jars given-options plugin-files module-path java-options", "\"$*\"", variables);
         assertThat(java).contains("-XX:AOTCache=");
         assertThat(java.contains("Tier0ProfileDelayFactor")).isEqualTo(given);
     }
@@ -252,7 +256,7 @@ class LauncherTest {
         write("plugins/rocksdb/jvm.options", "");
         write("plugins/lmdb/lmdb.jar", "");
         String printed = run(
-                "choose jars given-options module-path",
+                "choose jars given-options plugin-files module-path",
                 "\"$path ${LC_ALL-none}\"",
                 Map.of(variable, "C.UTF-8", "command", ""));
         assertThat(printed.replace("/proc/self/fd/9/", "").replace(dir + "/", ""))

@@ -14,13 +14,17 @@ record Outcome(int exitCode, String output, String errors) {
     private static final long TIMEOUT_SECONDS = 60;
 
     static Outcome of(ProcessBuilder command) throws IOException, InterruptedException {
+        return of(command, TIMEOUT_SECONDS);
+    }
+
+    static Outcome of(ProcessBuilder command, long timeoutSeconds) throws IOException, InterruptedException {
         Path output = Files.createTempFile("quoin-it", ".out");
         Path errors = Files.createTempFile("quoin-it", ".err");
         try {
             Process process = command.redirectOutput(output.toFile())
                     .redirectError(errors.toFile())
                     .start();
-            if (!process.waitFor(TIMEOUT_SECONDS, TimeUnit.SECONDS)) {
+            if (!process.waitFor(timeoutSeconds, TimeUnit.SECONDS)) {
                 process.destroyForcibly().waitFor();
                 throw new AssertionError(command.command() + " did not exit; stderr: " + Files.readString(errors));
             }

@@ -1,0 +1,70 @@
+package dev.quoin.server.config;
+
+import dev.quoin.api.config.ConfigException;
+import dev.quoin.api.config.ConfigType;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+
+/**
+ * The default settings of an assembled distribution, which are lines of the form {@code flag=value} in
+ * {@code lib/defaults}.
+ */
+public final class DistributionDefaults {
+    /** The origin of such a setting. */
+    static final String ORIGIN = "lib/defaults";
+
+    /** The keys whose defaults {@link NodeKeys} takes. */
+    private static final Set<String> IN_SPEC =
+            Set.of("backend", "consensus", "transport", "peer-transport", NodeKeys.PLUGIN_DIR);
+
+    private static final Set<String> NEVER = Set.of("config-file", "force-new-cluster", NodeKeys.PLUGIN_DIR);
+
+    /**
+     * Set by {@code bin/make-cache}, whose members must not use a real member's directories, archive or log service.
+     */
+    private static final String TRAINING = "_QUOIN_TRAINING";
+
+    private DistributionDefaults() {}
+
+    /** Returns the defaults for {@link Settings#withDefaults}. */
+    public static Map<String, String> settings(Map<String, String> all, Map<String, String> variables) {
+        Map<String, String> settings = new TreeMap<>(all);
+        settings.keySet().removeAll(IN_SPEC);
+        if (variables.containsKey(TRAINING)) {
+            settings.keySet().retainAll(Set.of("memory", "log"));
+        }
+        return settings;
+    }
+
+    /**
+     * Converts a YAML value, as it is written in a configuration file, to a flag's text.
+     *
+     * @throws ConfigException if the value is invalid, or the setting cannot have a default
+     */
+    public static String text(FlagTable table, String name, List<String> values) {
+        Flag flag = table.find(name);
+        if (flag == null) {
+            throw new ConfigException("unknown setting \"" + name
+                    + "\": use the name of a flag of the server or an included plugin, without dashes in front");
+        }
+        if (NEVER.contains(name)) {
+            throw new ConfigException(name + " cannot have a default: set it when you start a member");
+        }
+        String given = String.join(",", values);
+        if (given.isBlank()
+                || given.lines().count() > 1
+                || values.size() > 1 && flag.key().type() != ConfigType.LIST) {
+            throw new ConfigException(name + " needs one value on one line");
+        }
+        if (EffectiveConfig.isSecret(flag, given)) {
+            throw new ConfigException(
+                    name
+                            + " holds a secret, which every copy of the distribution would reveal: set it when you start a member");
+        }
+        String text = flag.read(YamlScalars.flag(flag.key().type(), given));
+        flag.key().read(name, text);
+        return flag.key().type() == ConfigType.LIST ? text.replaceAll("\\s*,\\s*", ",") : text;
+    }
+}

@@ -1,0 +1,172 @@
+package dev.quoin.tests.distribution;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.MessageDigest;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Assembles distributions from a recipe, with Maven's resolver and a repository in a directory. */
+class RecipeIT {
+    private static final String RECIPE = """
+            parts: [consensus-raft, transport-grpc, backend-lmdb]
+            plugins:
+              - maven: com.example:treemap:1.0
+              - path: hello.jar
+            defaults:
+              backend: treemap
+              treemap-motto: by default
+              memory: 300MB
+            """;
+
+    @TempDir
+    private static Path directory;
+
+    @TempDir
+    private Path outputs;
+
+    @BeforeAll
+    static void publishPlugins() throws Exception {
+        publish("parent", "<packaging>pom</packaging><licenses><license><name>Inherited</name></license></licenses>");
+        String parent = "<parent>" + coordinates("parent") + "</parent>";
+        Path library = checksum(PluginBuild.in(directory)
+                .source("com/example/library/Library.java", "VERSION", " with library")
+                .text("META-INF/licenses/library.txt", "The terms.")
+                .jar(publish("library", parent)));
+        String dependencies =
+                "<dependencies><dependency>%s</dependency><dependency>%s<scope>provided</scope></dependency></dependencies>"
+                        .formatted(coordinates("library"), coordinates("absent"));
+        checksum(PluginBuild.treemap(
+                        directory,
+                        "config.text(\"motto\")",
+                        "config.text(\"motto\") + com.example.library.Library.version() + System.getProperty(\"end\")")
+                .against(library)
+                .text("META-INF/quoin/jvm.options", "-Dend=!")
+                .jar(publish("treemap", parent + dependencies)));
+        PluginBuild.in(directory)
+                .source("com/example/hello/Hello.java")
+                .text("META-INF/services/dev.quoin.api.transport.PagesProvider", "com.example.hello.Hello\n")
+                .jar(directory.resolve("hello.jar"));
+        Files.writeString(
+                Files.createDirectory(directory.resolve(".m2")).resolve("settings.xml"),
+                "<settings><mirrors><mirror><id>test</id><mirrorOf>*</mirrorOf><url>%s</url></mirror></mirrors></settings>"
+                        .formatted(directory.resolve("repository").toUri()));
+        Path resolver = Path.of("../../modules/resolver/target").toAbsolutePath();
+        Path tools = Files.writeString(directory.resolve("tools"), """
+                #!/bin/sh
+                shift
+                exec '%s/bin/java' -XX:TieredStopAtLevel=1 '-Duser.home=%s' -cp '%s/classes:%s/lib/*' dev.quoin.resolver.Main "$@"
+                """.formatted(
+                        System.getProperty("java.home"), directory, resolver, resolver));
+        assertThat(tools.toFile().setExecutable(true)).isTrue();
+    }
+
+    @Test
+    void twoAssembliesAreIdenticalAndServe() throws Exception {
+        Path one = outputs.resolve("new/one");
+        Path two = Files.createDirectory(outputs.resolve("the other"));
+        Outcome first = assemble(RECIPE, one, "umask 022");
+        assertThat(first.exitCode()).as(first.errors()).isZero();
+        assertThat(first.errors()).containsPattern("no licence is known for .*plugins/hello.jar");
+        assertThat(assemble(RECIPE, two, "umask 077; export TZ=Asia/Tokyo QUOIN_BACKEND=mapdb")
+                        .exitCode())
+                .isZero();
+        Map<String, String> files = describe(one);
+        assertThat(describe(two)).isEqualTo(files);
+
+        assertThat(Files.readAllLines(one.resolve("SHA256SUMS")))
+                .hasSize(files.size() - 1)
+                .allSatisfy(line -> assertThat(files.get(line.substring(66))).startsWith(line.substring(0, 64)));
+        assertThat(one.resolve("bill-of-materials.cdx.json"))
+                .content()
+                .contains("pkg:maven/com.example/library@1.0", "OpenJDK runtime")
+                .contains(files.keySet().stream()
+                        .filter(file -> file.matches("(lib|plugins)/.*\\.jar"))
+                        .toList())
+                .doesNotContain("rocksdbjni");
+        assertThat(one.resolve("licences/parts.txt")).content().containsPattern("library +1.0 +Inherited");
+        assertThat(one.resolve("licences/library-1.0/licenses-library.txt")).hasContent("The terms.");
+        assertThat(one.resolve("recipe.yaml")).content().contains("com.example:treemap:1.0", "path: plugins/hello.jar");
+        assertThat(first.output()).contains("omitted deploy/kubernetes/statefulset.yaml, which needs transport-http");
+        assertThat(files.keySet())
+                .contains("deploy/systemd/quoin.service")
+                .noneMatch(file -> file.startsWith("deploy/kubernetes"));
+
+        try (RunningNode node = RunningNode.start(new Tree(two).command("--data-dir=" + outputs.resolve("data")))) {
+            assertThat(node.put("a", "1")).isEqualTo(2);
+            node.stop();
+            assertThat(node.log()).anyMatch(line -> line.contains("growing by default with library!"));
+        }
+        // The default for the unselected backend is no error.
+        assertThat(Outcome.of(new Tree(two).command("config", "--backend=lmdb")).output())
+                .containsPattern("memory +300MB +lib/defaults");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            treemap:1.0      | treemap:2.0   | :3: cannot resolve com.example:treemap:2.0
+            memory: 300MB    | auth: tls     | :8: unknown auth "tls"
+            """)
+    void errorNamesLineAndLeavesNothing(String right, String wrong, String message) throws Exception {
+        Outcome outcome = assemble(RECIPE.replace(right, wrong), outputs.resolve("new/one"), "true");
+        assertThat(outcome.messages()).singleElement().asString().contains("recipe.yaml" + message);
+        assertThat(outcome.exitCode()).isEqualTo(1);
+        assertThat(outputs).isEmptyDirectory();
+    }
+
+    private static Outcome assemble(String recipe, Path output, String setup) throws Exception {
+        Path file = Files.writeString(directory.resolve("recipe.yaml"), recipe);
+        ProcessBuilder command = Tree.built()
+                .command("assemble", "--tools=" + directory.resolve("tools"), "--recipe=" + file, "--output=" + output);
+        command.command().addAll(0, List.of("sh", "-c", setup + "; exec \"$0\" \"$@\""));
+        return Outcome.of(command, 300);
+    }
+
+    /** Returns the hash, permissions and time of each file. */
+    private static Map<String, String> describe(Path home) throws Exception {
+        Map<String, String> described = new TreeMap<>();
+        try (Stream<Path> files = Files.walk(home)) {
+            for (Path file : files.filter(Files::isRegularFile).toList()) {
+                described.put(
+                        home.relativize(file).toString(),
+                        hash("SHA-256", file)
+                                + new TreeSet<>(Files.getPosixFilePermissions(file))
+                                + Files.getLastModifiedTime(file));
+            }
+        }
+        return described;
+    }
+
+    private static String coordinates(String artifact) {
+        return "<groupId>com.example</groupId><artifactId>" + artifact + "</artifactId><version>1.0</version>";
+    }
+
+    /** Writes a POM, and returns the path for its jar. */
+    private static Path publish(String artifact, String content) throws Exception {
+        Path place = Files.createDirectories(directory.resolve("repository/com/example/" + artifact + "/1.0"));
+        checksum(Files.writeString(
+                place.resolve(artifact + "-1.0.pom"),
+                "<project><modelVersion>4.0.0</modelVersion>" + coordinates(artifact) + content + "</project>"));
+        return place.resolve(artifact + "-1.0.jar");
+    }
+
+    private static Path checksum(Path file) throws Exception {
+        Files.writeString(Path.of(file + ".sha1"), hash("SHA-1", file));
+        return file;
+    }
+
+    private static String hash(String algorithm, Path file) throws Exception {
+        return HexFormat.of().formatHex(MessageDigest.getInstance(algorithm).digest(Files.readAllBytes(file)));
+    }
+}
