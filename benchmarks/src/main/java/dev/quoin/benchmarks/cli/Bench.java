@@ -92,8 +92,12 @@ public final class Bench implements Callable<Integer> {
     }
 
     static CommandLine commandLine() {
-        return new CommandLine(new Bench())
-                .setOverwrittenOptionsAllowed(true)
+        CommandLine line = new CommandLine(new Bench());
+        if (System.getProperty(CommandText.PROPERTY) != null) {
+            // Only a checkout has the suites.
+            line.getCommandSpec().usageMessage().footer(new String[0]);
+        }
+        return line.setOverwrittenOptionsAllowed(true)
                 .registerConverter(Duration.class, Durations::parse)
                 .setParameterExceptionHandler((e, parsed) -> {
                     e.getCommandLine()
@@ -139,7 +143,8 @@ public final class Bench implements Callable<Integer> {
                 servers,
                 findings.phases(),
                 findings.states(),
-                findings.profiles());
+                findings.profiles(),
+                findings.disk());
         PrintWriter out = command.getOut();
         out.print(TerminalReport.of(report));
         out.flush();
@@ -162,7 +167,7 @@ public final class Bench implements Callable<Integer> {
         String baseline = which.baseline(specs);
         plan.withoutAuth().forEach(label -> ServerOptions.requireCompared("--without-auth", label, specs));
         for (ServerSpec server : specs) {
-            servers.add(new ServerInfo(server.label(), ServerVersion.of(server), server.flags()));
+            servers.add(new ServerInfo(server.label(), ServerVersion.withBackend(server), server.flags()));
         }
         warnIfBusy();
         if (which.keepRunning) {

@@ -151,7 +151,7 @@ final class Cluster implements Callable<Integer> {
         }
         List<ServerInfo> servers = new ArrayList<>();
         for (ServerSpec server : specs) {
-            servers.add(new ServerInfo(server.label(), ServerVersion.of(server), server.flags()));
+            servers.add(new ServerInfo(server.label(), ServerVersion.withBackend(server), server.flags()));
         }
         Map<String, String> machine = Machine.facts(folder);
         Caveats.busy(machine).ifPresent(warning -> command.getErr().println("bench: " + warning));

@@ -6,13 +6,16 @@ import java.util.Set;
 
 /** Formats the command line for a report. Omits local paths, so that the run can be repeated on another machine. */
 final class CommandText {
+    /** The system property with the name of the command, if it runs outside a checkout. */
+    static final String PROPERTY = "quoin.command";
+
     private static final Set<String> OF_THIS_MACHINE =
             Set.of("--json", "--html", "--markdown", "--work-dir", "--quoin", "--etcdctl", "--pid");
 
     private CommandText() {}
 
     static String of(List<String> arguments) {
-        List<String> shown = new ArrayList<>(List.of("benchmarks/bench"));
+        List<String> shown = new ArrayList<>(List.of(System.getProperty(PROPERTY, "benchmarks/bench")));
         for (int i = 0; i < arguments.size(); i++) {
             String argument = arguments.get(i);
             String option = argument.split("=", 2)[0];

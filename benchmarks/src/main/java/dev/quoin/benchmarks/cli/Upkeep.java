@@ -135,7 +135,7 @@ final class Upkeep implements Callable<Integer> {
         List<ServerInfo> servers = new ArrayList<>();
         for (ServerSpec server : specs) {
             plan.requireTools(server);
-            servers.add(new ServerInfo(server.label(), ServerVersion.of(server), server.flags()));
+            servers.add(new ServerInfo(server.label(), ServerVersion.withBackend(server), server.flags()));
         }
         Map<String, String> machine = Machine.facts(folder);
         Caveats.busy(machine).ifPresent(warning -> command.getErr().println("bench: " + warning));

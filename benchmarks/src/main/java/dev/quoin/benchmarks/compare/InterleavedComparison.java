@@ -65,6 +65,9 @@ final class InterleavedComparison {
                     turn(round, servers.get(i), loads.get(i), workload);
                 }
             }
+            for (RunningServer server : servers) {
+                measurements.add(server.disk(0, workload));
+            }
         } finally {
             loads.forEach(LoadGenerator::close);
         }

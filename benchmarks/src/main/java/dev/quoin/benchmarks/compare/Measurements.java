@@ -1,6 +1,7 @@
 package dev.quoin.benchmarks.compare;
 
 import dev.quoin.benchmarks.profile.CpuProfile;
+import dev.quoin.benchmarks.report.DiskRow;
 import dev.quoin.benchmarks.report.PhaseRow;
 import dev.quoin.benchmarks.report.ServerRow;
 import java.io.PrintWriter;
@@ -15,6 +16,7 @@ public final class Measurements {
     private final List<PhaseRow> phases = new ArrayList<>();
     private final List<ServerRow> states = new ArrayList<>();
     private final List<CpuProfile> profiles = new ArrayList<>();
+    private final List<DiskRow> disk = new ArrayList<>();
     private final PrintWriter watcher;
 
     /** Creates a collector that prints one line per measurement to the writer. */
@@ -58,6 +60,10 @@ public final class Measurements {
         states.add(row);
     }
 
+    void add(DiskRow row) {
+        disk.add(row);
+    }
+
     void add(CpuProfile profile) {
         profiles.add(profile);
     }
@@ -81,6 +87,10 @@ public final class Measurements {
     /** Returns the measurements of the idle servers. */
     public List<ServerRow> states() {
         return List.copyOf(states);
+    }
+
+    public List<DiskRow> disk() {
+        return List.copyOf(disk);
     }
 
     /** The profiles taken. */

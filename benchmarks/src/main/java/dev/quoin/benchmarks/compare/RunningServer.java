@@ -5,7 +5,10 @@ import dev.quoin.benchmarks.load.LoadGenerator;
 import dev.quoin.benchmarks.load.LoadShape;
 import dev.quoin.benchmarks.load.PhaseResult;
 import dev.quoin.benchmarks.load.Workload;
+import dev.quoin.benchmarks.proc.ProcessUsage;
+import dev.quoin.benchmarks.report.DiskRow;
 import dev.quoin.benchmarks.server.ServerHome;
+import dev.quoin.benchmarks.server.ServerMetrics;
 import dev.quoin.benchmarks.server.ServerProcess;
 import dev.quoin.benchmarks.server.ServerSpec;
 import java.io.IOException;
@@ -21,6 +24,7 @@ final class RunningServer implements AutoCloseable {
     private final ServerSpec spec;
     private final GrpcConnector connector;
     private final ServerHome home;
+    private final DiskMeter disk = new DiskMeter();
     private ServerProcess process;
     private String token = "";
     private long fillRevisions;
@@ -66,7 +70,14 @@ final class RunningServer implements AutoCloseable {
         return 1 + fillRevisions;
     }
 
+    /** Returns the disk activity since the previous workload. */
+    DiskRow disk(int round, Workload workload) throws IOException {
+        return disk.next(
+                round, label(), workload, ServerMetrics.of(home), new ProcessUsage(process.pid()).writeBytes());
+    }
+
     void restart() throws IOException {
+        disk.restarted();
         process.close();
         process = ServerProcess.start(home, connector);
     }

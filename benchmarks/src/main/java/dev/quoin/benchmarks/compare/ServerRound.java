@@ -50,8 +50,13 @@ final class ServerRound {
                     visit(server, workload);
                 }
                 fresh = false;
+                if (workload != plan.workloads().getLast()) {
+                    measurements.add(server.disk(round, workload));
+                }
             }
             ServerRow rest = atRest(server, startMillis);
+            // Serving the metrics takes memory, which must not count.
+            measurements.add(server.disk(round, plan.workloads().getLast()));
             if (plan.restart() && !plan.hasUsers(spec.label())) {
                 server.restart();
                 rest = rest.restarted(startMillis(server));

@@ -1,9 +1,12 @@
 package dev.quoin.benchmarks.report;
 
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /** Warnings about results that are not reliable enough to compare. */
 public final class Caveats {
@@ -32,6 +35,41 @@ public final class Caveats {
                 ? Optional.of("this machine was busy before the run (" + busy.group()
                         + " of its processors): do not compare these figures")
                 : Optional.empty();
+    }
+
+    /** Returns all reasons to distrust a run's figures. */
+    static List<String> warnings(Report report) {
+        List<String> warnings = new ArrayList<>(busy(report.machine()).stream().toList());
+        Summary summary = new Summary(report);
+        if (summary.rounds() == 1 && summary.servers().size() > 1) {
+            warnings.add("a single round cannot tell a difference from noise: raise --rounds");
+        }
+        for (String server : summary.servers()) {
+            long errors = summary.titles().stream()
+                    .mapToLong(title -> summary.errors(title, server))
+                    .sum();
+            if (errors > 0) {
+                warnings.add(server + " failed " + errors + " requests");
+            }
+            List<DiskRow> disk = report.disk().stream()
+                    .filter(row -> row.server().equals(server))
+                    .toList();
+            String missed = disk.stream()
+                    .filter(DiskRow::missedEngine)
+                    .map(DiskRow::workload)
+                    .distinct()
+                    .collect(Collectors.joining(", "));
+            if (!missed.isEmpty()) {
+                warnings.add(
+                        "the data of " + missed + " never reached the storage engine of " + server
+                                + ": without a store sync, these figures measure its memtable. Raise --keys, --value-size or --duration");
+            }
+            if (disk.stream().anyMatch(row -> row.storeSyncs() == null)) {
+                warnings.add(
+                        server + " publishes no sync metrics, so it was not checked that the data reached its engine");
+            }
+        }
+        return warnings;
     }
 
     /** Returns the ratio, with a label if it is based on a single round. */

@@ -70,7 +70,7 @@ public record ClusterReport(
         for (String name : names(results, Run::figures)) {
             List<String> row = new ArrayList<>(List.of(name));
             labels.forEach(label -> row.add(cell(values(runsOf(label), Run::figures, name))));
-            others.forEach(label -> row.add(cell(ratios(label, labels.getFirst(), name))));
+            others.forEach(label -> row.add(ratioCell(ratios(label, labels.getFirst(), name))));
             rows.add(row);
         }
         return new Grid("Kubernetes cluster: median (lowest to highest round)", header, rows);
@@ -123,6 +123,10 @@ public record ClusterReport(
             }
         }
         return values;
+    }
+
+    private static String ratioCell(List<Double> ratios) {
+        return cell(ratios) + (ratios.size() > 1 && Verdict.isNoise(Median.of(ratios)) ? ", " + Verdict.NOISE : "");
     }
 
     private static String cell(List<Double> values) {

@@ -9,6 +9,8 @@ import java.util.Locale;
  */
 final class CurvePlot {
     private static final int WIDTH = 420;
+    private static final int LEGEND_WIDTH = 150;
+    private static final int LEGEND_STEP = 18;
     private static final int HEIGHT = 230;
     private static final int LEFT = 52;
     private static final int RIGHT = 12;
@@ -36,11 +38,16 @@ final class CurvePlot {
 
     static String of(String title, List<PhaseRow> rows, Palette palette) {
         CurvePlot plot = new CurvePlot(rows);
-        Svg svg = new Svg(WIDTH, HEIGHT, title).text(0, 14, "start", title);
+        Svg svg = new Svg(WIDTH + LEGEND_WIDTH, HEIGHT, title).text(0, 14, "start", title);
         plot.drawGrid(svg);
         rows.stream()
                 .filter(row -> !row.curve().isEmpty())
                 .forEach(row -> svg.path(plot.points(row), palette.of(row.server())));
+        double y = TOP;
+        for (String server : rows.stream().map(PhaseRow::server).distinct().toList()) {
+            svg.rectangle(WIDTH, y + 4, 16, 3, palette.of(server)).text(WIDTH + 22.0, y + 10, "start", server);
+            y += LEGEND_STEP;
+        }
         return svg.end();
     }
 

@@ -3,10 +3,13 @@ package dev.quoin.benchmarks.report;
 import dev.quoin.benchmarks.profile.CpuProfile;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** The tables of a report. */
@@ -56,8 +59,8 @@ final class Grids {
     }
 
     private boolean isCompared(Metric metric) {
-        boolean telling = metric == Metric.RATE || metric == Metric.P99 || metric == Metric.SERVER_CPU;
-        return telling && report.servers().size() > 1;
+
+        return Verdict.METRICS.contains(metric) && report.servers().size() > 1;
     }
 
     private List<String> workloadRow(String title, String server, List<Metric> metrics) {
@@ -65,14 +68,42 @@ final class Grids {
         for (Metric metric : metrics) {
             row.add(number(summary.median(title, server, metric), metric.format()));
             if (isCompared(metric)) {
-                row.add(Caveats.ratio(
-                        number(summary.ratio(title, server, metric), "%.2f"), summary.rounds(title, server)));
+                Optional<Median> ratio = summary.ratio(title, server, metric);
+                int rounds = summary.rounds(title, server);
+                boolean isNoise = rounds > 1 && ratio.filter(Verdict::isNoise).isPresent();
+                row.add(Caveats.ratio(number(ratio, "%.2f"), rounds) + (isNoise ? " (" + Verdict.NOISE + ")" : ""));
             }
         }
         boolean unsupported = summary.rows(title, server).stream()
                 .anyMatch(r -> !r.unsupported().isEmpty());
         row.add(unsupported ? "not supported" : Long.toString(summary.errors(title, server)));
         return row;
+    }
+
+    /** Returns the table of writes and syncs, if they were measured. */
+    Optional<Grid> disk() {
+        List<List<String>> rows = new ArrayList<>();
+        report.disk().stream()
+                .collect(Collectors.groupingBy(
+                        row -> row.server() + ": " + row.workload(), LinkedHashMap::new, Collectors.toList()))
+                .forEach((name, rounds) -> rows.add(List.of(
+                        name,
+                        disk(rounds, DiskRow::puts, "%,.0f"),
+                        disk(rounds, row -> row.writtenBytes() / MIB, "%,.1f"),
+                        disk(rounds, DiskRow::logSyncs, "%,.0f"),
+                        disk(rounds, DiskRow::storeSyncs, "%,.0f"))));
+        return rows.isEmpty()
+                ? Optional.empty()
+                : Optional.of(new Grid(
+                        "disk activity of one member, with filling and warm-up",
+                        List.of("server and workload", "puts", "written MiB", "log syncs", "store syncs"),
+                        rows));
+    }
+
+    private static String disk(List<DiskRow> rounds, Function<DiskRow, @Nullable Double> value, String format) {
+        List<Double> values =
+                rounds.stream().map(value).filter(Objects::nonNull).toList();
+        return values.isEmpty() ? "" : number(Optional.of(Median.of(values)), format);
     }
 
     /** Returns the table of idle measurements. */

@@ -5,6 +5,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Renders a report as a self-contained HTML page without scripts, fonts or network access. */
@@ -25,13 +27,17 @@ public final class HtmlReport {
             th:first-child, td:first-child { text-align: left; }
             caption { text-align: left; font-weight: 600; }
             .plots { display: flex; flex-wrap: wrap; gap: 1.2em; align-items: flex-start; }
+            .warning { border-left: 5px solid #d55e00; background: #d55e0020; padding: .5em .8em; }
+            .verdict { font-size: 1.2em; font-weight: 600; margin: .3em 0; }
+            td.better { background: #009e7330; } td.worse { background: #d55e0030; }
+            .plots svg { max-width: 100%; height: auto; }
             .scroll { overflow-x: auto; }
             svg text { font: 12px system-ui, sans-serif; fill: var(--ink); }
             svg .grid { stroke: var(--line); } svg .round { fill: none; stroke: var(--ink); }
             </style></head><body>
             """;
 
-    private static final List<Metric> PLOTTED = List.of(Metric.SERVER_CPU, Metric.RATE, Metric.P99);
+    private static final String LOWER = " (lower is better)";
     private static final double MIB = 1 << 20;
 
     private final Report report;
@@ -60,16 +66,35 @@ public final class HtmlReport {
      */
     public static String of(Map<String, Report> reports) {
         StringBuilder page = new StringBuilder(HEAD);
+        reports.forEach((title, report) -> new HtmlReport(report, page).opening(title));
         Overview.picture(reports)
                 .ifPresent(picture ->
                         page.append("<div class=\"scroll\">").append(picture).append("</div>\n"));
-        reports.forEach((title, report) -> new HtmlReport(report, page).run(title));
+        reports.forEach((title, report) -> {
+            if (reports.size() > 1) {
+                page.append("<h1>").append(Svg.escape(title)).append(": details</h1>\n");
+            }
+            new HtmlReport(report, page).details();
+        });
         return page + "</body></html>\n";
     }
 
-    private void run(String title) {
+    private void opening(String title) {
         page.append("<h1>").append(Svg.escape(title)).append("</h1>\n");
-        page.append("<p>Bars are medians over the rounds, circles single rounds. Ratios to <b>")
+        Caveats.warnings(report)
+                .forEach(warning ->
+                        page.append("<p class=\"warning\"><b>Warning:</b> " + Svg.escape(warning) + ".</p>\n"));
+        Verdict verdict = new Verdict(report);
+        if (!verdict.sentences().isEmpty()) {
+            verdict.sentences()
+                    .forEach(sentence -> page.append("<p class=\"verdict\">" + Svg.escape(sentence) + "</p>\n"));
+            table(verdict.table());
+            page.append("<p>" + Verdict.RULE + "</p>\n");
+        }
+    }
+
+    private void details() {
+        page.append("<p>Bars and their numbers are medians over the rounds, circles single rounds. Ratios to <b>")
                 .append(Svg.escape(report.baseline()))
                 .append("</b> are taken within each round.</p>\n");
         List<Grid> tables = grids.workloads();
@@ -77,6 +102,10 @@ public final class HtmlReport {
             workload(summary.titles().get(i), tables.get(i));
         }
         states();
+        grids.disk().ifPresent(disk -> {
+            heading("Disk");
+            table(disk);
+        });
         profiles();
         settings();
     }
@@ -106,7 +135,7 @@ public final class HtmlReport {
     private void workload(String title, Grid table) {
         heading(title);
         page.append("<div class=\"plots\">\n");
-        for (Metric metric : PLOTTED) {
+        for (Metric metric : Verdict.METRICS) {
             List<BarPlot.Bar> bars = new ArrayList<>();
             for (String server : summary.servers()) {
                 List<Double> values = summary.rows(title, server).stream()
@@ -115,12 +144,13 @@ public final class HtmlReport {
                         .toList();
                 add(server, values, bars);
             }
-            plot(metric.title(), metric.format(), bars);
+            plot(metric.title() + (metric.isHigherBetter() ? " (higher is better)" : LOWER), metric.format(), bars);
         }
         List<PhaseRow> rows = summary.servers().stream()
                 .flatMap(server -> summary.rows(title, server).stream())
                 .toList();
-        page.append(CurvePlot.of("latency by percentile", rows, palette)).append("</div>\n");
+        page.append(CurvePlot.of("latency by percentile, one line per round" + LOWER, rows, palette))
+                .append("</div>\n");
         table(table);
     }
 
@@ -143,7 +173,7 @@ public final class HtmlReport {
         for (String server : summary.servers()) {
             add(server, summary.stateValues(server, value), bars);
         }
-        plot(title, format, bars);
+        plot(title + LOWER, format, bars);
     }
 
     private static void add(String server, List<Double> values, List<BarPlot.Bar> bars) {
@@ -185,6 +215,10 @@ public final class HtmlReport {
         page.append("<tr>");
         cells.forEach(cell -> page.append('<')
                 .append(tag)
+                .append(Stream.of(Verdict.BETTER, Verdict.WORSE)
+                        .filter(outcome -> cell.startsWith(outcome + ": "))
+                        .map(outcome -> " class=\"" + outcome + "\"")
+                        .collect(Collectors.joining()))
                 .append('>')
                 .append(Svg.escape(cell))
                 .append("</")

@@ -12,6 +12,14 @@ public final class MarkdownReport {
     public static String of(Report report) {
         StringBuilder page = new StringBuilder();
         page.append("# Benchmark of ").append(report.date(), 0, 10).append("\n\n");
+        Caveats.warnings(report).forEach(warning -> page.append("> **Warning:** " + warning + ".\n\n"));
+        Verdict verdict = new Verdict(report);
+        if (!verdict.sentences().isEmpty()) {
+            page.append("## Verdict\n\n");
+            verdict.sentences().forEach(sentence -> page.append(sentence + "\n\n"));
+            table(verdict.table(), page);
+            page.append(Verdict.RULE + "\n\n");
+        }
         page.append("```sh\n").append(report.command()).append("\n```\n\n");
         page.append("Medians over the rounds; a ratio is taken within each round.\n\n");
         facts("Machine", report.machine(), page);
@@ -22,6 +30,7 @@ public final class MarkdownReport {
         if (!report.states().isEmpty()) {
             section("At rest", List.of(grids.states()), page);
         }
+        section("Disk", grids.disk().stream().toList(), page);
         section("Where the CPU goes", cpu(report, grids), page);
         return page.toString();
     }

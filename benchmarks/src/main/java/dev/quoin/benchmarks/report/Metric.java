@@ -32,6 +32,10 @@ enum Metric {
         return title;
     }
 
+    boolean isHigherBetter() {
+        return this == RATE || this == BESIDE;
+    }
+
     String format() {
         return format;
     }

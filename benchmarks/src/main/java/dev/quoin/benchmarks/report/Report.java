@@ -3,6 +3,7 @@ package dev.quoin.benchmarks.report;
 import dev.quoin.benchmarks.profile.CpuProfile;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 
 /**
  * All measurements of a run, round by round. Every table and plot is derived from it.
@@ -24,7 +25,13 @@ public record Report(
         List<ServerInfo> servers,
         List<PhaseRow> phases,
         List<ServerRow> states,
-        List<CpuProfile> profiles) {
+        List<CpuProfile> profiles,
+        List<DiskRow> disk) {
     /** The format version. Increment it when a change to these records is incompatible with older JSON. */
     public static final int FORMAT = 1;
+
+    /** Accepts the JSON of earlier releases, which has no disk activity. */
+    public Report {
+        disk = Objects.requireNonNullElse(disk, List.of());
+    }
 }

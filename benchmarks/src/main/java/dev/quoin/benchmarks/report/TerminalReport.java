@@ -8,7 +8,7 @@ import java.util.List;
 public final class TerminalReport {
     private TerminalReport() {}
 
-    /** Returns all tables, preceded by any warnings. */
+    /** Returns all tables, preceded by any warnings and the verdict. */
     public static String of(Report report) {
         Grids grids = new Grids(report);
         List<Grid> tables = new ArrayList<>(grids.workloads());
@@ -16,11 +16,16 @@ public final class TerminalReport {
             tables.add(grids.states());
         }
         report.profiles().forEach(profile -> tables.addAll(Grids.profile(profile)));
-        StringBuilder warnings = new StringBuilder();
-        Caveats.busy(report.machine())
-                .ifPresent(warning ->
-                        warnings.append("\nWARNING: ").append(warning).append('\n'));
-        return warnings + text(tables);
+        grids.disk().ifPresent(tables::add);
+        StringBuilder opening = new StringBuilder();
+        Caveats.warnings(report).forEach(warning -> opening.append("\nWARNING: " + warning + "\n"));
+        Verdict verdict = new Verdict(report);
+        if (!verdict.sentences().isEmpty()) {
+            opening.append("\nVerdict\n");
+            verdict.sentences().forEach(sentence -> opening.append("  " + sentence + "\n"));
+            tables.addFirst(verdict.table());
+        }
+        return opening + text(tables);
     }
 
     /** Returns the tables of one profile. */

@@ -8,17 +8,20 @@ import java.security.GeneralSecurityException;
 import java.security.KeyStore;
 import java.util.Base64;
 import java.util.List;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.TrustManagerFactory;
 
 /**
  * A self-signed certificate for the loopback address, and its key. All members use it on their client and peer ports.
  */
 record Certificate(Path certificate, Path key) {
     private static final String PASSWORD = "changeit";
+    private static final String STORE = "member.p12";
     private static final String ALIAS = "bench";
 
     /** Generates a certificate in the given directory. */
     static Certificate in(Path directory) throws IOException {
-        Path store = directory.resolve("member.p12");
+        Path store = directory.resolve(STORE);
         String keytool =
                 Path.of(System.getProperty("java.home"), "bin", "keytool").toString();
         Process made = new ProcessBuilder((keytool + " -genkeypair -storetype PKCS12 -keystore " + store
@@ -45,6 +48,15 @@ record Certificate(Path certificate, Path key) {
         } catch (GeneralSecurityException | IOException e) {
             throw new IOException("keytool failed to create a certificate: " + output.strip(), e);
         }
+    }
+
+    /** Returns a client context that trusts this certificate. */
+    SSLContext trust() throws IOException, GeneralSecurityException {
+        TrustManagerFactory trust = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
+        trust.init(KeyStore.getInstance(key.resolveSibling(STORE).toFile(), PASSWORD.toCharArray()));
+        SSLContext context = SSLContext.getInstance("TLS");
+        context.init(null, trust.getTrustManagers(), null);
+        return context;
     }
 
     private static Path write(Path directory, String name, String kind, byte[] content) throws IOException {

@@ -108,6 +108,10 @@ public final class ServerHome implements AutoCloseable {
         return spec;
     }
 
+    Certificate certificate() {
+        return Objects.requireNonNull(certificate);
+    }
+
     int members() {
         return clients.size();
     }
@@ -199,7 +203,7 @@ public final class ServerHome implements AutoCloseable {
                 .collect(Collectors.joining(","));
     }
 
-    private String url(InetSocketAddress address) {
+    String url(InetSocketAddress address) {
         return (spec.tls() ? "https" : "http") + "://127.0.0.1:" + address.getPort();
     }
 

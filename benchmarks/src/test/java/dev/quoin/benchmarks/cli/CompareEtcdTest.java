@@ -87,6 +87,9 @@ class CompareEtcdTest {
                         "1 same put",
                         "2 etcd put",
                         "2 same put");
+        assertThat(report.disk())
+                .hasSize(4)
+                .allSatisfy(row -> assertThat(row.logSyncs()).isPositive());
         assertThat(err.toString().lines().filter(line -> line.contains("filling")))
                 .hasSize(2);
     }

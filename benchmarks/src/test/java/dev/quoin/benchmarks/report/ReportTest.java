@@ -40,6 +40,7 @@ class ReportTest {
                 report.servers(),
                 phases,
                 List.of(),
+                List.of(),
                 List.of());
     }
 
@@ -49,7 +50,64 @@ class ReportTest {
         assertThat(busy.strip())
                 .startsWith("WARNING: this machine was busy before the run (97 % of its processors): do not compare");
         String quiet = TerminalReport.of(with(Map.of(Caveats.BUSY, "3 %"), report.phases()));
-        assertThat(quiet.strip()).startsWith("put, warm");
+        assertThat(quiet.strip()).startsWith("Verdict");
+    }
+
+    private static List<String> formats(Report run) {
+        return List.of(TerminalReport.of(run), MarkdownReport.of(run), HtmlReport.of(run));
+    }
+
+    @Test
+    void everyFormatStartsWithWarningAndVerdict() {
+        Report run = with(
+                Map.of(Caveats.BUSY, "97 %"),
+                List.of(
+                        Samples.row(1, "rocksdb", 1990, 50.0),
+                        Samples.row(1, "etcd", 1000, 40.0),
+                        Samples.row(2, "rocksdb", 670, 60.0),
+                        Samples.row(2, "etcd", 1000, 40.0)));
+        assertThat(formats(run))
+                .allSatisfy(page -> assertThat(page)
+                        .containsSubsequence(
+                                "do not compare",
+                                "rocksdb against etcd: worse in 1, within noise in 2 of 3 figures.",
+                                "within noise: 1.33 (0.67 to 1.99)",
+                                "worse: 1.38",
+                                "1.33 (within noise)"));
+        assertThat(HtmlReport.of(report))
+                .containsSubsequence(
+                        "better: 2.50",
+                        "better: 0.38",
+                        "<svg",
+                        "requests/s (higher is better)",
+                        "one line per round",
+                        "<polyline",
+                        ">rocksdb</text>",
+                        "<table");
+    }
+
+    @Test
+    void warnsIfDataMissedEngineOrWasNotChecked() throws IOException {
+        String json = JsonReport.of(report);
+        assertThat(formats(report))
+                .allSatisfy(page -> assertThat(page).contains("store syncs").doesNotContainIgnoringCase("warning:"));
+        assertThat(formats(JsonReport.read(json.replace("\"missedEngine\": false", "\"missedEngine\": true"))))
+                .allMatch(page -> page.contains("put never reached the storage engine of rocksdb"));
+        assertThat(formats(JsonReport.read(json.replace("storeSyncs", "unknown"))))
+                .allMatch(page -> page.contains("not checked"));
+    }
+
+    @Test
+    void failedRequestsPreventVerdict() throws IOException {
+        Report failed = JsonReport.read(JsonReport.of(report).replaceFirst("\"errors\": 0", "\"errors\": 7"));
+        assertThat(TerminalReport.of(failed)).contains("rocksdb failed 7 requests", "undecided in 3 of 3");
+    }
+
+    @Test
+    void readsJsonWithoutDiskActivity() throws IOException {
+        assertThat(JsonReport.read(JsonReport.of(report).replace("\"disk\"", "\"unknown\""))
+                        .disk())
+                .isEmpty();
     }
 
     @Test
@@ -139,6 +197,7 @@ class ReportTest {
                 before.settings(),
                 before.servers(),
                 slower,
+                List.of(),
                 List.of(),
                 List.of());
         assertThat(TwoRuns.compare(before, after).lines())

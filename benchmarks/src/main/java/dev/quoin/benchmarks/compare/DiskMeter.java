@@ -1,0 +1,54 @@
+package dev.quoin.benchmarks.compare;
+
+import dev.quoin.benchmarks.load.Workload;
+import dev.quoin.benchmarks.report.DiskRow;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/** Attributes the writes and syncs of a server's first member to consecutive workloads. */
+final class DiskMeter {
+    private static final String PUTS = "etcd_mvcc_put_total";
+    private static final String LOG_SYNCS = "etcd_disk_wal_fsync_duration_seconds_count";
+    private static final String STORE_SYNCS = "quoin_store_sync_duration_seconds_count";
+
+    /** Each commit of etcd's backend is a sync. Quoin's are not. */
+    private static final String ETCD_STORE_SYNCS = "etcd_disk_backend_commit_duration_seconds_count";
+
+    private Map<String, Double> earlier = Map.of();
+    private long earlierBytes;
+    private boolean hasSyncedData;
+
+    /** Notes a restart, which syncs the store and resets the counters. */
+    void restarted() {
+        earlier = Map.of();
+        earlierBytes = 0;
+        hasSyncedData = true;
+    }
+
+    /** Returns the activity since the previous call, given the member's cumulative counters. */
+    DiskRow next(int round, String server, Workload workload, Map<String, Double> metrics, long writtenBytes) {
+        Double puts = increase(metrics, PUTS);
+        Double syncs = increase(metrics, metrics.containsKey(STORE_SYNCS) ? STORE_SYNCS : ETCD_STORE_SYNCS);
+        boolean wrote = puts != null && puts > 0;
+        boolean synced = syncs != null && syncs > 0;
+        hasSyncedData = synced || (hasSyncedData && !wrote);
+        boolean missed = metrics.containsKey(STORE_SYNCS) && !hasSyncedData && (wrote || workload.needsData());
+        DiskRow row = new DiskRow(
+                round,
+                server,
+                workload.text(),
+                writtenBytes - earlierBytes,
+                puts,
+                increase(metrics, LOG_SYNCS),
+                syncs,
+                missed);
+        earlier = metrics;
+        earlierBytes = writtenBytes;
+        return row;
+    }
+
+    private @Nullable Double increase(Map<String, Double> metrics, String name) {
+        Double value = metrics.get(name);
+        return value == null ? null : value - earlier.getOrDefault(name, 0.0);
+    }
+}

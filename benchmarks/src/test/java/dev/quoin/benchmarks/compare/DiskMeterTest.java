@@ -1,0 +1,33 @@
+package dev.quoin.benchmarks.compare;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.quoin.benchmarks.load.Workload;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+class DiskMeterTest {
+    private final DiskMeter meter = new DiskMeter();
+
+    private boolean missesEngine(Workload workload, double puts, double syncs) {
+        return meter.next(
+                        1,
+                        "lmdb",
+                        workload,
+                        Map.of("etcd_mvcc_put_total", puts, "quoin_store_sync_duration_seconds_count", syncs),
+                        0)
+                .missedEngine();
+    }
+
+    @Test
+    void dataReachesEngineThroughSyncOrRestart() {
+        assertThat(missesEngine(Workload.EMPTY, 0, 0)).isFalse();
+        assertThat(missesEngine(Workload.PUT, 10, 0)).isTrue();
+        assertThat(missesEngine(Workload.GET, 10, 0)).isTrue();
+        assertThat(missesEngine(Workload.PUT, 20, 1)).isFalse();
+        assertThat(missesEngine(Workload.GET, 20, 1)).isFalse();
+        assertThat(missesEngine(Workload.PUT, 30, 1)).isTrue();
+        meter.restarted();
+        assertThat(missesEngine(Workload.GET, 0, 0)).isFalse();
+    }
+}
