@@ -85,6 +85,7 @@
     <module>tests/simulation</module>
     <module>tests/fuzz</module>
     <module>benchmarks</module>
+    <module>tools</module>
     <module>.mvn/loader</module>
   </modules>
 

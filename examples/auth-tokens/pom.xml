@@ -8,6 +8,11 @@
   <artifactId>quoin-tokens</artifactId>
   <version>1.0.0</version>
   <description>Authenticates users by the tokens in a file.</description>
+  <licenses>
+    <license>
+      <name>Apache-2.0</name>
+    </license>
+  </licenses>
 
   <properties>
     <maven.compiler.release>25</maven.compiler.release>

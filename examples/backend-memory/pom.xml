@@ -8,6 +8,11 @@
   <artifactId>quoin-memory</artifactId>
   <version>1.0.0</version>
   <description>A storage backend that keeps everything in memory, and in one file.</description>
+  <licenses>
+    <license>
+      <name>Apache-2.0</name>
+    </license>
+  </licenses>
 
   <properties>
     <maven.compiler.release>25</maven.compiler.release>

@@ -8,6 +8,11 @@
   <artifactId>quoin-page</artifactId>
   <version>1.0.0</version>
   <description>A page that shows a node and its cluster.</description>
+  <licenses>
+    <license>
+      <name>Apache-2.0</name>
+    </license>
+  </licenses>
 
   <properties>
     <maven.compiler.release>25</maven.compiler.release>

@@ -26,7 +26,7 @@ record Report(Journal journal, long seed, List<String> arguments, Path directory
         SortedMap<String, Long> counters = journal.counters();
         StringBuilder text = new StringBuilder("\n");
         counters.forEach((name, value) -> text.append(String.format(Locale.ROOT, "%,12d  %s%n", value, name)));
-        text.append("\ncommand: ./quoin torture ")
+        text.append("\ncommand: " + System.getProperty("quoin.command", "./quoin torture") + " ")
                 .append(arguments.stream().map(word -> quoted(word) + " ").collect(Collectors.joining()))
                 .append(arguments.contains("--seed") ? "" : "--seed " + seed)
                 .append("\nfiles: ")

@@ -71,6 +71,7 @@ public final class Torture {
                 "-Dquoin.home=" + options.distribution,
                 "-Dquoin.validator=" + options.validator,
                 "-Dquoin.postgres=" + System.getProperty("quoin.postgres", ""),
+                "-Dquoin.command=" + System.getProperty("quoin.command", "./quoin torture"),
                 "-cp",
                 System.getProperty("java.class.path"),
                 Torture.class.getName()));

@@ -1,0 +1,194 @@
+package dev.quoin.tools.check;
+
+import dev.quoin.tools.kit.KitRunner;
+import dev.quoin.tools.kit.Kits;
+import dev.quoin.tools.kit.Subject;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.Callable;
+import java.util.stream.Stream;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** Selects and runs the conformance kits for each plugin in a directory. */
+@Command(
+        name = "check",
+        sortOptions = false,
+        description = "Runs the conformance kits on built plugins, and prints what passed, failed and was not checked.",
+        footer = {
+            "",
+            "The kits write and delete data. In --flag and --archive-url, {id} becomes a new word for each test.",
+            "",
+            "Exit codes: 0 if no test failed, 1 if one did, 2 for invalid arguments, and 3 if a plugin's kit did not run."
+        })
+public final class CheckCommand implements Callable<Integer> {
+    private final Path server;
+    private final PrintWriter out;
+    private final Report report;
+
+    @Parameters(paramLabel = "DIRECTORY", description = "The plugin directory, as for the server's --plugin-dir.")
+    Path directory = Path.of("");
+
+    @Option(names = "--flag", paramLabel = "NAME=VALUE", description = "A flag of a plugin, without dashes.")
+    Map<String, String> flags = new LinkedHashMap<>();
+
+    @Option(names = "--quick", description = "Leaves out the slow tests, which include those of durability.")
+    boolean quick;
+
+    @Option(names = "--small-heap", description = "Also tests a backend with more data than fits on the heap.")
+    boolean smallHeap;
+
+    @Option(names = "--full-volume", description = "Also tests that a backend survives a full volume. Needs root.")
+    boolean fullVolume;
+
+    @Option(names = "--archive-url", paramLabel = "URL", description = "The URL for a backup archive's tests.")
+    String archiveUrl = "";
+
+    @Option(names = "--page", paramLabel = "PATH", description = "The path for an HTTP endpoint's tests.")
+    String page = "";
+
+    @Option(
+            names = "--work-dir",
+            paramLabel = "DIRECTORY",
+            description = "The parent of the tests' files (default: ${DEFAULT-VALUE}).")
+    Path workParent = Path.of(System.getProperty("java.io.tmpdir"));
+
+    @Option(
+            names = "--timeout-minutes",
+            paramLabel = "N",
+            description = "The limit for each plugin (default: ${DEFAULT-VALUE}).")
+    int timeoutMinutes = 20;
+
+    /** Creates the command for an unpacked server archive. */
+    public CheckCommand(Path server, PrintWriter out) {
+        this.server = server;
+        this.out = out;
+        report = new Report(out);
+    }
+
+    @Override
+    public Integer call() throws IOException {
+        require(Files.isDirectory(directory), "no directory " + directory);
+        require(Files.isDirectory(workParent), "--work-dir: no directory " + workParent);
+        require(timeoutMinutes > 0, "--timeout-minutes must be at least 1");
+        require(!quick || !smallHeap, "--quick and --small-heap cannot be combined");
+        Installation installation = new Installation(server.toRealPath(), directory.toRealPath());
+        Path work = Files.createTempDirectory(workParent.toRealPath(), "quoin-check-");
+        Path log = work.resolve("check.log");
+        try {
+            List<Plugin> plugins = installation.load(report, log);
+            if (!plugins.isEmpty()) {
+                refuseUnusedOptions(plugins);
+            }
+            for (Plugin plugin : plugins) {
+                List<Class<?>> kits = kits(plugin);
+                if (!kits.isEmpty()) {
+                    String location = plugin.kind().equals("archive") ? archiveUrl : page;
+                    List<String> options = new ArrayList<>(Subject.options(
+                            installation.server(), installation.plugins(), plugin.name(), location, flags));
+options.add("-D" + KitRunner.QUICK + "=" + quick);
+                    new KitProcess(plugin.name(), report)
+                            .run(
+                                    installation.kitJvm(plugin, options, kits, work),
+                                    Duration.ofMinutes(timeoutMinutes),
+                                    log);
+                }
+            }
+            return report.finish();
+        } finally {
+            if (report.hasFailures() && Files.size(log) > 0) {
+                out.println("Details are in " + log);
+            } else {
+                delete(work);
+            }
+        }
+    }
+
+    private void refuseUnusedOptions(List<Plugin> plugins) {
+        List<String> kinds = plugins.stream().map(Plugin::kind).toList();
+        require(
+                !smallHeap && !fullVolume || kinds.contains("backend"),
+                "--small-heap and --full-volume need a backend");
+        require(archiveUrl.isEmpty() || kinds.contains("archive"), "--archive-url needs a backup archive");
+        require(page.isEmpty() || kinds.contains("transport"), "--page needs an HTTP endpoint");
+        for (String flag : flags.keySet()) {
+            require(
+                    plugins.stream()
+                            .anyMatch(plugin -> plugin.hasFlag(flag)
+                                    && List.of("backend", "archive", "log").contains(plugin.kind())),
+                    "--flag: no backend, archive or shared log in " + directory + " has the flag " + flag);
+        }
+    }
+
+    /** Returns the kits that can run, and reports the others. */
+    private List<Class<?>> kits(Plugin plugin) {
+        String ownTests = "needs fixtures that only the author can supply, so run it with mvn test in the project";
+        return switch (plugin.kind()) {
+            case "backend" -> storageKits(plugin.name());
+            case "archive" ->
+                archiveUrl.contains(Subject.ID)
+                        ? serviceKit(plugin, Kits.Archive.class)
+                        : none(plugin, "needs an empty archive for each test: add --archive-url with {id} in the URL");
+            case "log" ->
+                flags.entrySet().stream()
+                                .anyMatch(flag -> plugin.hasFlag(flag.getKey())
+                                        && flag.getValue().contains(Subject.ID))
+                        ? serviceKit(plugin, Kits.Log.class)
+                        : none(plugin, "needs an empty log for each test: add --flag with {id} in the log's name");
+            case "transport" ->
+                !page.isEmpty()
+                        ? List.of(Kits.Pages.class)
+                        : none(plugin, "for an HTTP endpoint, add --page; a transport's kit " + ownTests);
+            default -> none(plugin, ownTests);
+        };
+    }
+
+    private List<Class<?>> storageKits(String name) {
+        List<Class<?>> kits = new ArrayList<>(List.of(Kits.Storage.class));
+        if (smallHeap) {
+            kits.add(Kits.SmallHeap.class);
+        } else {
+            report.notChecked(name + ": more data than fits on the heap", "add --small-heap");
+        }
+        if (fullVolume) {
+            kits.add(Kits.FullVolume.class);
+        } else {
+            report.notChecked(name + ": a full volume", "add --full-volume");
+        }
+        report.notChecked(name + ": a cluster under faults and real power cuts", "run quoin-tools torture as root");
+        return kits;
+    }
+
+    private List<Class<?>> serviceKit(Plugin plugin, Class<?> kit) {
+        report.notChecked(plugin.name() + ": an unreachable service", "override unreachable() in the project's own test");
+        return List.of(kit);
+    }
+
+    private List<Class<?>> none(Plugin plugin, String reason) {
+        report.kitNotRun(plugin.name(), reason);
+        return List.of();
+    }
+
+    private static void require(boolean condition, String message) {
+        if (!condition) {
+            throw new IllegalArgumentException(message);
+        }
+    }
+
+    private static void delete(Path work) throws IOException {
+        try (Stream<Path> files = Files.walk(work)) {
+            for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
+                Files.delete(file);
+            }
+        }
+    }
+}

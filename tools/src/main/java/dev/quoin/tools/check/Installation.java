@@ -1,0 +1,131 @@
+package dev.quoin.tools.check;
+
+import com.google.gson.Gson;
+import dev.quoin.tools.kit.KitRunner;
+import java.io.File;
+import java.io.IOException;
+import java.lang.module.ModuleDescriptor;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.jar.JarFile;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** A server archive with a plugin directory. Both paths are absolute and have no symbolic links. */
+record Installation(Path server, Path plugins) {
+    /** Lets the server load the directory. Returns its plugins, or nothing after reporting the server's error. */
+    List<Plugin> load(Report report, Path log) throws IOException {
+        Process process = isolated(List.of(server + "/bin/quoin", "plugins", "--json", "--plugin-dir=" + plugins))
+                .redirectError(log.toFile())
+                .start();
+        String json = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        String check = "the server loads " + plugins;
+        if (process.onExit().join().exitValue() != 0) {
+            report.failed(check, Files.readString(log));
+            return List.of();
+        }
+        System.err.print(Files.readString(log));
+        List<Plugin> found = Stream.of(new Gson().fromJson(json, Plugin[].class))
+                .filter(plugin -> server.resolve(plugin.where()).startsWith(plugins))
+                .toList();
+        if (found.isEmpty()) {
+            report.failed(check, "no plugin found: pass the directory that you would pass to --plugin-dir");
+        } else {
+            report.passed(check);
+        }
+        return found;
+    }
+
+    /** Returns the command that runs kits on a plugin, with the plugin's libraries, JVM options and environment. */
+    ProcessBuilder kitJvm(Plugin plugin, List<String> options, List<Class<?>> kits, Path work) throws IOException {
+        Path home = plugins.resolve(
+                plugins.relativize(server.resolve(plugin.where())).getName(0));
+        List<String> command = new ArrayList<>(List.of(
+                System.getProperty("java.home") + "/bin/java",
+                "-ea",
+                "-XX:+UseSerialGC",
+                "-XX:TieredStopAtLevel=1",
+                "--enable-native-access=ALL-UNNAMED",
+                "--sun-misc-unsafe-memory-access=allow",
+                "-Dslf4j.provider=org.slf4j.helpers.NOP_FallbackServiceProvider",
+                "-Dslf4j.internal.verbosity=WARN",
+                "-Djava.io.tmpdir=" + work,
+                "-Djava.library.path=" + home.resolve("native") + File.pathSeparator
+                        + System.getProperty("java.library.path")));
+        // On the class path, the plugin is part of the unnamed module.
+        settings(home.resolve("jvm.options"))
+                .forEach(option -> command.add(option.replaceFirst("^(--[a-z-]+) +", "$1=").replaceFirst(
+                        "^(--add-(opens|exports)=[^=]+|--enable-native-access)=.*", "$1=ALL-UNNAMED")));
+        command.addAll(options);
+        command.addAll(List.of("-cp", classPath(home, work), KitRunner.class.getName()));
+        kits.forEach(kit -> command.add(kit.getName()));
+        ProcessBuilder jvm = isolated(command);
+        settings(home.resolve("environment"))
+                .map(line -> line.split("=", 2))
+                .filter(pair -> pair.length == 2)
+                .forEach(pair -> jvm.environment().putIfAbsent(pair[0], pair[1]));
+        return jvm;
+    }
+
+    /** Orders the jars as the server does: the API and logging are shared, and otherwise the plugin's own jars win. */
+    private String classPath(Path home, Path work) throws IOException {
+        List<Path> own = jars(home).stream()
+                .filter(jar -> !String.valueOf(jar.getFileName()).matches("(quoin|slf4j)-api-\\d.*"))
+                .toList();
+        Path services = Files.createTempDirectory(work, "services");
+        for (Path jar : own) {
+            registerProviders(jar, Files.createDirectories(services.resolve("META-INF/services")));
+        }
+        return Stream.concat(
+                        own.stream(), Stream.of(services, System.getProperty("java.class.path"), server + "/lib/*"))
+                .map(Object::toString)
+                .collect(Collectors.joining(File.pathSeparator));
+    }
+
+    /** Writes service files for the providers in a module descriptor, which the class path ignores. */
+    private static void registerProviders(Path jar, Path services) throws IOException {
+        try (JarFile file = new JarFile(jar.toFile(), false, JarFile.OPEN_READ, Runtime.version())) {
+            var descriptor = file.getEntry("module-info.class");
+            if (descriptor == null) {
+                return;
+            }
+            for (var provides :
+                    ModuleDescriptor.read(file.getInputStream(descriptor)).provides()) {
+                if (provides.service().startsWith("dev.quoin.api.")) {
+                    Files.write(
+                            services.resolve(provides.service()),
+                            provides.providers(),
+                            StandardOpenOption.CREATE,
+                            StandardOpenOption.APPEND);
+                }
+            }
+        }
+    }
+
+    private static List<Path> jars(Path home) throws IOException {
+        try (Stream<Path> files = Files.isDirectory(home) ? Files.list(home) : Stream.of(home)) {
+            return files.filter(file -> String.valueOf(file.getFileName()).matches("[^.].*\\.jar"))
+                    .sorted()
+                    .toList();
+        }
+    }
+
+    private static Stream<String> settings(Path file) throws IOException {
+        return Files.isRegularFile(file)
+                ? Files.readAllLines(file).stream()
+                        .map(line -> line.replace("\uFEFF", "").strip())
+                        .filter(line -> !line.isEmpty() && !line.startsWith("#"))
+                : Stream.of();
+    }
+
+    /** Removes the caller's server settings, which could point a test member at real data or a real backup. */
+    private static ProcessBuilder isolated(List<String> command) {
+        ProcessBuilder builder = new ProcessBuilder(command);
+        builder.environment().keySet().removeIf(name -> name.startsWith("QUOIN_") || name.startsWith("ETCD_"));
+        return builder;
+    }
+}

@@ -1,0 +1,25 @@
+package dev.quoin.tools.project;
+
+import java.util.Locale;
+
+/** An example plugin that a new project can start from. */
+enum Example {
+    BACKEND_MEMORY("com.example.memory", "memory"),
+    BACKEND_SQLITE("com.example.sqlite", "sqlite"),
+    AUTH_TOKENS("com.example.tokens", "tokens"),
+    PAGE("com.example.page", "cluster-page");
+
+    final String javaPackage;
+    final String plugin;
+
+    Example(String javaPackage, String plugin) {
+        this.javaPackage = javaPackage;
+        this.plugin = plugin;
+    }
+
+    /** Returns the name of the example's directory. */
+    @Override
+    public String toString() {
+        return name().toLowerCase(Locale.ROOT).replace('_', '-');
+    }
+}
