@@ -95,7 +95,7 @@ public final class CheckCommand implements Callable<Integer> {
                     String location = plugin.kind().equals("archive") ? archiveUrl : page;
                     List<String> options = new ArrayList<>(Subject.options(
                             installation.server(), installation.plugins(), plugin.name(), location, flags));
-options.add("-D" + KitRunner.QUICK + "=" + quick);
+                    options.add("-D" + KitRunner.QUICK + "=" + quick);
                     new KitProcess(plugin.name(), report)
                             .run(
                                     installation.kitJvm(plugin, options, kits, work),
@@ -169,7 +169,8 @@ options.add("-D" + KitRunner.QUICK + "=" + quick);
     }
 
     private List<Class<?>> serviceKit(Plugin plugin, Class<?> kit) {
-        report.notChecked(plugin.name() + ": an unreachable service", "override unreachable() in the project's own test");
+        report.notChecked(
+                plugin.name() + ": an unreachable service", "override unreachable() in the project's own test");
         return List.of(kit);
     }
 

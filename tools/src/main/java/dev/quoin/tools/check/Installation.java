@@ -58,8 +58,8 @@ record Installation(Path server, Path plugins) {
                         + System.getProperty("java.library.path")));
         // On the class path, the plugin is part of the unnamed module.
         settings(home.resolve("jvm.options"))
-                .forEach(option -> command.add(option.replaceFirst("^(--[a-z-]+) +", "$1=").replaceFirst(
-                        "^(--add-(opens|exports)=[^=]+|--enable-native-access)=.*", "$1=ALL-UNNAMED")));
+                .forEach(option -> command.add(option.replaceFirst("^(--[a-z-]+) +", "$1=")
+                        .replaceFirst("^(--add-(opens|exports)=[^=]+|--enable-native-access)=.*", "$1=ALL-UNNAMED")));
         command.addAll(options);
         command.addAll(List.of("-cp", classPath(home, work), KitRunner.class.getName()));
         kits.forEach(kit -> command.add(kit.getName()));

@@ -1,14 +1,14 @@
 package dev.quoin.tools.kit;
 
 import java.io.PrintStream;
+import java.util.stream.Stream;
 import org.junit.platform.engine.FilterResult;
 import org.junit.platform.engine.TestDescriptor;
-import org.junit.platform.engine.TestTag;
-import org.junit.platform.launcher.PostDiscoveryFilter;
-import java.util.stream.Stream;
 import org.junit.platform.engine.TestExecutionResult;
+import org.junit.platform.engine.TestTag;
 import org.junit.platform.engine.discovery.DiscoverySelectors;
 import org.junit.platform.engine.support.descriptor.MethodSource;
+import org.junit.platform.launcher.PostDiscoveryFilter;
 import org.junit.platform.launcher.TestExecutionListener;
 import org.junit.platform.launcher.TestIdentifier;
 import org.junit.platform.launcher.core.LauncherDiscoveryRequestBuilder;
@@ -32,14 +32,17 @@ public final class KitRunner implements TestExecutionListener {
                                 .selectors(Stream.of(classes)
                                         .map(DiscoverySelectors::selectClass)
                                         .toList())
-                                .filters((PostDiscoveryFilter) runner::filter).build(),
+                                .filters((PostDiscoveryFilter) runner::filter)
+                                .build(),
                         runner);
         runner.out.println(new KitEvent(KitEvent.Type.FINISHED, "", "").line());
         System.exit(0);
     }
 
     private FilterResult filter(TestDescriptor test) {
-        boolean omitted = Boolean.getBoolean(QUICK) && test.getChildren().isEmpty() && test.getTags().contains(TestTag.create("full"));
+        boolean omitted = Boolean.getBoolean(QUICK)
+                && test.getChildren().isEmpty()
+                && test.getTags().contains(TestTag.create("full"));
         if (omitted) {
             executionSkipped(TestIdentifier.from(test), "left out by --quick");
         }

@@ -103,7 +103,7 @@ class KitProcessTest {
     @Test
     void doesNotSucceedIfNoTestRan() throws IOException {
         assertThat(run(Slow.class, Duration.ofMinutes(5))).isEqualTo(3);
-assertThat(output.toString()).contains("Slow.isDurable", "left out by --quick");
+        assertThat(output.toString()).contains("Slow.isDurable", "left out by --quick");
     }
 
     private int run(Class<?> kit, Duration timeout) throws IOException {
@@ -111,7 +111,8 @@ assertThat(output.toString()).contains("Slow.isDurable", "left out by --quick");
         ProcessBuilder jvm = new ProcessBuilder(
                 System.getProperty("java.home") + "/bin/java",
                 "-XX:TieredStopAtLevel=1",
-                "-Dsample.kits=true", "-D" + KitRunner.QUICK + "=true",
+                "-Dsample.kits=true",
+                "-D" + KitRunner.QUICK + "=true",
                 "-cp",
                 System.getProperty("java.class.path"),
                 KitRunner.class.getName(),
