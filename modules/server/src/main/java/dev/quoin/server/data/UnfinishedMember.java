@@ -142,9 +142,12 @@ public final class UnfinishedMember implements AutoCloseable {
                 : path().resolve(dataDir.relativize(walDir));
     }
 
-    /** Durably completes the member. */
+    /** Durably completes the member. If root has built it, it goes to the owner of the enclosing directory. */
     public void finish() throws IOException {
-        publishLog();
+        created.reversed().forEach(FileOwner::inherit);
+FileOwner.inherit(building);
+if (hasSeparateLog()) { FileOwner.assign(log(), walDir); }
+publishLog();
         Fsync.rename(path().resolve(DataDirectory.MEMBER), dataDir.resolve(DataDirectory.MEMBER));
     }
 

@@ -5,6 +5,7 @@ import dev.quoin.api.storage.StorageBackend;
 import dev.quoin.api.storage.StorageBackendProvider;
 import dev.quoin.api.storage.StorageCapability;
 import dev.quoin.cli.command.Command;
+import dev.quoin.cli.print.Progress;
 import dev.quoin.server.data.DataDirectory;
 import dev.quoin.server.data.MemberFile;
 import dev.quoin.server.plugin.Kind;
@@ -40,7 +41,8 @@ final class DefragCommand {
                 return;
             }
             try (StorageBackend store =
-                    NewMember.open(directory, backend, MemberFlags.sealing(given), member.identity())) {
+                    NewMember.open(directory, backend, MemberFlags.sealing(given), member.identity());
+Progress _ = Progress.elapsed(with.messages(), "defragmenting " + dataDir)) {
                 store.reclaim();
             }
             with.messages().println("finished defragmenting " + dataDir);

@@ -1,5 +1,6 @@
 package dev.quoin.server.utl;
 
+import dev.quoin.server.data.FileOwner;
 import dev.quoin.api.config.ConfigException;
 import dev.quoin.api.consensus.ConsensusCapability;
 import dev.quoin.api.consensus.ConsensusProvider;
@@ -77,7 +78,8 @@ final class Migration {
                 }
                 copy.record(new MemberFile(member.identity(), backend, consensus, member.directoryId()));
             }
-            FileWork.done(target::finish);
+            FileOwner.assign(target.path(), from);
+FileWork.done(target::finish);
             out.println(report);
             if (walDir != null) {
                 out.println(

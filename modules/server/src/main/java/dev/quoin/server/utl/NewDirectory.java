@@ -1,5 +1,6 @@
 package dev.quoin.server.utl;
 
+import dev.quoin.server.data.FileOwner;
 import dev.quoin.api.config.ConfigException;
 import dev.quoin.api.internal.Fsync;
 import dev.quoin.server.data.DurableDirectories;
@@ -23,11 +24,18 @@ final class NewDirectory implements AutoCloseable {
     private final Path target;
     private final Path building;
     private final Thread onExit = new Thread(this::remove, "remove-unfinished");
-    private boolean finished;
+    
+/** The outermost directory that this object creates. */
+private final Path created;
+
+private boolean finished;
 
     private NewDirectory(Path target, Path building) {
         this.target = target;
         this.building = building;
+Path outermost = building;
+for (Path above = building.getParent(); above != null && !Files.exists(above); above = above.getParent()) { outermost = above; }
+this.created = outermost;
     }
 
     /**
@@ -84,6 +92,7 @@ final class NewDirectory implements AutoCloseable {
 
     /** Durably moves the content to the target. */
     void finish() throws IOException {
+FileOwner.inherit(created);
         if (building.startsWith(target)) {
             try (Stream<Path> files = Files.list(building)) {
                 for (Path file : files.toList()) {
