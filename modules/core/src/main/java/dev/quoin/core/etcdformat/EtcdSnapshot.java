@@ -79,11 +79,6 @@ public final class EtcdSnapshot implements SnapshotSource {
         StateRules.takeOver(fresh);
     }
 
-    /** Fills an empty backend without reporting progress. */
-    public static void install(EtcdFile file, StorageBackend fresh, SnapshotMeta meta) throws IOException {
-        install(file, fresh, meta, bytes -> {});
-    }
-
     @Override
     public SnapshotMeta meta() {
         return meta;

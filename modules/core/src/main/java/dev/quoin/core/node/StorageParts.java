@@ -14,6 +14,7 @@ import dev.quoin.core.maintenance.Compactor;
 import dev.quoin.core.memory.HeapLimit;
 import dev.quoin.core.quota.PrefixQuotas;
 import dev.quoin.core.response.ResponseHeaders;
+import dev.quoin.core.snapshot.FileTransfers;
 import dev.quoin.core.snapshot.ReplaceableBackend;
 import dev.quoin.core.sort.Scratch;
 import dev.quoin.core.store.Store;
@@ -51,6 +52,7 @@ final class StorageParts {
         FeatureOptions options = config.options();
         tuning = Tuning.of(host.knobs());
         backend = parts.add(new ReplaceableBackend(host, environment.home()));
+        environment.peers().respond(FileTransfers.OFFER, backend.transfers()::respond);
         store = Store.open(backend, tuning);
         headers = new ResponseHeaders(member.identity().clusterId(), member.id());
         try (StoreView view = store.openView()) {

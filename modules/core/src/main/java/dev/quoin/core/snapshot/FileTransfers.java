@@ -10,6 +10,7 @@ import dev.quoin.api.peer.Completion;
 import dev.quoin.api.storage.FileTransfer;
 import dev.quoin.api.storage.StorageBackend;
 import dev.quoin.api.storage.StorageException;
+import dev.quoin.core.tuning.Tuning;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.slf4j.Logger;
@@ -46,7 +47,7 @@ public final class FileTransfers {
         this.backend = backend;
         this.clock = host.clock();
         this.cleanup = cleanup;
-        this.minStoreBytes = host.knobs().number("core.files-above-bytes", 64 << 20);
+        this.minStoreBytes = Tuning.of(host.knobs()).filesAboveBytes();
         this.pinnedUntil = clock.nanoTime();
     }
 

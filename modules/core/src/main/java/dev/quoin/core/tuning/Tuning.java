@@ -17,6 +17,8 @@ import dev.quoin.api.host.Knobs;
  *     committed separately
  * @param pacedRejections the number of calls over a prefix quota whose errors may wait for up to 200 ms. A client that
  *     floods the prefix then uses little CPU, but each waiting call keeps its stream open
+ * @param filesAboveBytes the store size from which a snapshot is offered as files. They arrive much faster than rows,
+ *     but the sender applies no entries while it syncs and pins them
  * @param scanAboveBytes the store size above which the corruption check scans the store instead of hashing it at each
  *     compaction. {@code hashkv} at the compacted revision then covers the state after the compaction
  * @param sortBytes the memory for sorting versions by revision, for hashes and snapshot files. A larger store is
@@ -32,6 +34,7 @@ public record Tuning(
         int compactionRest,
         int partBytes,
         int pacedRejections,
+        int filesAboveBytes,
         int scanAboveBytes,
         int sortBytes,
         int ownLeafBytes,
@@ -47,6 +50,7 @@ public record Tuning(
                 knobs.number("core.compaction-rest", 6),
                 knobs.number("core.part-bytes", 4 << 20),
                 knobs.number("core.paced-rejections", 4096),
+                knobs.number("core.files-above-bytes", 64 << 20),
                 knobs.number("core.scan-above-bytes", 32 << 20),
                 knobs.number("core.sort-bytes", 32 << 20),
                 knobs.number("core.own-leaf-bytes", 6 << 10),

@@ -192,7 +192,8 @@ class ImportedMembershipTest {
         store(member(3, true));
         storeConfState(Set.of(1L));
         try (EtcdFile file = EtcdFile.open(writeDatabase(RESTORED), 0)) {
-            EtcdSnapshot.install(file, backend, new SnapshotMeta(RESTORED, 1, membership(THREE, Set.of())));
+            EtcdSnapshot.install(
+                    file, backend, new SnapshotMeta(RESTORED, 1, membership(THREE, Set.of())), bytes -> {});
         }
         assertStored(THREE, Set.of());
     }

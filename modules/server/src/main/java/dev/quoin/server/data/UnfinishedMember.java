@@ -145,9 +145,11 @@ public final class UnfinishedMember implements AutoCloseable {
     /** Durably completes the member. If root has built it, it goes to the owner of the enclosing directory. */
     public void finish() throws IOException {
         created.reversed().forEach(FileOwner::inherit);
-FileOwner.inherit(building);
-if (hasSeparateLog()) { FileOwner.assign(log(), walDir); }
-publishLog();
+        FileOwner.inherit(building);
+        if (hasSeparateLog()) {
+            FileOwner.assign(log(), walDir);
+        }
+        publishLog();
         Fsync.rename(path().resolve(DataDirectory.MEMBER), dataDir.resolve(DataDirectory.MEMBER));
     }
 

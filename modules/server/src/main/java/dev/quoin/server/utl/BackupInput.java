@@ -42,6 +42,7 @@ import dev.quoin.server.plugin.PluginCatalog;
 import dev.quoin.server.tool.ToolArguments;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.OutputStream;
 import java.nio.ByteBuffer;
 import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
@@ -278,7 +279,7 @@ final class BackupInput {
     }
 
     private void compareHash(Replay replay, Checkpoint at) throws IOException {
-        try {
+        try (Progress _ = Progress.elapsed(with.messages(), "comparing the hashes")) {
             replay.requireHash(at);
         } catch (DamagedObjectException e) {
             with.messages().println("Warning: " + e.getMessage() + "; the state was not compared with it");
@@ -314,17 +315,24 @@ final class BackupInput {
     private void download(String name, Path file) throws IOException {
         with.messages().println("downloading " + name);
         try (InputStream content = objects.open(name);
-                FileChannel target = FileChannel.open(file, StandardOpenOption.WRITE)) {
-            if (!sealing.isOn()) {
-                content.transferTo(Channels.newOutputStream(target));
-                return;
-            }
-            SealedOutput sealed = SealedOutput.begin(target, sealing);
+                FileChannel target = FileChannel.open(file, StandardOpenOption.WRITE);
+                Progress progress = Progress.bytes(with.messages(), "downloading the base")) {
+            SealedOutput sealed = sealing.isOn() ? SealedOutput.begin(target, sealing) : null;
+            OutputStream plain = Channels.newOutputStream(target);
             byte[] buffer = new byte[1 << 16];
+            long bytes = 0;
             for (int count = content.read(buffer); count >= 0; count = content.read(buffer)) {
-                sealed.write(ByteBuffer.wrap(buffer, 0, count));
+                if (sealed == null) {
+                    plain.write(buffer, 0, count);
+                } else {
+                    sealed.write(ByteBuffer.wrap(buffer, 0, count));
+                }
+                bytes += count;
+                progress.show(bytes, 0);
             }
-            sealed.finish();
+            if (sealed != null) {
+                sealed.finish();
+            }
         }
     }
 }

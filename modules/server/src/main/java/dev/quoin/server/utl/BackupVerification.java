@@ -1,5 +1,6 @@
 package dev.quoin.server.utl;
 
+import dev.quoin.cli.print.Progress;
 import dev.quoin.core.backup.Checkpoint;
 import dev.quoin.core.backup.restore.Replay;
 import dev.quoin.core.backup.restore.TimelineRange;
@@ -67,8 +68,9 @@ final class BackupVerification {
                 .toList();
         try (ScratchStore scratch = new ScratchStore(input)) {
             input.load(range.timeline(), base, scratch.backend(), ScratchStore.FOUNDERS, scratch.path());
-            try (Replay replay =
-                    input.replay(scratch.backend(), range.timeline(), base, range.lastSegment(), scratch.path())) {
+            try (Replay replay = input.replay(
+                            scratch.backend(), range.timeline(), base, range.lastSegment(), scratch.path());
+                    Progress _ = Progress.elapsed(input.with().messages(), "replaying entries and comparing hashes")) {
                 for (Checkpoint at : between) {
                     replay.advanceTo(at.point(), index -> {});
                     replay.requireHash(at);

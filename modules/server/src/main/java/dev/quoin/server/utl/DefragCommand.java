@@ -41,8 +41,8 @@ final class DefragCommand {
                 return;
             }
             try (StorageBackend store =
-                    NewMember.open(directory, backend, MemberFlags.sealing(given), member.identity());
-Progress _ = Progress.elapsed(with.messages(), "defragmenting " + dataDir)) {
+                            NewMember.open(directory, backend, MemberFlags.sealing(given), member.identity());
+                    Progress _ = Progress.elapsed(with.messages(), "defragmenting " + dataDir)) {
                 store.reclaim();
             }
             with.messages().println("finished defragmenting " + dataDir);

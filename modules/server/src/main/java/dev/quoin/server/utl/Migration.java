@@ -1,6 +1,5 @@
 package dev.quoin.server.utl;
 
-import dev.quoin.server.data.FileOwner;
 import dev.quoin.api.config.ConfigException;
 import dev.quoin.api.consensus.ConsensusCapability;
 import dev.quoin.api.consensus.ConsensusProvider;
@@ -12,6 +11,7 @@ import dev.quoin.cli.print.Progress;
 import dev.quoin.core.snapshot.StoreCopy;
 import dev.quoin.server.data.DataDirectory;
 import dev.quoin.server.data.DurableDirectories;
+import dev.quoin.server.data.FileOwner;
 import dev.quoin.server.data.MemberFile;
 import dev.quoin.server.plugin.Kind;
 import dev.quoin.server.plugin.PluginCatalog;
@@ -79,7 +79,7 @@ final class Migration {
                 copy.record(new MemberFile(member.identity(), backend, consensus, member.directoryId()));
             }
             FileOwner.assign(target.path(), from);
-FileWork.done(target::finish);
+            FileWork.done(target::finish);
             out.println(report);
             if (walDir != null) {
                 out.println(

@@ -1,9 +1,9 @@
 package dev.quoin.server.utl;
 
-import dev.quoin.server.data.FileOwner;
 import dev.quoin.api.config.ConfigException;
 import dev.quoin.api.internal.Fsync;
 import dev.quoin.server.data.DurableDirectories;
+import dev.quoin.server.data.FileOwner;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -24,18 +24,20 @@ final class NewDirectory implements AutoCloseable {
     private final Path target;
     private final Path building;
     private final Thread onExit = new Thread(this::remove, "remove-unfinished");
-    
-/** The outermost directory that this object creates. */
-private final Path created;
 
-private boolean finished;
+    /** The outermost directory that this object creates. */
+    private final Path created;
+
+    private boolean finished;
 
     private NewDirectory(Path target, Path building) {
         this.target = target;
         this.building = building;
-Path outermost = building;
-for (Path above = building.getParent(); above != null && !Files.exists(above); above = above.getParent()) { outermost = above; }
-this.created = outermost;
+        Path outermost = building;
+        for (Path above = building.getParent(); above != null && !Files.exists(above); above = above.getParent()) {
+            outermost = above;
+        }
+        this.created = outermost;
     }
 
     /**
@@ -92,7 +94,7 @@ this.created = outermost;
 
     /** Durably moves the content to the target. */
     void finish() throws IOException {
-FileOwner.inherit(created);
+        FileOwner.inherit(created);
         if (building.startsWith(target)) {
             try (Stream<Path> files = Files.list(building)) {
                 for (Path file : files.toList()) {

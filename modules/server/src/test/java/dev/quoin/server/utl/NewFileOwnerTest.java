@@ -1,18 +1,18 @@
 package dev.quoin.server.utl;
 
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import dev.quoin.server.data.UnfinishedMember;
 import java.io.IOException;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.params.provider.ValueSource;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.stream.Stream;
-import static org.assertj.core.api.Assertions.assertThat;
-import dev.quoin.server.data.UnfinishedMember;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import java.nio.file.Files;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
-import java.nio.file.attribute.UserPrincipal;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Root's tools leave files that the service's user can open. */
 class NewFileOwnerTest {
@@ -28,7 +28,8 @@ class NewFileOwnerTest {
     @ParameterizedTest
     @CsvSource({".,member/wal", "a/data,b/wal", "data,."})
     void restoredMemberGetsOwnerOfParent(String dataDir, String walDir) throws IOException {
-        try (UnfinishedMember member = UnfinishedMember.begin(parent.resolve(dataDir), parent.resolve(walDir), NewDirectory::notEmpty)) {
+        try (UnfinishedMember member =
+                UnfinishedMember.begin(parent.resolve(dataDir), parent.resolve(walDir), NewDirectory::notEmpty)) {
             Files.createDirectories(member.path().resolve("member/store"));
             Files.createFile(Files.createDirectories(member.log()).resolve("segment"));
             member.finish();
