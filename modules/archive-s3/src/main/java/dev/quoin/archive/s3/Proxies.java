@@ -17,8 +17,9 @@ import software.amazon.awssdk.http.urlconnection.ProxyConfiguration;
  * variable by the server's scheme, and does not match the domains and networks that are usual in {@code NO_PROXY}.
  */
 final class Proxies {
-    static final String UNSUPPORTED_HOST = "the AWS SDK cannot use a host name that has an underscore, or whose last"
-            + " label starts with a digit: use an alias or the IP address";
+    private static final String UNSUPPORTED_HOST =
+            "the AWS SDK cannot use a host name that has an underscore, or whose last"
+                    + " label starts with a digit: use an alias or the IP address";
 
     private final Map<String, String> variables;
 
@@ -31,8 +32,8 @@ final class Proxies {
         boolean secure = "https".equals(server.getScheme());
         String name = secure && !variable("HTTPS_PROXY").isEmpty() ? "HTTPS_PROXY" : "HTTP_PROXY";
         ProxyConfiguration.Builder proxy = ProxyConfiguration.builder().useEnvironmentVariablesValues(false);
-        int port = server.getPort() >= 0 ? server.getPort() : secure ? 443 : 80;
-        if (variable(name).isEmpty() || isDirect(server.getHost().toLowerCase(Locale.ROOT), port)) {
+        int port = UrlAuthority.port(server) >= 0 ? UrlAuthority.port(server) : secure ? 443 : 80;
+        if (variable(name).isEmpty() || isDirect(UrlAuthority.host(server).toLowerCase(Locale.ROOT), port)) {
             return proxy.build();
         }
         URI url = url(name);

@@ -3,6 +3,7 @@ package dev.quoin.archive.s3;
 import dev.quoin.api.config.ConfigException;
 import dev.quoin.api.config.ConfigValues;
 import dev.quoin.api.internal.ByteOrderMark;
+import dev.quoin.api.internal.HostNameTrust;
 import dev.quoin.api.transport.UrlAuthority;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -16,10 +17,10 @@ import java.security.KeyStore;
 import java.security.cert.Certificate;
 import java.security.cert.CertificateFactory;
 import java.time.Duration;
+import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import javax.net.ssl.TrustManager;
-import javax.net.ssl.TrustManagerFactory;
 import org.jspecify.annotations.Nullable;
 import software.amazon.awssdk.auth.credentials.AnonymousCredentialsProvider;
 import software.amazon.awssdk.auth.credentials.AwsBasicCredentials;
@@ -30,6 +31,7 @@ import software.amazon.awssdk.auth.credentials.StaticCredentialsProvider;
 import software.amazon.awssdk.awscore.retry.AwsRetryStrategy;
 import software.amazon.awssdk.core.checksums.RequestChecksumCalculation;
 import software.amazon.awssdk.core.checksums.ResponseChecksumValidation;
+import software.amazon.awssdk.core.exception.SdkClientException;
 import software.amazon.awssdk.http.urlconnection.UrlConnectionHttpClient;
 import software.amazon.awssdk.regions.Region;
 import software.amazon.awssdk.retries.api.BackoffStrategy;
@@ -73,12 +75,12 @@ final class S3Settings {
     private static URI endpoint(String text) {
         try {
             URI url = new URI(text);
-            if (url.getHost() != null && url.getUserInfo() == null && text.matches("https?://.*")) {
+            if (!UrlAuthority.host(url).isEmpty()
+                    && !url.getRawAuthority().contains("@")
+                    && text.matches("https?://.*")) {
                 return url;
             }
-            if (url.getHost() == null && !UrlAuthority.host(url).isEmpty()) {
-                throw new ConfigException("invalid value for --s3-endpoint: " + Proxies.UNSUPPORTED_HOST);
-            }
+
         } catch (URISyntaxException e) {
             // Reported below.
         }
@@ -98,11 +100,17 @@ final class S3Settings {
             if (authorities.size() == 0) {
                 throw new ConfigException("--s3-ca-file " + file + " contains no certificate");
             }
-            TrustManagerFactory factory = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
-            factory.init(authorities);
-            return factory.getTrustManagers();
+            return new TrustManager[] {HostNameTrust.of(authorities)};
         } catch (IOException | GeneralSecurityException e) {
             throw new ConfigException("cannot read --s3-ca-file " + file + ": " + e);
+        }
+    }
+
+    private static TrustManager[] systemTrust() {
+        try {
+            return new TrustManager[] {HostNameTrust.of(null)};
+        } catch (GeneralSecurityException e) {
+            throw SdkClientException.create("cannot load the system's CA certificates", e);
         }
     }
 
@@ -115,7 +123,8 @@ final class S3Settings {
     }
 
     private boolean isIn(String domain) {
-        return endpoint != null && endpoint.getHost().toLowerCase(Locale.ROOT).endsWith("." + domain);
+        return endpoint != null
+                && UrlAuthority.host(endpoint).toLowerCase(Locale.ROOT).endsWith("." + domain);
     }
 
     /** Builds a client. Loading the SDK's classes takes about 1 s. */
@@ -123,7 +132,8 @@ final class S3Settings {
         Duration timeout = config.duration("timeout");
         URI server = endpoint != null ? endpoint : amazon("s3");
         UrlConnectionHttpClient.Builder http = http(server, timeout);
-        TrustManager[] authorities = trust;
+        HostAlias alias = server.getHost() == null ? new HostAlias(server) : null;
+        TrustManager[] authorities = trust == null && alias != null ? systemTrust() : trust;
         if (authorities != null) {
             http.tlsTrustManagersProvider(() -> authorities);
         }
@@ -135,9 +145,11 @@ final class S3Settings {
                 .serviceConfiguration(service -> service.chunkedEncodingEnabled(false))
                 .requestChecksumCalculation(RequestChecksumCalculation.WHEN_REQUIRED)
                 .responseChecksumValidation(ResponseChecksumValidation.WHEN_REQUIRED)
-                .overrideConfiguration(calls -> calls.apiCallTimeout(timeout).retryStrategy(retries()));
+                .overrideConfiguration(calls -> calls.apiCallTimeout(timeout)
+                        .retryStrategy(retries())
+                        .executionInterceptors(alias == null ? List.of() : List.of(alias)));
         if (endpoint != null) {
-            client.endpointOverride(endpoint);
+            client.endpointOverride(alias == null ? endpoint : alias.placeholder());
         }
         AwsCredentialsProvider keys = config.isGiven("access-key-id")
                 ? StaticCredentialsProvider.create(

@@ -151,4 +151,14 @@ class S3RequestsTest {
                         + String.join(";", names) + ", Signature="
                         + HexFormat.of().formatHex(key));
     }
+
+    /** Like a name with an underscore, this form of the loopback address has no {@link URI#getHost}. */
+    @Test
+    void reachesAHostThatUriCannotParse() throws IOException {
+        String authority = "127.1:" + server.getAddress().getPort();
+        try (Archive archive = open(Map.of("endpoint", "http://" + authority))) {
+            assertThat(archive.create("object", new byte[3])).isTrue();
+        }
+        assertThat(puts.getFirst().headers().getFirst("Host")).isEqualTo(authority);
+    }
 }
