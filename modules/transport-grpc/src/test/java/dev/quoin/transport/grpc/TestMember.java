@@ -18,6 +18,7 @@ final class TestMember implements AutoCloseable {
     static final int MAX_MESSAGE_BYTES = 1000;
 
     final RecordingPeerHandler events = new RecordingPeerHandler();
+    final SimHost host = SimHost.alone(1);
     final PeerTransport transport;
     final InetSocketAddress address;
 
@@ -30,7 +31,7 @@ final class TestMember implements AutoCloseable {
         transport = provider.open(
                 provider.configSpec().read(Map.of()),
                 new PeerTransportContext(
-                        SimHost.alone(1), new MemberIdentity(0xc1, 1), urls, urls, new ClearText(), MAX_MESSAGE_BYTES));
+                        host, new MemberIdentity(0xc1, 1), urls, urls, new ClearText(), MAX_MESSAGE_BYTES));
         transport.start(events);
     }
 

@@ -11,8 +11,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.regex.Pattern;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
 
 /**
  * The state of the outbound links to another member. Each state change is logged once and reported to the handler once.
@@ -20,6 +22,12 @@ import org.slf4j.LoggerFactory;
  */
 public final class RemotePeer {
     private static final Logger LOG = LoggerFactory.getLogger(RemotePeer.class);
+
+    /** Members do not start at the same instant, so a peer that was never reached gets this long before a warning. */
+    private static final long START_NANOS = 30_000_000_000L;
+
+    /** Matches the errors that waiting does not resolve. */
+    private static final Pattern MISTAKE = Pattern.compile("certificate|TLS|mismatch|removed|not supported");
 
     private final LinkContext shared;
     private final long id;
@@ -32,6 +40,8 @@ public final class RemotePeer {
     private volatile boolean closed;
     private final PeerMetrics.Outbound metrics;
     private long activeSince;
+    private final long createdAt;
+    private boolean mayBeStarting = true;
 
     /**
      * Creates the links to a member.
@@ -41,6 +51,7 @@ public final class RemotePeer {
     public RemotePeer(LinkContext shared, long id, List<URI> urls, EventLoop loop, AlternativeProtocol other) {
         this.shared = shared;
         this.id = id;
+        this.createdAt = shared.clock().nanoTime();
         this.other = other;
         this.urls = List.copyOf(urls);
         this.metrics =
@@ -97,6 +108,7 @@ public final class RemotePeer {
         open.add(lane);
         if (!active && open.size() == Lane.values().length) {
             active = true;
+            mayBeStarting = false;
             activeSince = shared.clock().nanoTime();
             lastReported = "";
             LOG.atInfo()
@@ -115,13 +127,19 @@ public final class RemotePeer {
             active = false;
             // Ignore numbers, such as ports, when checking whether the error has changed.
             String news = why.replaceAll("[0-9]+", "#");
-            if (lost || !news.equals(lastReported)) {
+            boolean overdue = mayBeStarting && shared.clock().nanoTime() - createdAt >= START_NANOS;
+            mayBeStarting &= !overdue && !MISTAKE.matcher(why).find();
+            boolean repeated = news.equals(lastReported);
+            if (lost || overdue || !repeated) {
                 lastReported = news;
-                LOG.atWarn()
+                LOG.atLevel(mayBeStarting ? Level.INFO : Level.WARN)
                         .addKeyValue("remote-peer-id", Long.toHexString(id))
                         .addKeyValue("url", url)
                         .addKeyValue("error", why)
-                        .log(lost ? "peer became inactive" : "failed to reach peer");
+                        .log(
+                                lost
+                                        ? "peer became inactive"
+                                        : repeated ? "peer is still unreachable" : "failed to reach peer");
                 EtcdLogLines.failed(id, why);
             }
         }
