@@ -12,8 +12,11 @@ import java.util.function.IntSupplier;
  */
 public final class Descriptors {
     private static final int LIMIT = readLimit();
-    /** For the JVM, event loops, the log, outbound connections, and connections that are about to be closed. */
-    private static final int BASE = 256 + 4 * Runtime.getRuntime().availableProcessors();
+    /** For the JVM, the log, outbound connections, and connections that are about to be closed. */
+    private static final int BASE = 256;
+
+    private static final int PER_EVENT_LOOP = 4;
+    private static final AtomicInteger EVENT_LOOPS = new AtomicInteger(defaultEventLoops());
 
     private static final int MIN_SHARE = 16;
     private static final int USUAL_STORE_FILES = 512;
@@ -24,8 +27,8 @@ public final class Descriptors {
     /** The connections to the metrics URLs. */
     public static final Descriptors METRICS = new Descriptors(() -> LIMIT / 32);
     /** The connections to the client URLs. A member has two stores while it installs a snapshot. */
-    public static final Descriptors CLIENTS =
-            new Descriptors(() -> LIMIT - BASE - 2 * STORE_FILES.get() - PEERS.size() - METRICS.size());
+    public static final Descriptors CLIENTS = new Descriptors(() ->
+            LIMIT - BASE - PER_EVENT_LOOP * EVENT_LOOPS.get() - 2 * STORE_FILES.get() - PEERS.size() - METRICS.size());
 
     private final IntSupplier size;
     private final AtomicInteger used = new AtomicInteger();
@@ -52,6 +55,18 @@ public final class Descriptors {
     /** Returns the process's limit, or {@link Integer#MAX_VALUE} if it is unknown. */
     public static int limit() {
         return LIMIT;
+    }
+
+    /** Returns one event loop per processor, unless those would take more than 1/16 of the descriptors. */
+    private static int defaultEventLoops() {
+        return Math.clamp(LIMIT / 16 / PER_EVENT_LOOP, 1, Runtime.getRuntime().availableProcessors());
+    }
+
+    /** Reserves descriptors for the event loops of a transport, and returns their number. 0 asks for the default. */
+    public static int reserveEventLoops(int wanted) {
+        int granted = wanted > 0 ? wanted : defaultEventLoops();
+        EVENT_LOOPS.accumulateAndGet(granted, Math::max);
+        return granted;
     }
 
     /** Returns the largest number of files that one store may keep open. */

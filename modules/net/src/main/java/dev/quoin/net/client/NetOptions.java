@@ -5,6 +5,7 @@ import dev.quoin.api.config.ConfigRange;
 import dev.quoin.api.config.ConfigSpec;
 import dev.quoin.api.config.ConfigType;
 import dev.quoin.api.config.ConfigValues;
+import dev.quoin.api.internal.Descriptors;
 import dev.quoin.api.internal.HeapSize;
 import dev.quoin.net.listen.ListenLimits;
 import java.time.Duration;
@@ -67,7 +68,7 @@ public record NetOptions(int eventLoops, boolean nativeIo, boolean nativeTls, Li
         }
         int loops = (int) values.number(EVENT_LOOPS);
         return new NetOptions(
-                loops == 0 ? Runtime.getRuntime().availableProcessors() : loops,
+                Descriptors.reserveEventLoops(loops),
                 values.flag(NATIVE_IO),
                 values.flag(NATIVE_TLS),
                 new ListenLimits(

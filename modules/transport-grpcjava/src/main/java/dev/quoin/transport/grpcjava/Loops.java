@@ -1,5 +1,6 @@
 package dev.quoin.transport.grpcjava;
 
+import dev.quoin.api.internal.Descriptors;
 import io.netty.channel.EventLoop;
 import io.netty.channel.EventLoopGroup;
 import io.netty.channel.MultiThreadIoEventLoopGroup;
@@ -23,7 +24,7 @@ final class Loops implements AutoCloseable {
      * @param threads the number of threads, or 0 for one per processor
      */
     Loops(int threads) {
-        int wanted = threads > 0 ? threads : Runtime.getRuntime().availableProcessors();
+        int wanted = Descriptors.reserveEventLoops(threads);
         group = new MultiThreadIoEventLoopGroup(
                 wanted, new DefaultThreadFactory("grpcjava-loop", true), NioIoHandler.newFactory());
         for (EventExecutor loop : group) {

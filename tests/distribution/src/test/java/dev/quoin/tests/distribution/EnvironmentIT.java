@@ -94,8 +94,9 @@ class EnvironmentIT {
                 .formatted("-Dcom.sun.management.jmxremote", port);
         try (RunningNode node = RunningNode.start(shell(variables + MEMBER + "--name=a"))) {
             new Socket(InetAddress.getLoopbackAddress(), port).close();
-            assertThat(output(variables + "etcdutl version; etcd --help; etcdctl --command-timeout=1m --endpoints="
-                            + node.address() + " lock a printenv JAVA_TOOL_OPTIONS"))
+            assertThat(output(variables + "export QUOIN_JAVA_OPTS=${JAVA_TOOL_OPTIONS#* }; "
+                            + "etcdutl version; etcd --help; etcdctl --command-timeout=1m --endpoints=" + node.address()
+                            + " lock a printenv JAVA_TOOL_OPTIONS"))
                     .contains("etcdutl version", "jmxremote.port=" + port);
         }
     }
@@ -140,5 +141,11 @@ class EnvironmentIT {
         Outcome outcome = Outcome.of(shell(denied + command));
         assertThat(outcome.exitCode()).isEqualTo(1);
         assertThat(outcome.messages()).singleElement().asString().contains("MemoryDenyWriteExecute=no");
+    }
+
+    @Test
+    void manyProcessorsLeaveDescriptorsForClients() throws Exception {
+        assertThat(output("ulimit -n 1024; QUOIN_JAVA_OPTS=-XX:ActiveProcessorCount=128 etcd config"))
+                .containsPattern("net-max-connections\\W+352\\b");
     }
 }
