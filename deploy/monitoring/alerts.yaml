@@ -2,6 +2,12 @@
 groups:
   - name: quoin-cluster
     rules:
+      - alert: QuoinJobLabelMismatch
+        expr: count by (job) (quoin_cluster_voters) unless on () up{job="quoin"}
+        for: 1m
+        labels: { severity: critical }
+        annotations:
+          summary: "These rules do not cover the job {{ $labels.job }}. Relabel the job, or put its name into the rules."
       - alert: QuoinNoLeader
         expr: etcd_server_has_leader{job="quoin"} == 0
         for: 1m

@@ -106,6 +106,32 @@ tests:
           - exp_labels: { job: quoin, instance: m1, alarm_type: CORRUPT, server_id: "1", severity: critical }
             exp_annotations:
               summary: "m1 reports a CORRUPT alarm for member 1: the data of the members differs. The cluster rejects changes to keys and leases."
+  # The volume of m1 is full for 5 minutes, without an alarm.
+  - interval: 1m
+    input_series:
+      - { series: 'quoin_volume_full{job="quoin",instance="m1"}', values: '1+0x5 0+0x5' }
+      - { series: 'quoin_volume_full{job="quoin",instance="m2"}', values: '0+0x10' }
+    alert_rule_test:
+      - eval_time: 3m
+        alertname: QuoinVolumeFull
+        exp_alerts:
+          - exp_labels: { job: quoin, instance: m1, severity: critical }
+            exp_annotations:
+              summary: "A volume of m1 is nearly full. Enlarge it, or compact and defragment the store."
+      - { eval_time: 8m, alertname: QuoinVolumeFull }
+  # A member keeps etcd's job. After 5 minutes, there is also a job that the rules select.
+  - interval: 1m
+    input_series:
+      - { series: 'quoin_cluster_voters{job="etcd",instance="m1"}', values: '1+0x10' }
+      - { series: 'up{job="quoin",instance="m1"}', values: '_x5 1+0x5' }
+    alert_rule_test:
+      - eval_time: 3m
+        alertname: QuoinJobLabelMismatch
+        exp_alerts:
+          - exp_labels: { job: etcd, severity: critical }
+            exp_annotations:
+              summary: "These rules do not cover the job etcd. Relabel the job, or put its name into the rules."
+      - { eval_time: 8m, alertname: QuoinJobLabelMismatch }
   # The heap of m1 exceeds its budget between two scrapes. The heap of m2 stays above its budget.
   - interval: 1m
     input_series:
