@@ -9,6 +9,8 @@ import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.SQLWarning;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 
 /** Checks that the database is configured for durable commits, and waits for commits to become durable. */
 final class Durability {
@@ -35,6 +37,10 @@ final class Durability {
             EXISTS (SELECT FROM pg_stat_get_wal_senders()
               WHERE state IS NULL OR sync_priority > 0 AND flush_lsn >= current_setting('quoin.lsn')::pg_lsn)""";
 
+    private static final String RISKS = "SELECT current_setting('synchronous_standby_names') LIKE '%*%',"
+            + " NOT pg_has_role('pg_read_all_stats', 'USAGE')";
+
+    private final Set<String> warned = ConcurrentHashMap.newKeySet();
     private final Database database;
     private final boolean oneCopy;
     private final String condition;
@@ -87,6 +93,30 @@ final class Durability {
             if (!holds(statement)) {
                 throw unfit();
             }
+        }
+        if (!oneCopy) {
+            warnOfRisks(connection);
+        }
+    }
+
+    /** Warns once of each setting with which a failover at an unlucky moment loses writes. */
+    private void warnOfRisks(Connection connection) throws SQLException {
+        try (PreparedStatement statement = connection.prepareStatement(RISKS);
+                ResultSet row = statement.executeQuery()) {
+            row.next();
+            warnIf(
+                    row.getBoolean(1),
+                    "list the standbys by name in synchronous_standby_names, because * also counts pg_basebackup");
+            warnIf(
+                    row.getBoolean(2),
+                    "grant pg_read_all_stats to the user, so that members can check the standbys' positions");
+        }
+    }
+
+    private void warnIf(boolean applies, String remedy) {
+        if (applies && warned.add(remedy)) {
+            System.getLogger(Durability.class.getName())
+                    .log(System.Logger.Level.WARNING, "a PostgreSQL failover can lose acknowledged writes: " + remedy);
         }
     }
 
