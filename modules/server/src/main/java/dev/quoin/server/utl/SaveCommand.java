@@ -35,10 +35,11 @@ final class SaveCommand {
         return new Command(
                         "save",
                         "FILE --data-dir DIR [--encrypt-with KEYFILE]",
-                        "Saves a snapshot of a stopped member's store. Log entries not yet in it are omitted.")
+                        "Saves a snapshot of a stopped member, including the writes that are only in its log.")
                 .flags(
                         MemberFlags.DATA_DIR,
                         Flag.string("encrypt-with", "", "file with keys; the first one encrypts the snapshot"))
+                .flags(ReplayedStore.flags())
                 .flags(MemberFlags.encryption())
                 .does(arguments -> run(with, new ToolArguments(arguments)));
     }
@@ -52,9 +53,10 @@ final class SaveCommand {
         FileWork.done(() -> {
             try (DataDirectory directory = DataDirectory.openForTool(dataDir);
                     StorageBackend store = NewMember.openForReading(
-                            directory, backend, MemberFlags.sealing(given), member.identity())) {
+                            directory, backend, MemberFlags.sealing(given), member.identity());
+                    ReplayedStore replayed = new ReplayedStore(with, given, member, store)) {
                 save(
-                        store,
+                        replayed.state(),
                         file,
                         given.path("encrypt-with"),
                         Progress.bytes(with.messages(), "saving " + dataDir),

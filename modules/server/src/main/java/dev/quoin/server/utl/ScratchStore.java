@@ -1,11 +1,13 @@
 package dev.quoin.server.utl;
 
+import dev.quoin.api.host.Sealing;
 import dev.quoin.api.storage.StorageBackend;
 import dev.quoin.api.storage.StorageBackendProvider;
 import dev.quoin.cli.command.Flag;
 import dev.quoin.core.cluster.InitialMembers;
 import dev.quoin.server.data.StoreOpener;
 import dev.quoin.server.plugin.Kind;
+import dev.quoin.server.tool.ToolArguments;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -15,32 +17,32 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.UUID;
 
-/** A temporary store for a replay. It is encrypted if the archive is, and is removed on close or on a signal. */
+/** A temporary store for a replay. It is encrypted if its source is, and is removed on close or on a signal. */
 final class ScratchStore implements AutoCloseable {
     /** The membership of a scratch store, which no member ever opens. */
     static final InitialMembers FOUNDERS =
             new InitialMembers(Map.of("default", List.of("http://localhost:2380")), "scratch");
 
+    static final Flag DIRECTORY = Flag.string(
+            "scratch-dir", "", "directory for the temporary store, if not the system's temporary directory");
+
     private final NewDirectory directory;
     private final StorageBackend backend;
 
     ScratchStore(BackupInput input) throws IOException {
-        StorageBackendProvider provider = input.with()
-                .plugins()
-                .choose(
-                        Kind.BACKEND,
-                        StorageBackendProvider.class,
-                        input.given().text("backend"));
-        Path parent = Objects.requireNonNullElse(
-                input.given().path("scratch-dir"), Path.of(System.getProperty("java.io.tmpdir")));
+        this(input.with(), input.given(), input.given().text("backend"), input.sealing());
+    }
+
+    ScratchStore(ToolContext with, ToolArguments given, String backendName, Sealing sealing) throws IOException {
+        StorageBackendProvider provider =
+                with.plugins().choose(Kind.BACKEND, StorageBackendProvider.class, backendName);
+        Path parent =
+                Objects.requireNonNullElse(given.path("scratch-dir"), Path.of(System.getProperty("java.io.tmpdir")));
         directory = NewDirectory.at("--scratch-dir", parent.resolve("quoin-" + UUID.randomUUID()));
         try {
             Files.setPosixFilePermissions(directory.path(), PosixFilePermissions.fromString("rwx------"));
             backend = new StoreOpener(
-                            provider,
-                            provider.configSpec().read(Map.of()),
-                            input.sealing(),
-                            FOUNDERS.identity("default"))
+                            provider, provider.configSpec().read(Map.of()), sealing, FOUNDERS.identity("default"))
                     .open(Files.createDirectory(directory.path().resolve("store")));
         } catch (IOException | RuntimeException e) {
             directory.close();
@@ -50,9 +52,7 @@ final class ScratchStore implements AutoCloseable {
 
     static Flag[] flags() {
         return new Flag[] {
-            Flag.string(
-                    "scratch-dir", "", "directory for the temporary store, if not the system's temporary directory"),
-            Flag.string("backend", "rocksdb", "the storage backend of the temporary store"),
+            DIRECTORY, Flag.string("backend", "rocksdb", "the storage backend of the temporary store"),
         };
     }
 

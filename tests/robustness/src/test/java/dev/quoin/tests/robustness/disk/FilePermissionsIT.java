@@ -37,8 +37,15 @@ class FilePermissionsIT {
     Path directory;
 
     @ParameterizedTest
-    @CsvSource({"rocksdb,false", "rocksdb,true", "lmdb,false", "mapdb,false"})
-    void snapshotSaveChangesNoFile(String backend, boolean encrypted) throws IOException {
+    @CsvSource({
+        "rocksdb,false,false",
+        "rocksdb,true,false",
+        "lmdb,false,false",
+        "mapdb,false,false",
+        "rocksdb,false,true",
+        "lmdb,true,true"
+    })
+    void snapshotSaveChangesNoFile(String backend, boolean encrypted, boolean killed) throws IOException {
         NodeSpec spec = spec().flag("--backend", backend);
         List<String> save = new ArrayList<>(
                 List.of("snapshot", "save", directory.resolve("saved").toString()));
@@ -51,7 +58,16 @@ class FilePermissionsIT {
             save.add("--encryption-key-file="
                     + Files.writeString(directory.resolve("rotated"), "k2 " + "E".repeat(43) + "=\n" + key));
         }
-        fill(spec);
+        try (Node node = spec.start();
+                ApiClient client = node.client()) {
+            assertThat(new Ledger(100).put(client, 10)).isNull();
+            if (killed) {
+                // The store has not been synced yet, so the snapshot needs the log.
+                node.kill();
+            } else {
+                node.terminate();
+            }
+        }
         Map<Path, Integer> before = contents();
 
         assertThat(tool(save).text()).contains("revision 11");

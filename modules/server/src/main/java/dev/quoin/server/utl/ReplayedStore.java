@@ -1,0 +1,101 @@
+package dev.quoin.server.utl;
+
+import dev.quoin.api.config.ConfigException;
+import dev.quoin.api.consensus.ConsensusCapability;
+import dev.quoin.api.consensus.ConsensusProvider;
+import dev.quoin.api.consensus.LogReader;
+import dev.quoin.api.host.Sealing;
+import dev.quoin.api.peer.ClusterException;
+import dev.quoin.api.storage.StorageBackend;
+import dev.quoin.api.storage.StorageException;
+import dev.quoin.cli.command.Flag;
+import dev.quoin.core.backup.restore.LogTail;
+import dev.quoin.core.snapshot.StoreCopy;
+import dev.quoin.server.data.DataDirectory;
+import dev.quoin.server.data.MemberFile;
+import dev.quoin.server.host.FileDisk;
+import dev.quoin.server.host.ThreadHost;
+import dev.quoin.server.plugin.Kind;
+import dev.quoin.server.tool.ToolArguments;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A stopped member's state, including the writes that are only in its log. Those are replayed into a temporary copy, so
+ * that the data directory stays unchanged. If that is impossible, the store alone is still worth saving.
+ */
+final class ReplayedStore implements AutoCloseable {
+    private final ToolContext with;
+    private final ToolArguments given;
+    private StorageBackend state;
+    private @Nullable ScratchStore scratch;
+
+    ReplayedStore(ToolContext with, ToolArguments given, MemberFile member, StorageBackend store) {
+        this.with = with;
+        this.given = given;
+        this.state = store;
+        try {
+            replay(member);
+        } catch (IOException | ClusterException | ConfigException | StorageException e) {
+            close();
+            warn(String.valueOf(e.getMessage()));
+        }
+    }
+
+    static Flag[] flags() {
+        return new Flag[] {
+            Flag.string("wal-dir", "", "directory of the write-ahead log, if not in the data directory"),
+            ScratchStore.DIRECTORY
+        };
+    }
+
+    StorageBackend state() {
+        return state;
+    }
+
+    private void replay(MemberFile member) throws IOException {
+        ConsensusProvider engine = with.plugins().choose(Kind.CONSENSUS, ConsensusProvider.class, member.consensus());
+        if (!engine.capabilities().contains(ConsensusCapability.LOG_VIEW)) {
+            throw new IOException("the log of " + member.consensus()
+                    + " cannot be read here: save the member that was last stopped gracefully");
+        }
+        Path dataDir = given.required("data-dir");
+        Path path = Objects.requireNonNullElse(given.path("wal-dir"), DataDirectory.logAt(dataDir));
+        if (!DataDirectory.isInUse(dataDir, path)) {
+            throw new IOException(
+                    "there is no log in " + path + ": if the member runs with --wal-dir, give the same --wal-dir here");
+        }
+        Sealing sealing = MemberFlags.sealing(given);
+        try (LogReader log = engine.openLog(new FileDisk(true, sealing), path)) {
+            log.damage().ifPresent(damage -> warn(String.valueOf(damage.getMessage())));
+            LogTail tail = new LogTail(log, state.appliedIndex());
+            if (tail.hasGap()) {
+                warn("the log does not continue the store: save another member");
+            }
+            if (tail.commands() > 0) {
+                with.messages()
+                        .println("replaying " + tail.commands()
+                                + " log entries into a temporary copy of the store; see --scratch-dir");
+                ScratchStore copy = new ScratchStore(with, given, member.backend(), sealing);
+                scratch = copy;
+                StoreCopy.copy(state, copy.backend(), bytes -> {});
+                tail.applyTo(copy.backend(), new ThreadHost());
+                state = copy.backend();
+            }
+        }
+    }
+
+    private void warn(String reason) {
+        with.messages().println("warning: the snapshot may lack the newest writes: " + reason);
+    }
+
+    @Override
+    public void close() {
+        if (scratch != null) {
+            scratch.close();
+            scratch = null;
+        }
+    }
+}
