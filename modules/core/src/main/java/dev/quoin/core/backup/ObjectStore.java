@@ -169,6 +169,11 @@ public final class ObjectStore {
         }
     }
 
+    /** Returns true if new objects are encrypted. */
+    public boolean isEncrypted() {
+        return sealing.isOn();
+    }
+
     /** Returns true if an object is encrypted, although new objects would not be. */
     public boolean isEncryptedWithoutKeys(String name) throws IOException {
         if (sealing.isOn()) {

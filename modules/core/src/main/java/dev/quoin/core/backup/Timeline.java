@@ -141,6 +141,28 @@ public final class Timeline {
         return "removed-" + HexFormat.of().toHexDigits(directoryId) + ".gz";
     }
 
+    /** Records which copy of a data directory writes to this timeline. */
+    public void recordWriter(long directoryId, long location) throws IOException {
+        objects.create(name + "/history/" + writerName(directoryId, location), out -> {});
+    }
+
+    /** Returns true if another copy of a data directory has written to this timeline. */
+    public boolean hasOtherWriter(long directoryId, long location) throws IOException {
+        // Directories of early releases all have the ID 0.
+        return directoryId != 0
+                && objects.list(name + "/history").stream()
+                        .anyMatch(file -> file.startsWith(writerPrefix(directoryId))
+                                && !file.equals(writerName(directoryId, location)));
+    }
+
+    private static String writerPrefix(long directoryId) {
+        return "writer-" + HexFormat.of().toHexDigits(directoryId) + "-";
+    }
+
+    private static String writerName(long directoryId, long location) {
+        return writerPrefix(directoryId) + HexFormat.of().toHexDigits(location) + ".gz";
+    }
+
     /** Deletes all records of the timeline's history. */
     public void deleteHistory() throws IOException {
         for (String file : objects.list(name + "/history").reversed()) {

@@ -26,6 +26,7 @@ import dev.quoin.testkit.sim.SimNetwork;
 import dev.quoin.testkit.storage.memory.MemoryBackendProvider;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.net.URI;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -51,10 +52,10 @@ final class BackupMember implements BackendHome {
 
     /** Founds a cluster. Clusters with the same data directory ID look like copies of each other. */
     BackupMember(Simulation simulation, String name, Archive archive, long directoryId) {
-        this(newHost(simulation, name), emptyBackend(), archive, directoryId);
+        this(newHost(simulation, name), emptyBackend(), archive, directoryId, 1);
     }
 
-    private BackupMember(SimHost host, StorageBackend backend, Archive archive, long directoryId) {
+    private BackupMember(SimHost host, StorageBackend backend, Archive archive, long directoryId, long location) {
         this.host = host;
         this.backend = backend;
         MemberInfo info =
@@ -68,7 +69,9 @@ final class BackupMember implements BackendHome {
                 BASE_INTERVAL,
                 RETENTION,
                 BUFFER_BYTES,
-                DIRECTORY);
+                DIRECTORY,
+                location,
+                URI.create("memory:/"));
         PeerHub peers = new PeerHub(new SimNetwork(host.simulation()).connect(id));
         node = new SimulatedNode(
                 host,
@@ -91,6 +94,11 @@ final class BackupMember implements BackendHome {
 
     /** Kills the member, and starts it with all applied entries in its store. Its files pass through a function. */
     BackupMember restart(Archive archive, UnaryOperator<byte[]> change) throws IOException {
+        return restartAt(1, archive, change);
+    }
+
+    /** Restarts the member. With another location, it runs on a copy of its data directory. */
+    BackupMember restartAt(long location, Archive archive, UnaryOperator<byte[]> change) throws IOException {
         host.kill();
         SimHost next = newHost(host.simulation(), host.name() + "'");
         next.disk().setSealing(host.disk().sealing());
@@ -99,7 +107,7 @@ final class BackupMember implements BackendHome {
                 file.write(ByteBuffer.wrap(change.apply(host.disk().content(path))), 0);
             }
         }
-        return new BackupMember(next, backend, archive, 1);
+        return new BackupMember(next, backend, archive, 1, location);
     }
 
     static StorageBackend emptyBackend() {

@@ -3,6 +3,7 @@ package dev.quoin.core.node;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.quoin.api.archive.Upload;
 import dev.quoin.api.consensus.Priority;
 import dev.quoin.api.host.Sealing;
 import dev.quoin.api.storage.ReadView;
@@ -36,12 +37,14 @@ import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.ServiceConfigurationError;
 import java.util.SplittableRandom;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -63,6 +66,13 @@ class ContinuousBackupTest {
         boolean losesResponses;
         boolean lacksService;
         int deletionsLeft = Integer.MAX_VALUE;
+        Consumer<String> onUpload = name -> {};
+
+        @Override
+        public Upload upload(String name) throws IOException {
+            onUpload.accept(name);
+            return super.upload(name);
+        }
 
         @Override
         public void delete(String name) throws IOException {
@@ -582,5 +592,40 @@ class ContinuousBackupTest {
 
         assertThat(ranges()).hasSize(2);
         assertLatestIsLive();
+    }
+
+    @Test
+    void copiedMemberDoesNotContinueTheTimelineOfTheOriginal() throws IOException {
+        member.write(2);
+        StateHash original = BackupMember.hash(member.backend);
+        BackupMember copy = member.restartAt(2, archive, content -> content);
+        copy.write(2);
+        copy.restartAt(2, archive, content -> content).write(2);
+
+        assertThat(ranges())
+                .extracting(TimelineRange::origin)
+                .containsExactly("first backup", "gap: the data directory was copied or moved");
+        assertThat(restore(ranges().subList(0, 1), Target.LATEST)).isEqualTo(original);
+    }
+
+    /** Google Cloud Storage and Cloudflare R2 throttle faster writes to one name. */
+    @Test
+    void replacesTheHeadLessThanOncePerSecond() {
+        List<Long> times = new ArrayList<>();
+        archive.onUpload = name -> {
+            if (name.endsWith("/head.gz")) {
+                times.add(now().value());
+            }
+        };
+        SplittableRandom random = new SplittableRandom(1);
+        for (int i = 0; i < 100; i++) {
+            member.put("key", "value");
+            simulation.runFor(Duration.ofMillis(random.nextInt(3000)));
+        }
+
+        assertThat(times).hasSizeGreaterThan(20);
+        for (int i = 1; i < times.size(); i++) {
+            assertThat(times.get(i) - times.get(i - 1)).isGreaterThan(1000);
+        }
     }
 }

@@ -14,6 +14,7 @@ import java.net.URI;
 import java.net.URISyntaxException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Objects;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -128,8 +129,11 @@ public final class BackupKeys {
         return file.isEmpty() ? atRest : KeySealing.on(KeySource.file(Path.of(file)));
     }
 
-    /** Returns the options for the core. */
+    /** Returns the options for the core, and warns of a local archive. The data directory must exist. */
     public static BackupOptions options(ConfigValues values, ObjectStore objects, Host host) {
+        Path dataDir = NodeOptions.dataDir(values);
+        URI url = Objects.requireNonNull(url(values));
+        BackupLocation.warnIfLocal(url, dataDir);
         return new BackupOptions(
                 objects,
                 host,
@@ -139,6 +143,8 @@ public final class BackupKeys {
                 values.isGiven(BUFFER)
                         ? values.number(BUFFER)
                         : MemoryBudget.ofLauncher().ofHeap(4, USUAL_BUFFER_BYTES),
-                NodeOptions.dataDir(values).resolve("member"));
+                dataDir.resolve("member"),
+                BackupLocation.of(dataDir),
+                url);
     }
 }

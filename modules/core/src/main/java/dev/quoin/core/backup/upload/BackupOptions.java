@@ -2,6 +2,7 @@ package dev.quoin.core.backup.upload;
 
 import dev.quoin.api.host.Host;
 import dev.quoin.core.backup.ObjectStore;
+import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
 
@@ -15,6 +16,8 @@ import java.time.Duration;
  * @param retention how far back points stay restorable
  * @param bufferBytes the size of the buffer for commands that may not be in the archive yet
  * @param directory the directory that holds the member's own files
+ * @param location identifies this copy of the data directory; it survives a restart, but not copying
+ * @param url the archive's URL
  */
 public record BackupOptions(
         ObjectStore objects,
@@ -23,4 +26,6 @@ public record BackupOptions(
         Duration baseInterval,
         Duration retention,
         long bufferBytes,
-        Path directory) {}
+        Path directory,
+        long location,
+        URI url) {}

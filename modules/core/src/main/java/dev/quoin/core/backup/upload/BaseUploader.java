@@ -24,6 +24,9 @@ final class BaseUploader {
     private static final int EXPIRIES_PER_RETENTION = 100;
     private static final int HASHES_PER_BASE = 6;
 
+    /** Each hash reads the whole store. The hashes of one base interval read at most this much, or the store once. */
+    private static final long HASHED_BYTES = 12L << 30;
+
     private final BackupOptions options;
     private final Clock clock;
     private final Agent agent;
@@ -71,8 +74,15 @@ final class BaseUploader {
         return completed.get();
     }
 
-    boolean isHashDue() {
-        return clock.nanoTime() - hashedAt >= options.baseInterval().toNanos() / HASHES_PER_BASE;
+    boolean isHashDue(long storeBytes) {
+        int hashes = hashesPerBase(storeBytes);
+        return hashes > 1
+                && clock.nanoTime() - hashedAt >= options.baseInterval().toNanos() / hashes;
+    }
+
+    /** Returns the number of hashes in a base interval, including that of the base. */
+    static int hashesPerBase(long storeBytes) {
+        return Math.clamp(HASHED_BYTES / Math.max(1, storeBytes), 1, HASHES_PER_BASE);
     }
 
     void hashPlanned() {

@@ -11,11 +11,14 @@ import java.util.Set;
 final class HistoryRecorder {
     private final Timeline timeline;
     private final long historyId;
+    private final long location;
     private final Set<Long> recorded = new HashSet<>();
     private final Set<Long> removed = new HashSet<>();
     private boolean loaded;
+    private boolean hasWriter;
 
-    HistoryRecorder(Timeline timeline, long historyId) {
+    HistoryRecorder(Timeline timeline, long historyId, long location) {
+        this.location = location;
         this.timeline = timeline;
         this.historyId = historyId;
     }
@@ -40,6 +43,10 @@ final class HistoryRecorder {
             ClusterHistory restore = source.restore();
             if (restore != null && (history == null || history.restore() == null)) {
                 timeline.recordRestore(restore);
+            }
+            if (!hasWriter || history == null) {
+                timeline.recordWriter(source.directoryId(), location);
+                hasWriter = true;
             }
             loaded = true;
         }

@@ -48,14 +48,19 @@ final class TimelineChooser {
         historyId = place.historyId();
         TimelineWriter.Head head = place.head();
         long position = head == null ? -1 : source.buffer().find(head.segment()).position();
-        TimelineWriter next = head != null && position >= 0
+        // A copy has the original's last command too, and would mix its own writes into the original's timeline.
+        boolean isCopy = head != null
+                && position >= 0
+                && head.timeline().hasOtherWriter(source.directoryId(), options.location());
+        TimelineWriter next = head != null && position >= 0 && !isCopy
                 ? new TimelineWriter(head, position, source, options.host().secrets())
-                : newTimeline(survey, place);
+                : newTimeline(survey, place, isCopy);
         long behind = next.previous().end().time() - clock.wallMillis();
         if (behind > CLOCK_WARNING.toMillis()) {
             LOG.atWarn()
                     .addKeyValue("milliseconds", behind)
-                    .log("this member's clock is behind the backup; backup times stand still until it catches up");
+                    .log("this member's clock is behind the backup; backup times stand still until it catches up."
+                            + " If an earlier leader's clock was far ahead, give all members a new --backup-url");
         }
         long term = source.consensus().status().term();
         next.trustFrom(firstTrusted(next, term));
@@ -99,7 +104,8 @@ final class TimelineChooser {
         return Checkpoint.parse(next.previous().base()).map(Checkpoint::segment).orElse(afterHead);
     }
 
-    private TimelineWriter newTimeline(ArchiveSurvey survey, ArchiveSurvey.Place place) throws IOException {
+    private TimelineWriter newTimeline(ArchiveSurvey survey, ArchiveSurvey.Place place, boolean isCopy)
+            throws IOException {
         long time = clock.wallMillis();
         Timeline previous = place.newest();
         TimelineWriter.Head head = place.head();
@@ -111,7 +117,7 @@ final class TimelineChooser {
             time = Math.max(time, head.segment().end().time());
             origin = source.buffer().find(head.segment()).lost()
                     ? "gap: " + source.buffer().lossReason()
-                    : "different history";
+                    : isCopy ? "gap: the data directory was copied or moved" : "different history";
         } else if (previous != null) {
             meters.damaged("the last segment of timeline " + previous.name() + " is missing, or needs another key");
             origin = "gap: the previous timeline cannot be read";

@@ -20,6 +20,9 @@ final class UploadSession implements AutoCloseable {
     private static final Duration MAX_UNCONFIRMED = Duration.ofMinutes(1);
     private static final Duration HEAD_INTERVAL = Duration.ofSeconds(10);
 
+    /** Some providers allow 1 write per second to a name. A very short upload interval shortens this pause. */
+    private static final Duration HEAD_PAUSE = Duration.ofMillis(1500);
+
     /** An idle cluster uploads an empty segment after this many intervals. */
     private static final int IDLE_INTERVALS = 10;
 
@@ -77,13 +80,14 @@ final class UploadSession implements AutoCloseable {
         clock = options.host().clock();
         writer = choice.writer();
         chain = new ChainCheck(options, writer);
-        history = new HistoryRecorder(writer.timeline(), choice.historyId());
+        history = new HistoryRecorder(writer.timeline(), choice.historyId(), options.location());
         followsOtherTimeline = choice.followsOtherTimeline();
         basePosition = writer.position();
         nextSegmentAt = clock.nanoTime();
         nextIdleSegmentAt = nextSegmentAt;
         confirmedAt = nextSegmentAt - maxUnconfirmed();
         baseAt = nextSegmentAt;
+        headAt = nextSegmentAt - HEAD_INTERVAL.toNanos();
     }
 
     /** Returns the writer. Thread-safe. */
@@ -142,7 +146,7 @@ final class UploadSession implements AutoCloseable {
                         >= options.baseInterval().toMillis()
                 || writer.position() - basePosition
                         > Math.max(MIN_LOG_BYTES, LOG_FACTOR * source.store().inUseBytes());
-        if (baseDue || bases.isHashDue()) {
+        if (baseDue || bases.isHashDue(source.store().inUseBytes())) {
             PinnedState pinned = new PinnedState(source.store(), source.watchdog());
             Checkpoint at = writer.checkpoint(pinned.index(), pinned.revision(), clock.wallMillis());
             waitingJob = new CheckpointJob(
@@ -185,7 +189,7 @@ final class UploadSession implements AutoCloseable {
         }
         long interval = options.interval().toNanos();
         nextSegmentAt = began + interval;
-        nextIdleSegmentAt = began + (completeUntil == 0 ? 1 : IDLE_INTERVALS) * interval;
+        nextIdleSegmentAt = began + (completeUntil == 0 || headDue ? 1 : IDLE_INTERVALS) * interval;
         return true;
     }
 
@@ -196,7 +200,10 @@ final class UploadSession implements AutoCloseable {
     private void recordHeadIfDue(boolean hadCommands) throws IOException {
         long now = clock.nanoTime();
         commandsAfterHead |= hadCommands;
-        if (headDue || commandsAfterHead && (!hadCommands || now - headAt >= HEAD_INTERVAL.toNanos())) {
+        headDue |= commandsAfterHead && (!hadCommands || now - headAt >= HEAD_INTERVAL.toNanos());
+        if (headDue
+                && now - headAt
+                        >= Math.min(HEAD_PAUSE.toNanos(), 2 * options.interval().toNanos())) {
             writer.timeline().recordHead(writer.lastNumber());
             headAt = now;
             headDue = false;
