@@ -33,6 +33,7 @@ public record MemberVersion(String server, String cluster, int rules, int format
     private static final String FORMAT_LEVEL = "formats";
     private static final String OWN_QUOTA = "own-quota";
     private static final String AGREED_QUOTA = "agreed-quota";
+    private static final String DELETION_SPACE = "deletion-space";
 
     /** Creates a report without a quota. */
     public MemberVersion(String server, String cluster, int rules, int formats, boolean etcd) {
@@ -101,6 +102,9 @@ public record MemberVersion(String server, String cluster, int rules, int format
                 own.addProperty(OWN_QUOTA, quota.ownBytes());
                 own.addProperty(AGREED_QUOTA, quota.agreedBytes());
             }
+            if (quota.deletionBytes() != 0) {
+                own.addProperty(DELETION_SPACE, quota.deletionBytes());
+            }
             json.add(OWN, own);
         }
         return json.toString();
@@ -122,7 +126,10 @@ public record MemberVersion(String server, String cluster, int rules, int format
                     (int) ownNumber(reported, RULES),
                     (int) ownNumber(reported, FORMAT_LEVEL),
                     !reported.has(OWN),
-                    new QuotaReport(ownNumber(reported, OWN_QUOTA), ownNumber(reported, AGREED_QUOTA)));
+                    new QuotaReport(
+                            ownNumber(reported, OWN_QUOTA),
+                            ownNumber(reported, AGREED_QUOTA),
+                            ownNumber(reported, DELETION_SPACE)));
         } catch (JsonParseException
                 | IllegalStateException
                 | UnsupportedOperationException

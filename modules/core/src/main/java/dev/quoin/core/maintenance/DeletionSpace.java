@@ -18,8 +18,9 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 
 /**
- * Refuses deletions that need more disk space than this member has. A deletion copies the values to the history, and a
- * committed deletion that does not fit blocks the apply thread until space is added. Thread-safe.
+ * Refuses deletions that need more disk space than this member or a majority of the voters has. A deletion copies the
+ * values to the history, and a committed deletion that does not fit blocks the apply thread until space is added.
+ * Thread-safe.
  *
  * <p>Each method is called on the call's event loop. It either fails the call, or passes the request to {@code then} on
  * that loop. The request buffers are valid only during the respective calls.
@@ -45,9 +46,9 @@ public final class DeletionSpace {
         this.store = store;
     }
 
-    /** Reads the free space. Called by one thread, several times a second. */
-    void poll() {
-        room = store.backend().roomForDeletions();
+    /** Sets the free space. Called by one thread, several times a second. */
+    void poll(long freeBytes) {
+        room = freeBytes;
         isAmple = DeletionSize.upperBound(store.inUseBytes()) <= room;
         if (!store.isApplyingLargeRequest()) {
             admitted.updateAndGet(bytes -> bytes / 2);

@@ -33,6 +33,9 @@ public final class Quota {
     private volatile boolean exceeded;
     private volatile boolean proposed;
 
+    /** True if the size of the data, and not only a volume, has caused the current alarm. */
+    private boolean wasLarge;
+
     public Quota(
             Store store,
             ConsensusNode consensus,
@@ -97,13 +100,15 @@ public final class Quota {
      * @param seen runs on any thread once the result applies to new requests
      */
     void recheck(Runnable seen) {
-        deletions.poll();
+        deletions.poll(size.commonDeletionSpace(store.backend().roomForDeletions()));
         long used = store.inUseBytes();
         size.update(used);
         boolean large = size.isExceededBy(used);
+        boolean raised = isRaised();
+        wasLarge = large || wasLarge && (raised || proposed);
         boolean full = volumes.needsAlarm(hasSpace(used));
         boolean over = large || full;
-        boolean raised = isRaised();
+
         // Start refusing requests only after the alarm is raised, so that the alarm explains the refusals. Stop
         // refusing as soon as space is available.
         exceeded = over && (exceeded || raised);
@@ -126,7 +131,7 @@ public final class Quota {
     }
 
     private boolean hasSpace(long used) {
-        return bytes() <= 0 || used < bytes() * CLEAR_BELOW;
+        return bytes() <= 0 || (wasLarge ? used < bytes() * CLEAR_BELOW : used <= bytes());
     }
 
     private void propose(boolean raise, boolean large, long used, Runnable seen) {

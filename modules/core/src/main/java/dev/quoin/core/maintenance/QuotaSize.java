@@ -1,5 +1,6 @@
 package dev.quoin.core.maintenance;
 
+import dev.quoin.api.host.Disk;
 import dev.quoin.core.cluster.Alarms;
 import dev.quoin.core.cluster.MemberContext;
 import dev.quoin.core.cluster.PeerVersions;
@@ -31,16 +32,22 @@ public final class QuotaSize {
     /** Writes that precede the alarm leave a full store above its quota, by less than this factor. */
     private static final double MAX_OVERSHOOT = 1.25;
 
+    /** Above this fraction of etcd's default quota, the rollback check requires a larger quota on etcd. */
+    private static final double FITS_ETCD_BELOW = 0.8;
+
     private final MemberContext context;
     private final StoreOptions options;
     private final PeerVersions peers;
+    private final QuotaFile file;
     private boolean isCaughtUp;
     private boolean hadEtcd;
     private boolean isLimitedByEtcd;
     private volatile long agreed;
     private volatile long bytes;
+    private volatile long deletionSpace;
 
-    public QuotaSize(MemberContext context, StoreOptions options, PeerVersions peers) {
+    public QuotaSize(MemberContext context, StoreOptions options, PeerVersions peers, Disk disk) {
+        this.file = new QuotaFile(disk, options.quotaFile());
         this.context = context;
         this.options = options;
         this.peers = peers;
@@ -55,7 +62,7 @@ public final class QuotaSize {
 
     /** Returns the report for the other members. Thread-safe. */
     public QuotaReport report() {
-        return new QuotaReport(Math.max(0, options.quotaBytes()), agreed);
+        return new QuotaReport(Math.max(0, options.quotaBytes()), agreed, deletionSpace);
     }
 
     /** Returns the quota; 0 or less for no limit. Thread-safe. */
@@ -75,10 +82,11 @@ public final class QuotaSize {
         }
         if (isCaughtUp) {
             agreed = agree(used);
+            file.update(agreed, used);
             if (peers.hasEtcd() != hadEtcd) {
                 hadEtcd = !hadEtcd;
                 // If the store is already larger, the etcd member must have a larger quota, which it enforces itself.
-                isLimitedByEtcd = hadEtcd && used <= options.quotaWithEtcdBytes();
+                isLimitedByEtcd = hadEtcd && used <= options.quotaWithEtcdBytes() * FITS_ETCD_BELOW;
             }
         }
         long withoutEtcd = agreed > 0 ? agreed : doubledToFit(options.quotaBytes(), used);
@@ -90,6 +98,20 @@ public final class QuotaSize {
                     .addKeyValue("in-use-bytes", used)
                     .log("adjusted the default backend quota to the cluster and its data");
         }
+    }
+
+    /** Reports this member's space for deletions, and returns the part of it that a majority of the voters has too. */
+    long commonDeletionSpace(long own) {
+        deletionSpace = own == Long.MAX_VALUE ? 0 : Math.max(1, own);
+        Map<Long, QuotaReport> reports = peers.quotas();
+        long[] ascending = context.consensus().status().membership().voters().stream()
+                .mapToLong(id -> reports.getOrDefault(id, QuotaReport.NONE).deletionBytes())
+                .map(space -> space == 0 ? own : Math.min(own, space))
+                .sorted()
+                .toArray();
+        return ascending.length == 0 || !context.consensus().needsQuorum()
+                ? own
+                : ascending[(ascending.length - 1) / 2];
     }
 
     private long agree(long used) {
@@ -115,9 +137,9 @@ public final class QuotaSize {
         return allowed <= 0 ? 0 : Math.max(allowed, options.quotaWithEtcdBytes());
     }
 
-    /** A full store must stay full, or each restart would double its quota. Its alarm identifies it. */
+    /** A full store must stay full, or each restart would double its quota. */
     private long doubledToFit(long quota, long used) {
-        long needed = used > quota && hasAlarm() ? (long) (used / MAX_OVERSHOOT) : used;
+        long needed = file.isExceededBy(used) && hasAlarm() ? (long) (used / MAX_OVERSHOOT) : used;
         long doubled = quota;
         while (doubled < needed) {
             doubled *= 2;

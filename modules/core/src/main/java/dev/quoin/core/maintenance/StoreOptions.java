@@ -1,6 +1,8 @@
 package dev.quoin.core.maintenance;
 
+import java.nio.file.Path;
 import java.time.Duration;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The quota and sync policy of the store.
@@ -14,6 +16,7 @@ import java.time.Duration;
  *     Otherwise, the time is 6 times as long
  * @param syncPause the minimum time between syncs, unless 4 times {@code syncBytes} were applied. Under load, a sync
  *     every few thousand entries costs more than the entries themselves
+ * @param quotaFile the file that remembers the default quota of a full store, or null
  */
 public record StoreOptions(
         long quotaBytes,
@@ -21,14 +24,15 @@ public record StoreOptions(
         long syncEntries,
         long syncBytes,
         Duration syncInterval,
-        Duration syncPause) {
+        Duration syncPause,
+        @Nullable Path quotaFile) {
     /** The defaults, with etcd's quota and snapshot count. */
     public static final StoreOptions DEFAULT =
             new StoreOptions(2L << 30, 10_000, 16L << 20, Duration.ofSeconds(10), Duration.ofSeconds(1));
 
     /** Creates options with a quota that does not depend on the other members. */
     public StoreOptions(long quotaBytes, long syncEntries, long syncBytes, Duration syncInterval, Duration syncPause) {
-        this(quotaBytes, 0, syncEntries, syncBytes, syncInterval, syncPause);
+        this(quotaBytes, 0, syncEntries, syncBytes, syncInterval, syncPause, null);
     }
 
     /** Returns true if the quota depends on the other members. */

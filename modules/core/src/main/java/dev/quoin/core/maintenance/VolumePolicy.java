@@ -5,6 +5,7 @@ import dev.quoin.api.host.Meters;
 import dev.quoin.core.cluster.AlarmRaiser;
 import dev.quoin.core.cluster.MemberContext;
 import dev.quoin.core.maintenance.PeerVolumes.Space;
+import dev.quoin.core.membership.MemberRole;
 import dev.quoin.core.peer.PeerHub;
 import dev.quoin.protocol.rpc.AlarmType;
 import java.util.Comparator;
@@ -17,8 +18,9 @@ import org.slf4j.LoggerFactory;
  * Decides whether a full volume concerns the cluster or only this member.
  *
  * <p>If a majority of the voters has ample space, a full member steps aside: it gives up leadership, fails its
- * readiness check, and applies entries for as long as they fit. Otherwise it raises the NOSPACE alarm, which preserves
- * the space that deletions need. A learner never raises it. Confined to the member's shared agent, except where noted.
+ * readiness check, and applies entries for as long as they fit. After that it is stuck, and sends its clients to other
+ * members. Without such a majority, it raises the NOSPACE alarm, which preserves the space that deletions need. A
+ * learner never raises it. Confined to the member's shared agent, except where noted.
  */
 public final class VolumePolicy {
     private static final Logger LOG = LoggerFactory.getLogger(VolumePolicy.class);
@@ -26,15 +28,21 @@ public final class VolumePolicy {
     /** The pause between leadership transfers, each of which delays writes. */
     private static final long TRANSFER_PAUSE_NANOS = 5_000_000_000L;
 
+    /** The time without progress in applying entries after which a full member is stuck. */
+    private static final long STUCK_NANOS = 5_000_000_000L;
+
     private final MemberContext context;
     private final Volumes volumes;
     private final PeerVolumes others;
     private final AlarmRaiser alarms;
     private final LongConsumer transfer;
+    private final MemberRole role;
     private volatile Space own = Space.AMPLE;
     private volatile boolean isAside;
     private volatile boolean isClearing;
     private long transferredAt;
+    private long appliedIndex;
+    private long progressAt;
 
     /** Creates the policy. {@code transfer} transfers leadership to a voter. */
     public VolumePolicy(
@@ -43,7 +51,9 @@ public final class VolumePolicy {
             LogTrimmer syncs,
             AlarmRaiser alarms,
             LongConsumer transfer,
+            MemberRole role,
             Meters meters) {
+        this.role = role;
         this.context = context;
         this.alarms = alarms;
         this.transfer = transfer;
@@ -71,6 +81,7 @@ public final class VolumePolicy {
     boolean needsAlarm(boolean belowQuota) {
         own = volumes.areFull() ? Space.FULL : volumes.wereAmple() ? Space.AMPLE : Space.LOW;
         ConsensusStatus status = context.consensus().status();
+        role.setStuck(isStuck(status));
         if (isFull()) {
             return decideWhileFull(status);
         }
@@ -86,6 +97,17 @@ public final class VolumePolicy {
             owners.forEach(owner -> clearIfAbandoned(status, owner));
         }
         return false;
+    }
+
+    private boolean isStuck(ConsensusStatus status) {
+        long now = context.clock().nanoTime();
+        if (!isAside || status.appliedIndex() != appliedIndex || appliedIndex >= status.commitIndex()) {
+            appliedIndex = status.appliedIndex();
+            progressAt = now;
+        }
+        return isAside
+                && (now - progressAt >= STUCK_NANOS
+                        || !context.consensus().trouble().isEmpty());
     }
 
     private boolean decideWhileFull(ConsensusStatus status) {

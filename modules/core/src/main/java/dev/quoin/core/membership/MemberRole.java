@@ -23,6 +23,8 @@ public final class MemberRole {
     private volatile long confirmedAt;
     private volatile boolean probing;
     private volatile boolean cutOff;
+    private volatile boolean stuck;
+    private volatile Runnable whileStuck = () -> {};
 
     /** Creates the role of a member. */
     public MemberRole(MemberContext context, ClusterOptions options) {
@@ -47,6 +49,24 @@ public final class MemberRole {
     /** Returns true if this member has a leader. */
     public boolean hasLeader(ConsensusStatus status) {
         return status.leaderId() != 0 && !(status.learner() && cutOff);
+    }
+
+    /** Returns true if a full volume keeps this member from following the others, which continue without it. */
+    public boolean isStuck() {
+        return stuck;
+    }
+
+    /** Sets the result of {@link #isStuck}. Called several times a second. */
+    public void setStuck(boolean isStuck) {
+        stuck = isStuck;
+        if (isStuck) {
+            whileStuck.run();
+        }
+    }
+
+    /** Sets the task that runs repeatedly while this member is stuck. It must not block. */
+    public void whileStuck(Runnable task) {
+        whileStuck = task;
     }
 
     private void tick() {

@@ -50,9 +50,12 @@ import dev.quoin.core.record.Recorder;
 import dev.quoin.core.repair.RepairCoordinator;
 import dev.quoin.core.repair.RepairSteps;
 import dev.quoin.core.response.HeapBudget;
+import dev.quoin.core.version.SettingsCheck;
 import dev.quoin.core.version.VersionGauge;
 import dev.quoin.core.version.VersionMonitor;
 import dev.quoin.protocol.error.EtcdError;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -62,6 +65,7 @@ final class ConsensusParts {
     /** Large enough for the maximum number of pending leader RPCs plus the periodic tasks. */
     private static final int HOUSEKEEPING_INBOX = 1 << 14;
 
+    final PeerHub peers;
     final PendingRequests pending;
     final Removal removal = new Removal();
     final AppliedEvents events;
@@ -91,6 +95,7 @@ final class ConsensusParts {
     private final RepairCoordinator repairs;
     private final RestoreCheck restoreCheck;
     private final @Nullable ContinuousBackup backup;
+    private final @Nullable SettingsCheck settings;
 
     ConsensusParts(
             NodeConfig config,
@@ -99,7 +104,7 @@ final class ConsensusParts {
             Function<StateMachine, ConsensusNode> engine,
             CloseStack parts) {
         Host host = environment.host();
-        PeerHub peers = environment.peers();
+        peers = environment.peers();
         long ownId = config.member().id();
         FeatureOptions options = config.options();
         long timeout = options.requests().timeout().toNanos();
@@ -170,8 +175,10 @@ final class ConsensusParts {
         changes = new ChangeQueue(context, timeout);
         moves = new LeadershipTransfers(consensus, peers, ownId);
         AlarmRaiser alarms = new AlarmRaiser(storage.store, proposer);
-        quotaSize = new QuotaSize(context, options.store(), storage.peerVersions);
-        volumes = new VolumePolicy(context, peers, trimmer, alarms, to -> moves.move(to, error -> {}), host.meters());
+        quotaSize = new QuotaSize(context, options.store(), storage.peerVersions, host.disk());
+        role = new MemberRole(context, options.cluster());
+        volumes = new VolumePolicy(
+                context, peers, trimmer, alarms, to -> moves.move(to, error -> {}), role, host.meters());
         quota = new Quota(storage.store, consensus, volumes, alarms, ownId, quotaSize);
         maintenance = new PeriodicMaintenance(
                 context,
@@ -200,7 +207,6 @@ final class ConsensusParts {
                 context, peers, changes, alarms, storage.rules, cluster, storage.peerVersions, host.meters());
         repairs = new RepairCoordinator(context, peers, reads, steps, corruption, cluster, host.meters());
         priority = new LeaderPriority(context, peers, moves, cluster, host.meters());
-        role = new MemberRole(context, cluster);
         autoCompactor = new AutoCompactor(context, proposer, options.compaction());
         history = new HistoryGuard(storage.store, ownId, peers.joinsRestore());
         restoreCheck =
@@ -212,6 +218,9 @@ final class ConsensusParts {
         MembersRpc.respond(peers, storage.store, storage.headers.message(0));
         VersionRpc.respond(peers, storage.store, config.member().apiVersion(), quotaSize::report);
         storage.hashes.respond(peers);
+        settings = config.sharedSettings().isEmpty()
+                ? null
+                : new SettingsCheck(context, peers, sharedSettings(config, archive), config.repairUrls());
         backup = archive == null || commands == null
                 ? null
                 : parts.add(new ContinuousBackup(
@@ -224,6 +233,18 @@ final class ConsensusParts {
                                 consensus,
                                 options.leases().minSeconds(),
                                 housekeeping)));
+    }
+
+    private static Map<String, String> sharedSettings(NodeConfig config, @Nullable BackupOptions archive) {
+        Map<String, String> values = new HashMap<>(config.sharedSettings());
+        // A read replica never uploads.
+        if (!config.options().cluster().readReplica()) {
+            values.put("backup-url", archive == null ? "" : archive.url().toString());
+        }
+        if (archive != null) {
+            values.put("backup-key-file", Boolean.toString(archive.objects().isEncrypted()));
+        }
+        return values;
     }
 
     /** Transfers leadership before this member stops. */
@@ -243,6 +264,9 @@ final class ConsensusParts {
         restoreCheck.start();
         autoCompactor.start();
         repairs.start();
+        if (settings != null) {
+            settings.start();
+        }
         maintenance.whenReady(() -> {
             quotaSize.caughtUp();
             priority.start();

@@ -34,7 +34,7 @@ final class NodeMeters {
         NodeMeters shown = new NodeMeters(meters);
         shown.consensus(log);
         shown.member(config);
-        shown.alarms(storage.store, log.consensus, config.member().id());
+        shown.alarms(storage.store, log, config.member().id());
         shown.keys(storage.counts);
         shown.store(storage.store);
         shown.watches(storage.watches);
@@ -118,15 +118,17 @@ final class NodeMeters {
     }
 
     /**
-     * Each member reports its own alarms. An alarm for member 0 or for a removed member stops writes too, so every
-     * member reports those under the ID 0.
+     * Each member reports its own alarms. An alarm for member 0, a removed member or an unreachable member stops writes
+     * too, so every member reports those under the ID 0.
      */
-    private void alarms(Store store, ConsensusNode consensus, long ownId) {
+    private void alarms(Store store, ConsensusParts log, long ownId) {
         for (AlarmType type : List.of(AlarmType.NOSPACE, AlarmType.CORRUPT)) {
             alarm(store, type, ownId, id -> id == ownId);
             alarm(store, type, 0, id -> {
-                Membership members = consensus.status().membership();
-                return !members.voters().contains(id) && !members.learners().contains(id);
+                Membership members = log.consensus.status().membership();
+                boolean isMember =
+                        members.voters().contains(id) || members.learners().contains(id);
+                return !isMember || id != ownId && log.peers.activeNanos(id) < 0;
             });
         }
     }

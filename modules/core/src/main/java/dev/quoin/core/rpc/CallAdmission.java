@@ -17,7 +17,8 @@ import java.nio.ByteBuffer;
 /**
  * The admission check that runs before every handler. On a learner that is not a read replica, the check admits only
  * requests for the status and for local data. If a client requires a leader and this member knows no leader, the check
- * rejects the call. The check costs one status read and one header lookup.
+ * rejects the call. So does a stuck member, unless it can respond from its local state. The check costs one status read
+ * and one header lookup.
  */
 public final class CallAdmission {
     private static final String HAS_LEADER = "hasleader";
@@ -51,7 +52,7 @@ public final class CallAdmission {
         if (role.isRestricted(status) && !isForLearners(method, request)) {
             throw new RequestException(EtcdError.NOT_SUPPORTED_FOR_LEARNER);
         }
-        if (!role.hasLeader(status) && needsLeader(call)) {
+        if (!role.hasLeader(status) && needsLeader(call) || role.isStuck() && !isLocal(method, request)) {
             throw new RequestException(EtcdError.NO_LEADER);
         }
     }
@@ -68,15 +69,26 @@ public final class CallAdmission {
             if (role.isRestricted(status) && method != EtcdMethods.MAINTENANCE_SNAPSHOT) {
                 return EndedStream.with(call, EtcdError.NOT_SUPPORTED_FOR_LEARNER);
             }
-            if (needsLeader && !role.hasLeader(status)) {
+            if (needsLeader && !role.hasLeader(status)
+                    || role.isStuck() && method != EtcdMethods.MAINTENANCE_SNAPSHOT) {
                 return EndedStream.with(call, EtcdError.NO_LEADER);
             }
-            return needsLeader ? streams.open(call, counted) : counted.open(call);
+            if (needsLeader) {
+                return streams.open(call, counted);
+            }
+            boolean watches = method == EtcdMethods.WATCH || method == EtcdMethods.ELECTION_OBSERVE;
+            return watches ? streams.openWatch(call, counted) : counted.open(call);
         };
     }
 
     private static boolean needsLeader(Call call) {
         return YES.equals(call.header(HAS_LEADER));
+    }
+
+    private static boolean isLocal(EtcdMethods method, ByteBuffer request) {
+        return isForLearners(method, request)
+                || method == EtcdMethods.MAINTENANCE_DEFRAGMENT
+                || method == EtcdMethods.MEMBER_LIST;
     }
 
     private static boolean isForLearners(EtcdMethods method, ByteBuffer request) {

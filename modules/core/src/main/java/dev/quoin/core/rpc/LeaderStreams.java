@@ -13,7 +13,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 /**
  * The streams whose clients require a leader. The streams are closed after three consecutive election timeouts without
  * a leader. This delay gives an election time to finish, which is worthwhile because reopening a stream costs more than
- * retrying a request. Thread-safe.
+ * retrying a request. A stuck member closes these streams at once, and also all watches. Thread-safe.
  */
 public final class LeaderStreams {
     private static final int MAX_LEADERLESS_CHECKS = 3;
@@ -23,6 +23,7 @@ public final class LeaderStreams {
     private final long electionNanos;
     private final Agent agent;
     private final Set<LeaderBoundCall> open = ConcurrentHashMap.newKeySet();
+    private final Set<LeaderBoundCall> otherWatches = ConcurrentHashMap.newKeySet();
     /** True while a leader check is scheduled. At most one is scheduled at a time. */
     private final AtomicBoolean pollScheduled = new AtomicBoolean();
 
@@ -38,6 +39,10 @@ public final class LeaderStreams {
         this.consensus = consensus;
         this.electionNanos = electionNanos;
         this.agent = agent;
+        role.whileStuck(() -> {
+            open.forEach(LeaderBoundCall::leaderLost);
+            otherWatches.forEach(LeaderBoundCall::leaderLost);
+        });
     }
 
     /** Opens a stream that ends when the leader is lost. */
@@ -45,6 +50,13 @@ public final class LeaderStreams {
         LeaderBoundCall bound = new LeaderBoundCall(call, open::remove);
         open.add(bound);
         schedulePoll();
+        return bound.open(handler);
+    }
+
+    /** Opens a stream that survives the loss of the leader, but ends if this member is stuck. */
+    CallListener openWatch(Call call, StreamHandler handler) {
+        LeaderBoundCall bound = new LeaderBoundCall(call, otherWatches::remove);
+        otherWatches.add(bound);
         return bound.open(handler);
     }
 

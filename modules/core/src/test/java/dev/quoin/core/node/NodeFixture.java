@@ -106,11 +106,15 @@ final class NodeFixture implements AutoCloseable {
 
     /** Starts a member on a machine whose backend may already contain data. */
     NodeFixture(FeatureOptions options, AuditHook audit, SimulatedHome slot) {
+        this(new NodeConfig(config().member(), options), audit, slot);
+    }
+
+    NodeFixture(NodeConfig config, AuditHook audit, SimulatedHome slot) {
         this.slot = slot;
         host = slot.host;
 
         node = new Node(
-                new NodeConfig(config().member(), options),
+                config,
                 slot.environment(audit),
                 machine -> log = new ScriptedLog(host, machine, IDENTITY.memberId(), FOUNDERS.changes()));
         slot.viewOpened = () -> viewsOnEngineThread += log().onEngineThread ? 1 : 0;

@@ -1,5 +1,8 @@
 package dev.quoin.core.node;
 
+import java.util.HashSet;
+import dev.quoin.core.cluster.ChangeContext;
+import dev.quoin.protocol.rpc.Member;
 import dev.quoin.api.consensus.ConsensusNode;
 import dev.quoin.api.consensus.ConsensusStatus;
 import dev.quoin.api.consensus.Entry;
@@ -50,14 +53,14 @@ final class ScriptedLog implements ConsensusNode {
     private boolean holdBarriers;
     private boolean readSafe;
     private boolean learner;
-    private Set<Long> voters;
+    private final Set<Long> voters = new HashSet<>();
 
     ScriptedLog(Host host, StateMachine machine, long memberId, List<MemberChange> founders) {
         this.machine = machine;
         this.host = host;
         this.memberId = memberId;
         this.agent = host.startAgent("log", 1 << 12, () -> {});
-        this.voters = Set.of(memberId);
+        voters.add(memberId);
         this.index = founders.isEmpty() ? machine.appliedIndex() : 0;
         for (MemberChange founder : founders) {
             machine.applyChange(++index, TERM, founder, membership());
@@ -65,7 +68,7 @@ final class ScriptedLog implements ConsensusNode {
     }
 
     private Membership membership() {
-        return new Membership(voters, Set.of(), Set.of(), Set.of(), false);
+        return new Membership(Set.copyOf(voters), Set.of(), Set.of(), Set.of(), false);
     }
 
     @Override
@@ -84,7 +87,10 @@ final class ScriptedLog implements ConsensusNode {
         machine.applyChange(++index, TERM, change, membership());
     }
 
-    /** Applies a command that another member has proposed. */
+    /** Adds a voter to the state and to the engine's configuration. */
+void addVoter(long id, String url) { voters.add(id); apply(ChangeContext.change(MemberChange.Kind.ADD_VOTER, Member.newBuilder().setID(id).addPeerURLs(url).build(), true)); }
+
+/** Applies a command that another member has proposed. */
     void apply(InternalRaftRequest.Builder command) {
         machine.apply(List.of(new Entry(++index, TERM, command.build().toByteArray())));
     }

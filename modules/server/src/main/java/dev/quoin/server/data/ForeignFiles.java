@@ -27,7 +27,11 @@ final class ForeignFiles {
 
     /** Files left by an interrupted first startup, or after a member's data was deleted. */
     private static final Set<String> LEFTOVERS = Set.of(
-            DataDirectory.LOCK, DataDirectory.IDENTITY_DRAFT, DataDirectory.JOINS_RESTORE, DataDirectory.LAST_COMMAND);
+            DataDirectory.LOCK,
+            DataDirectory.IDENTITY_DRAFT,
+            DataDirectory.JOINS_RESTORE,
+            DataDirectory.LAST_COMMAND,
+            "quota");
 
     private ForeignFiles() {}
 

@@ -16,11 +16,14 @@ import dev.quoin.server.config.NodeOptions;
 import dev.quoin.server.config.ObservabilityOptions;
 import java.net.URI;
 import java.time.Duration;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Set;
 
 /** Converts the operator's settings into options for the core and the transports. Derived values follow etcd. */
 final class NodeConfigs {
     /** The etcd version whose API is served. */
-    static final String API_VERSION = "3.7.1";
+    static final String API_VERSION = "3.7.5";
 
     /** The number of bytes by which a message may exceed the maximum request size. */
     private static final int MESSAGE_OVERHEAD = 512 * 1024;
@@ -65,7 +68,8 @@ final class NodeConfigs {
                         options.durability().snapshotCount(),
                         options.durability().syncBytes(),
                         StoreOptions.DEFAULT.syncInterval(),
-                        StoreOptions.DEFAULT.syncPause()),
+                        StoreOptions.DEFAULT.syncPause(),
+                        options.identity().dataDir().resolve("member/quota")),
                 new ClusterOptions(
                         options.reconfiguration().maxLearners(),
                         options.reconfiguration().strict(),
@@ -77,7 +81,31 @@ final class NodeConfigs {
                 options.compaction(),
                 options.auth(),
                 observing.metering());
-        return new NodeConfig(member, features);
+        Set<String> repairUrls = new HashSet<>();
+        if (features.cluster().repairs()) {
+            options.joining().cluster().texts().values().forEach(repairUrls::addAll);
+        }
+        return new NodeConfig(member, features, sharedSettings(options, budget), repairUrls);
+    }
+
+    private static Map<String, String> sharedSettings(NodeOptions options, MemoryBudget budget) {
+        // The default budget depends on the machine, so only the nearest power of 2 is compared.
+        long heapBits = Math.round(Math.log((double) budget.ofHeap(1, Long.MAX_VALUE)) / Math.log(2));
+        return Map.of(
+                "memory",
+                Long.toString(heapBits),
+                "heartbeat-interval",
+                options.timing().heartbeat().toString(),
+                "election-timeout",
+                options.timing().election().toString(),
+                "max-learners",
+                Integer.toString(options.reconfiguration().maxLearners()),
+                "max-request-bytes",
+                Long.toString(options.limits().maxRequestBytes()),
+                "quota-backend-bytes",
+                Long.toString(options.limits().quotaBytes()),
+                "auto-repair",
+                Boolean.toString(options.features().repairAttempts() > 0));
     }
 
     /**

@@ -7,7 +7,9 @@ import dev.quoin.core.membership.ClusterOptions;
 import dev.quoin.core.membership.LeaderPriority;
 import dev.quoin.protocol.method.EtcdMethods;
 import dev.quoin.protocol.rpc.MemberAddRequest;
+import dev.quoin.testkit.host.SimDisk;
 import dev.quoin.tests.metamorphic.RepairingCluster.Machine;
+import java.nio.file.Path;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -110,6 +112,35 @@ class DefaultQuotaTest {
         assertQuota(2 * SMALL);
     }
 
+    @Test
+    void alarmOfAFullVolumeDoesNotLowerTheQuotaBelowTheData() {
+        start(derived(LARGE));
+        Machine only = cluster.leader();
+        fill(ABOVE_SMALL);
+        only.data.host.disk().setCapacity(only.data.host.disk().used() + (1 << 20));
+        cluster.run(Duration.ofSeconds(5));
+        assertThat(put()).isEqualTo(NO_SPACE);
+
+        restart(only, derived(SMALL));
+        only.data.host.disk().setCapacity(1L << 40);
+        cluster.run(Duration.ofSeconds(5));
+        assertWritableWithQuota(2 * SMALL);
+    }
+
+    @Test
+    void alarmOfAFullVolumeClearsCloseToTheQuota() {
+        start(explicit(LARGE));
+        SimDisk disk = cluster.leader().data.host.disk();
+        fill(LARGE / 100 * 93);
+        disk.setCapacity(disk.used() + (1 << 20));
+        cluster.run(Duration.ofSeconds(5));
+        assertThat(put()).isEqualTo(NO_SPACE);
+
+        disk.setCapacity(1L << 40);
+        cluster.run(Duration.ofSeconds(5));
+        assertThat(put()).isEmpty();
+    }
+
     private void start(StoreOptions... stores) {
         cluster = new RepairingCluster(stores.length, OPTIONS);
         for (int i = 0; i < stores.length; i++) {
@@ -148,7 +179,8 @@ class DefaultQuotaTest {
     }
 
     private static StoreOptions derived(long bytes) {
-        return new StoreOptions(bytes, SMALL, 10_000, 16L << 20, Duration.ofSeconds(10), Duration.ZERO);
+        return new StoreOptions(
+                bytes, SMALL, 10_000, 16L << 20, Duration.ofSeconds(10), Duration.ZERO, Path.of("/member/quota"));
     }
 
     private static StoreOptions explicit(long bytes) {

@@ -2,9 +2,15 @@ package dev.quoin.tests.metamorphic;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.quoin.core.fixture.RecordedCall;
 import dev.quoin.core.membership.ClusterOptions;
 import dev.quoin.protocol.method.EtcdMethods;
+import dev.quoin.protocol.rpc.AlarmRequest;
+import dev.quoin.protocol.rpc.AlarmType;
 import dev.quoin.protocol.rpc.MemberAddRequest;
+import dev.quoin.protocol.rpc.StatusRequest;
+import dev.quoin.protocol.rpc.WatchCreateRequest;
+import dev.quoin.protocol.rpc.WatchRequest;
 import dev.quoin.tests.metamorphic.RepairingCluster.Machine;
 import java.time.Duration;
 import java.util.List;
@@ -82,6 +88,50 @@ class FullMemberTest {
         leaveFree(learner, FULL);
         assertWritable();
         assertThat(learner.metric("quoin_volume_full")).isEqualTo(1);
+    }
+
+    @Test
+    void memberThatCannotStoreEntriesSendsItsClientsAwayUntilItHasSpace() {
+        Machine full = cluster.followers().getFirst();
+        WatchRequest request = WatchRequest.newBuilder()
+                .setCreateRequest(WatchCreateRequest.getDefaultInstance())
+                .build();
+        RecordedCall watch = full.streamRequiringLeader(EtcdMethods.WATCH, request);
+        leaveFree(full, FULL);
+        assertThat(full.put("key", "value").isOk()).isTrue();
+        full.data
+                .host
+                .disk()
+                .stallSyncsUntil(
+                        cluster.simulation.now() + SETTLE.plusSeconds(10).toNanos());
+        assertWritable();
+        cluster.run(SETTLE);
+
+        assertThat(full.put("key", "value").text()).isEqualTo("etcdserver: no leader");
+        assertThat(watch.text()).isEqualTo("etcdserver: no leader");
+        assertThat(full.call(EtcdMethods.MAINTENANCE_STATUS, StatusRequest.getDefaultInstance())
+                        .isOk())
+                .isTrue();
+
+        leaveFree(full, 1L << 40);
+        assertThat(full.put("key", "value").isOk()).isTrue();
+    }
+
+    @Test
+    void othersReportAlarmOfMemberThatIsDown() {
+        String series = "etcd_debugging_server_alarms{alarm_type=\"NOSPACE\",server_id=\"0\"}";
+        Machine owner = cluster.followers().getFirst();
+        AlarmRequest alarm = AlarmRequest.newBuilder()
+                .setAction(AlarmRequest.AlarmAction.ACTIVATE)
+                .setAlarm(AlarmType.NOSPACE)
+                .setMemberID(owner.id())
+                .build();
+        cluster.leader().call(EtcdMethods.MAINTENANCE_ALARM, alarm).response();
+        assertThat(cluster.leader().metric(series)).isZero();
+
+        owner.kill();
+        cluster.run(SETTLE);
+        assertThat(cluster.leader().metric(series)).isEqualTo(1);
     }
 
     private void leaveFree(Machine machine, long bytes) {
