@@ -18,7 +18,7 @@
 
   <properties>
     <!-- The etcd version whose API and flags Quoin implements. The launcher prints it first. -->
-    <etcd.version>3.7.1</etcd.version>
+    <etcd.version>3.7.5</etcd.version>
   </properties>
 
   <dependencies>

@@ -22,7 +22,6 @@ class RollbackCheckTest {
             delimiter = '|',
             value = {
                 "1000000000 | --to=etcd | true | with 1.4 GB free",
-                "1000000000 | --to=etcd | true | can be 10 times as large",
                 "2200000000 | --to=etcd | false | to at least 2750000000",
                 "2100000000 | --to=etcd | false | to at least 2625000000",
                 "2200000000 | --to=etcd --etcd-quota-backend-bytes=2300000000 | false | to at least 2750000000",
@@ -32,6 +31,37 @@ class RollbackCheckTest {
                 "2200000000 | --etcd-quota-backend-bytes=1 | false | needs --to=etcd",
             })
     void comparesTheDataWithTheQuota(long inUse, String flags, boolean passes, String text) throws IOException {
+        check(
+                StatusResponse.newBuilder()
+                        .setVersion("3.7.5")
+                        .setDbSize(2 * inUse)
+                        .setDbSizeInUse(inUse),
+                flags,
+                passes,
+                text);
+    }
+
+    /** The member serves no metrics. */
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "3.7.1 | 1000 | --to=etcd | false | reports a compressed size",
+                "3.7.1 | 1000 | --to=etcd --etcd-quota-backend-bytes=5000000000 | true | with 5.1 GB free",
+                "3.7.1 | 999 | --to=etcd | true | with 128 MB free",
+                "3.7.5 | 1000 | --to=etcd | true | with 128 MB free",
+            })
+    void doesNotTrustACompressedSize(String version, long inUse, String flags, boolean passes, String text)
+            throws IOException {
+        check(
+                StatusResponse.newBuilder().setVersion(version).setDbSize(1000).setDbSizeInUse(inUse),
+                flags,
+                passes,
+                text);
+    }
+
+    private static void check(StatusResponse.Builder status, String flags, boolean passes, String text)
+            throws IOException {
         ByteArrayOutputStream output = new ByteArrayOutputStream();
         PrintStream usual = System.out;
         try (RecordingMember member = new RecordingMember();
@@ -42,13 +72,7 @@ class RollbackCheckTest {
                     MemberListResponse.newBuilder()
                             .addMembers(Member.newBuilder().setName("m1").addClientURLs(member.endpoint()))
                             .build());
-            member.answer(
-                    EtcdMethods.MAINTENANCE_STATUS,
-                    StatusResponse.newBuilder()
-                            .setVersion("3.7.1")
-                            .setDbSize(2 * inUse)
-                            .setDbSizeInUse(inUse)
-                            .build());
+            member.answer(EtcdMethods.MAINTENANCE_STATUS, status.build());
             String line = "migrate-cluster --check --endpoints=" + member.endpoint() + " " + flags;
 
             int code =

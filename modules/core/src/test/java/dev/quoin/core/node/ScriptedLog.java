@@ -1,8 +1,5 @@
 package dev.quoin.core.node;
 
-import java.util.HashSet;
-import dev.quoin.core.cluster.ChangeContext;
-import dev.quoin.protocol.rpc.Member;
 import dev.quoin.api.consensus.ConsensusNode;
 import dev.quoin.api.consensus.ConsensusStatus;
 import dev.quoin.api.consensus.Entry;
@@ -14,9 +11,12 @@ import dev.quoin.api.host.Agent;
 import dev.quoin.api.host.Host;
 import dev.quoin.api.peer.ClusterException;
 import dev.quoin.api.peer.Completion;
+import dev.quoin.core.cluster.ChangeContext;
 import dev.quoin.protocol.internal.InternalRaftRequest;
+import dev.quoin.protocol.rpc.Member;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -88,9 +88,15 @@ final class ScriptedLog implements ConsensusNode {
     }
 
     /** Adds a voter to the state and to the engine's configuration. */
-void addVoter(long id, String url) { voters.add(id); apply(ChangeContext.change(MemberChange.Kind.ADD_VOTER, Member.newBuilder().setID(id).addPeerURLs(url).build(), true)); }
+    void addVoter(long id, String url) {
+        voters.add(id);
+        apply(ChangeContext.change(
+                MemberChange.Kind.ADD_VOTER,
+                Member.newBuilder().setID(id).addPeerURLs(url).build(),
+                true));
+    }
 
-/** Applies a command that another member has proposed. */
+    /** Applies a command that another member has proposed. */
     void apply(InternalRaftRequest.Builder command) {
         machine.apply(List.of(new Entry(++index, TERM, command.build().toByteArray())));
     }

@@ -43,7 +43,7 @@ class LauncherIT {
         assertThat(outcome.errors()).isEmpty();
         assertThat(outcome.output().lines())
                 .hasSize(5)
-                .satisfies(lines -> assertThat(lines.getFirst()).isEqualTo("etcd Version: 3.7.1"))
+                .satisfies(lines -> assertThat(lines.getFirst()).isEqualTo("etcd Version: 3.7.5"))
                 .satisfies(lines -> assertThat(lines.getLast()).startsWith("Quoin Version: "))
                 .anyMatch(line -> line.matches("Go OS/Arch: linux/.+"));
     }

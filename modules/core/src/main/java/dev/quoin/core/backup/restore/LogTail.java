@@ -56,6 +56,8 @@ public final class LogTail {
     }
 
     private static byte[] command(LoggedEntry entry) {
-        return entry.kind() == LoggedEntry.Kind.COMMAND && entry.data().length > 0 ? LoggedRequests.toV3(entry.data()) : new byte[0];
+        return entry.kind() == LoggedEntry.Kind.COMMAND && entry.data().length > 0
+                ? LoggedRequests.toV3(entry.data())
+                : new byte[0];
     }
 }

@@ -6,7 +6,7 @@ import dev.quoin.ctl.run.Groups;
 
 /** The {@code version}, {@code options} and {@code help} commands. */
 public final class AboutCommands {
-    private static final String VERSION = System.getProperty("quoin.ctl.etcd", "3.7.1");
+    private static final String VERSION = System.getProperty("quoin.ctl.etcd", "3.7.5");
 
     private AboutCommands() {}
 

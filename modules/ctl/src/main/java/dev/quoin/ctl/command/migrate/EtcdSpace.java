@@ -1,8 +1,13 @@
 package dev.quoin.ctl.command.migrate;
 
 import dev.quoin.cli.text.HumanBytes;
+import dev.quoin.ctl.run.Run;
+import dev.quoin.protocol.rpc.StatusResponse;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.OptionalLong;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /** Estimates the quota and the disk space that etcd needs after a rollback. etcd does not compress its data. */
 final class EtcdSpace {
@@ -12,17 +17,46 @@ final class EtcdSpace {
     /** etcd preallocates two WAL segments. */
     private static final long WAL_BYTES = 128_000_000;
 
+    /** The Quoin releases that report this version cap the size in use at that of their compressed files. */
+    private static final String CAPPED_VERSION = "3.7.1";
+
+    private static final Pattern IN_USE =
+            Pattern.compile("(?m)^etcd_mvcc_db_total_size_in_use_in_bytes (\\d+(\\.\\d+)?([eE]\\+?\\d+)?)$");
+    private static final int MAX_METRICS_BYTES = 4 << 20;
+
     private EtcdSpace() {}
 
-    /** Returns the size of the data plus 25%. An export's pages add up to 7%, and the rest is for new writes. */
-    private static long databaseBytes(MemberState member) {
-        long inUse = member.status().getDbSizeInUse();
-        return inUse + inUse / 4;
+    /**
+     * Returns the size of the data plus 25%, or nothing if no member reveals it. An export's pages add up to 7%, and
+     * the rest is for new writes.
+     */
+    private static OptionalLong databaseBytes(Run run, ClusterState survey) {
+        return survey.members().stream()
+                .filter(member -> member.runs(Program.QUOIN))
+                .flatMapToLong(member -> dataBytes(run, member).stream())
+                .map(bytes -> bytes + bytes / 4)
+                .max();
     }
 
-    /** Returns the free space that the export of a Quoin member needs. */
-    static long diskBytes(MemberState member) {
-        return databaseBytes(member) + WAL_BYTES;
+    private static OptionalLong dataBytes(Run run, MemberState member) {
+        StatusResponse status = member.status();
+        if (!status.getVersion().equals(CAPPED_VERSION) || status.getDbSizeInUse() < status.getDbSize()) {
+            return OptionalLong.of(status.getDbSizeInUse());
+        }
+        Matcher metric = IN_USE.matcher(MemberPage.read(run, member, "/metrics", MAX_METRICS_BYTES));
+        return metric.find() ? OptionalLong.of((long) Double.parseDouble(metric.group(1))) : OptionalLong.empty();
+    }
+
+    /** Returns the free space that the export of a Quoin member needs. Data of unknown size may fill the quota. */
+    static long diskBytes(Run run, ClusterState survey, MemberState member) {
+        long stated = run.flags().number(QUOTA_FLAG);
+        return databaseBytes(run, survey)
+                        .orElse(
+                                stated > 0
+                                        ? stated
+                                        : Math.max(
+                                                DEFAULT_QUOTA, member.status().getDbSizeQuota()))
+                + WAL_BYTES;
     }
 
     /**
@@ -30,13 +64,16 @@ final class EtcdSpace {
      *
      * @param stated the value that the operator gives to etcd: 0 for its default, and negative for no limit
      */
-    static List<String> quotaFaults(ClusterState survey, long stated) {
+    static List<String> quotaFaults(Run run, ClusterState survey, long stated) {
         List<String> found = new ArrayList<>();
         long quota = stated == 0 ? DEFAULT_QUOTA : stated;
-        long needed = survey.members().stream()
-                .filter(member -> member.runs(Program.QUOIN))
-                .mapToLong(EtcdSpace::databaseBytes)
-                .reduce(0, Math::max);
+        OptionalLong size = databaseBytes(run, survey);
+        if (size.isEmpty() && stated == 0 && survey.next(Program.ETCD) != null) {
+            found.add("this Quoin release reports a compressed size, and /metrics cannot be read at its client URLs:"
+                    + " set etcd's --quota-backend-bytes to at least 1.25 times the metric"
+                    + " etcd_mvcc_db_total_size_in_use_in_bytes, and pass that value as --" + QUOTA_FLAG);
+        }
+        long needed = size.orElse(0);
         if (quota > 0 && needed > quota) {
             found.add("the data needs more than etcd's quota of " + HumanBytes.format(quota)
                     + ": set etcd's --quota-backend-bytes to at least " + needed

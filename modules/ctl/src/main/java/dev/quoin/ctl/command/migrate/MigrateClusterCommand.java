@@ -71,7 +71,7 @@ public final class MigrateClusterCommand {
                 requireReady(survey.v2Faults(run));
             }
             if (wanted == Program.ETCD) {
-                requireReady(EtcdSpace.quotaFaults(survey, run.flags().number(EtcdSpace.QUOTA_FLAG)));
+                requireReady(EtcdSpace.quotaFaults(run, survey, run.flags().number(EtcdSpace.QUOTA_FLAG)));
             }
             MemberState next = survey.next(wanted);
             if (next == null) {

@@ -15,7 +15,7 @@ final class MigrationStep {
     static void print(Run run, MemberState member, ClusterState survey, Supervisor.Commands commands) {
         List<String> lines = new ArrayList<>();
         long diskBytes = member.runs(Program.QUOIN)
-                ? EtcdSpace.diskBytes(member)
+                ? EtcdSpace.diskBytes(run, survey, member)
                 : member.status().getDbSize();
         lines.add(freeSpaceCheck(diskBytes));
         lines.addAll(commands.checks());
@@ -32,11 +32,6 @@ final class MigrationStep {
         out.println("On the machine of " + member.name() + ", "
                 + Raw.ofText(String.join(",", member.member().getPeerURLsList())) + ", with "
                 + HumanBytes.format(diskBytes) + " free in /var/lib:");
-        if (member.runs(Program.QUOIN)) {
-            // The status does not identify the release.
-            out.println("  # Earlier Quoin releases report a compressed size. etcd's files and quota need more than");
-            out.println("  # the metric etcd_mvcc_db_total_size_in_use_in_bytes, which then can be 10 times as large.");
-        }
         long quota = run.flags().number(EtcdSpace.QUOTA_FLAG);
         if (quota != 0) {
             out.println("  # Configure etcd with --quota-backend-bytes=" + quota + " first.");
