@@ -72,6 +72,11 @@
       <scope>runtime</scope>
     </dependency>
     <dependency>
+      <groupId>dev.quoin</groupId>
+      <artifactId>quoin-resolver</artifactId>
+      <scope>runtime</scope>
+    </dependency>
+    <dependency>
       <!-- Only for build order: the archive's Maven repository has all published modules. -->
       <groupId>dev.quoin</groupId>
       <artifactId>quoin-junit</artifactId>

@@ -136,13 +136,13 @@ public final class CheckCommand implements Callable<Integer> {
             case "backend" -> storageKits(plugin.name());
             case "archive" ->
                 archiveUrl.contains(Subject.ID)
-                        ? serviceKit(plugin, Kits.Archive.class)
+                        ? List.of(Kits.Archive.class)
                         : none(plugin, "needs an empty archive for each test: add --archive-url with {id} in the URL");
             case "log" ->
                 flags.entrySet().stream()
                                 .anyMatch(flag -> plugin.hasFlag(flag.getKey())
                                         && flag.getValue().contains(Subject.ID))
-                        ? serviceKit(plugin, Kits.Log.class)
+                        ? List.of(Kits.Log.class)
                         : none(plugin, "needs an empty log for each test: add --flag with {id} in the log's name");
             case "transport" ->
                 !page.isEmpty()
@@ -166,12 +166,6 @@ public final class CheckCommand implements Callable<Integer> {
         }
         report.notChecked(name + ": a cluster under faults and real power cuts", "run quoin-tools torture as root");
         return kits;
-    }
-
-    private List<Class<?>> serviceKit(Plugin plugin, Class<?> kit) {
-        report.notChecked(
-                plugin.name() + ": an unreachable service", "override unreachable() in the project's own test");
-        return List.of(kit);
     }
 
     private List<Class<?>> none(Plugin plugin, String reason) {
