@@ -1,5 +1,6 @@
 package dev.quoin.backend.rocksdb;
 
+import dev.quoin.api.host.Meters;
 import dev.quoin.api.storage.Table;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -25,7 +26,9 @@ final class DenseMode {
 
     private static final int LARGE_BYTES = 2 << 10;
 
-    /** The amount of writes after which the mode is decided. */
+    /** A larger value counts as this size, so that a few uploads do not decide the mode for good. */
+private static final int MAX_COUNTED_BYTES = 128 << 10;
+/** The amount of writes after which the mode is decided. */
     private static final long PERIOD_BYTES = 8 << 20;
 
     /** The share of large, compressible values that makes the store dense. */
@@ -44,12 +47,15 @@ final class DenseMode {
     private long writtenBytes;
     private long compressibleBytes;
     private boolean observes;
+private volatile boolean isDense;
 
-    DenseMode(RocksdbStore store, RocksdbConfig config, List<Table> tables) {
+    DenseMode(RocksdbStore store, RocksdbConfig config, List<Table> tables, Meters meters) {
         this.store = store;
         this.config = config;
         this.tables = tables;
-        observes = config.adaptsCompression() && !isOn(config, store.directory());
+        isDense = isOn(config, store.directory());
+observes = config.adaptsCompression() && !isDense;
+meters.gauge("quoin_rocksdb_dense", "Whether automatic compression has selected zstd.", () -> isDense ? 1 : 0);
     }
 
     /** Returns true if the store in a directory must be opened as a dense store. */
@@ -62,9 +68,10 @@ final class DenseMode {
         if (!observes) {
             return;
         }
-        writtenBytes += key.length + value.length;
+        int counted = Math.min(value.length, MAX_COUNTED_BYTES);
+writtenBytes += key.length + counted;
         if (value.length >= LARGE_BYTES && looksCompressible(value)) {
-            compressibleBytes += value.length;
+            compressibleBytes += counted;
         }
         if (writtenBytes >= PERIOD_BYTES) {
             if (compressibleBytes > DECIDING_SHARE * writtenBytes) {
@@ -93,7 +100,8 @@ final class DenseMode {
                                 store.families().of(table), NativeOptions.byName(options(config, table.seldomRead())));
             }
             Files.write(store.directory().resolve(MARKER), new byte[0]);
-            observes = false;
+            observes = false; isDense = true;
+LOG.log(System.Logger.Level.INFO, "most writes are large and compressible; the store now uses zstd");
         } catch (RocksDBException | IOException e) {
             LOG.log(System.Logger.Level.WARNING, "cannot change the compression of the store: " + e);
         }

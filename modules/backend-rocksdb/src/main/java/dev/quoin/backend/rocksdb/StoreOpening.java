@@ -43,7 +43,7 @@ final class StoreOpening {
         }
         NativeObjects natives = new NativeObjects();
         try {
-            return open(config, directory, context.tables(), onlyReads, natives);
+            return open(config, directory, context, onlyReads, natives);
         } catch (RocksDBException e) {
             natives.close();
             throw Errors.of(directory, e);
@@ -54,9 +54,10 @@ final class StoreOpening {
     }
 
     private static RocksdbBackend open(
-            RocksdbConfig config, Path directory, List<Table> tables, boolean onlyReads, NativeObjects natives)
+            RocksdbConfig config, Path directory, StorageBackendContext context, boolean onlyReads, NativeObjects natives)
             throws RocksDBException {
-        boolean present = isPresent(directory);
+        List<Table> tables = context.tables();
+boolean present = isPresent(directory);
         DurableMark mark = natives.add(DurableMark.open(directory, present));
         RocksdbConfig onDisk = config.on(directory);
         NativeOptions options = new NativeOptions(onDisk, directory, natives);
@@ -89,7 +90,7 @@ final class StoreOpening {
             growMemtables(db, handles, config.memtableSize());
         }
         RocksdbStore store = new RocksdbStore(db, Families.of(families, handles, tables), directory);
-        DenseMode dense = new DenseMode(store, onDisk, tables);
+        DenseMode dense = new DenseMode(store, onDisk, tables, context.meters());
         return new RocksdbBackend(store, onDisk, options, dense, mark, applied(store, mark), readOnly, natives);
     }
 
