@@ -1,5 +1,9 @@
 package dev.quoin.tests.metamorphic;
 
+import dev.quoin.api.host.Host;
+import dev.quoin.core.fixture.CountedReads;
+import dev.quoin.core.store.HistoryKey;
+import dev.quoin.core.store.KvRecord;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Message;
 import dev.quoin.api.consensus.Bootstrap;
@@ -36,6 +40,7 @@ import dev.quoin.testkit.host.SimHost;
 import dev.quoin.testkit.host.Simulation;
 import dev.quoin.testkit.sim.SimNetwork;
 import dev.quoin.testkit.storage.memory.MemoryBackendProvider;
+import dev.quoin.core.fixture.TunedHost;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;
@@ -61,6 +66,14 @@ final class RepairingCluster {
     private final InitialMembers founders;
     private final Map<String, List<String>> urls = new TreeMap<>();
     private int hosts;
+
+/** The settings of members that start from now on. */
+String knobs = "";
+
+CorruptionOptions checks = new CorruptionOptions(Duration.ofMinutes(1), Duration.ofSeconds(5));
+
+/** The time by which each hash or scan advances the clock of the member's core. */
+Duration scanTime = Duration.ZERO;
 
     /** Creates the machines of the initial members without starting them. */
     RepairingCluster(int size, ClusterOptions options) {
@@ -119,7 +132,8 @@ final class RepairingCluster {
         final MemberIdentity identity;
         final SimHost host = new SimHost(simulation, "host" + hosts++);
         private final MemoryBackendProvider backends = new MemoryBackendProvider();
-        private StorageBackend backend;
+        final CountedReads reads = new CountedReads();
+private StorageBackend backend;
 
         Data(MemberIdentity identity) {
             this.identity = identity;
@@ -135,7 +149,7 @@ final class RepairingCluster {
         public StorageBackend open() {
             backend = backends.open(
                     backends.configSpec().read(Map.of()), new StorageBackendContext(Path.of("store"), Tables.ALL));
-            return backend;
+            return reads.of(backend);
         }
 
         @Override
@@ -155,7 +169,10 @@ final class RepairingCluster {
         /** The result of the last request for an ID, or null while the machine waits. */
         Verdict admission;
 
-        boolean ready;
+        /** The result of the checks before the last start, if the initial corruption check is on. */
+Verdict initialVerdict;
+
+boolean ready;
         private SimHost process;
         private long address;
         private Node node;
@@ -216,16 +233,19 @@ final class RepairingCluster {
             RaftProvider raft = new RaftProvider();
             PeerHub peers = new PeerHub(network.connect(address));
             Bootstrap bootstrap = new Bootstrap(admission instanceof Verdict.Found ? founders.changes() : List.of());
-            node = new Node(
+            CountedReads reads = data.reads;
+Host tuned = TunedHost.of(host, knobs, () -> reads.sweeps * scanTime.toNanos());
+node = new Node(
                     config(),
-                    new NodeEnvironment(host, data, peers, known),
+                    new NodeEnvironment(tuned, data, peers, known),
                     machine -> raft.open(
                             raft.configSpec().read(Map.of()),
                             new ConsensusContext(host, LOG, identity, bootstrap, machine, peers)));
             node.whenReady(() -> ready = true);
             node.whenDiverged(reason -> later(host, () -> rejoin(State.EXISTING)));
             node.whenRemoved(() -> later(host, () -> rejoin(State.REMOVED)));
-            running = new SimulatedNode(host, node);
+            if (checks.initial()) { node.check(verdict -> initialVerdict = verdict); }
+running = new SimulatedNode(host, node);
         }
 
         private NodeConfig config() {
@@ -237,8 +257,7 @@ final class RepairingCluster {
                             usual.leases(),
                             usual.watch(),
                             store,
-                            options,
-                            new CorruptionOptions(Duration.ofMinutes(1), Duration.ofSeconds(5)),
+                            options, checks,
                             usual.compaction()));
         }
 
@@ -269,7 +288,19 @@ final class RepairingCluster {
             ready = false;
         }
 
-        long id() {
+        /** Stores a version that no revision refers to. It changes the scan checksum, but not etcd's hash. */
+void addStrayVersion() {
+    byte[] key = {'x'};
+    try (WriteTxn txn = data.backend.begin()) {
+        txn.put(Tables.HISTORY, HistoryKey.of(key, 1), KvRecord.encode(key, 1, 1, 1, key, 0, 1, 0));
+        txn.commit(data.backend.appliedIndex());
+    }
+}
+
+/** Makes the store durable, so that a restart keeps any damage. */
+void syncStore() { data.backend.sync(); }
+
+long id() {
             return data.identity.memberId();
         }
 

@@ -1,0 +1,210 @@
+package dev.quoin.tests.metamorphic;
+
+import java.io.IOException;
+import dev.quoin.core.membership.ClusterOptions;
+import java.io.UncheckedIOException;
+import org.junit.jupiter.params.provider.ValueSource;
+import dev.quoin.protocol.rpc.AlarmResponse;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import dev.quoin.protocol.rpc.CompactionRequest;
+import dev.quoin.protocol.rpc.AlarmRequest;
+import dev.quoin.core.corruption.CorruptionOptions;
+import java.time.Duration;
+import dev.quoin.protocol.rpc.MemberRemoveRequest;
+import dev.quoin.core.admission.Verdict;
+import dev.quoin.protocol.rpc.MemberAddRequest;
+import org.junit.jupiter.params.ParameterizedTest;
+import java.util.List;
+import dev.quoin.protocol.rpc.AlarmMember;
+import dev.quoin.protocol.method.EtcdMethods;
+import static org.assertj.core.api.Assertions.assertThat;
+import dev.quoin.core.membership.LeaderPriority;
+import dev.quoin.tests.metamorphic.RepairingCluster.Machine;
+
+/** Tests the corruption checks of stores that count as large, in virtual time. */
+@Tag("full")
+class LargeStoreCheckTest {
+    private static final ClusterOptions REPAIR = new ClusterOptions(2, true, Duration.ofSeconds(1), 3, LeaderPriority.MAX, false);
+    private static final CorruptionOptions PERIODIC = new CorruptionOptions(Duration.ZERO, Duration.ofSeconds(5));
+    private static final CorruptionOptions NEVER = new CorruptionOptions(Duration.ZERO, Duration.ZERO);
+    private static final CorruptionOptions INITIAL = new CorruptionOptions(Duration.ZERO, Duration.ZERO, true);
+    private static final String MISMATCHES = "quoin_corruption_check_checksum_mismatches_total";
+    private static final String SUCCESS = "quoin_corruption_check_last_success_timestamp_seconds";
+
+    private RepairingCluster cluster;
+    private Machine leader;
+    private Machine follower;
+
+    @Test
+    void startDoesNotWaitForTheInitialCheck() {
+        start(ClusterOptions.DEFAULT, NEVER);
+        restartWithInitialCheck();
+        assertThat(follower.initialVerdict).isInstanceOf(Verdict.Join.class);
+        assertThat(follower.data.reads.sweeps).isZero();
+
+        cluster.run(Duration.ofMinutes(3));
+        assertThat(follower.metric(SUCCESS)).isPositive();
+        assertThat(follower.data.reads.sweeps).isEqualTo(1);
+        assertThat(alarms()).isEmpty();
+    }
+
+    @Test
+    void initialCheckRaisesAlarmForDivergedMember() {
+        start(ClusterOptions.DEFAULT, NEVER);
+        follower.alter("key", "value", 'X');
+        restartWithInitialCheck();
+        requireAlarmWithin(Duration.ofSeconds(30));
+    }
+
+    @Test
+    void initialCheckGetsDivergedMemberRepaired() {
+        start(REPAIR, NEVER);
+        follower.alter("key", "value", 'X');
+        restartWithInitialCheck();
+        awaitRepair(follower.id());
+    }
+
+    @Test
+    void repairEndsThePauseAfterAScan() {
+        start(REPAIR, NEVER);
+        cluster.scanTime = Duration.ofSeconds(20);
+        for (Machine wiped : cluster.followers()) {
+            wiped.startEmpty();
+            cluster.awaitVoters(3);
+            cluster.run(Duration.ofSeconds(40));
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void stalledReplicaDoesNotDelayRepair(boolean isWiped) {
+        start(REPAIR, PERIODIC);
+        Machine replica = cluster.new Machine("replica", new ClusterOptions(2, true, Duration.ofSeconds(1), 0, LeaderPriority.MAX, true));
+        leader.call(EtcdMethods.MEMBER_ADD, MemberAddRequest.newBuilder().addPeerURLs(replica.url.toString()).setIsLearner(true).build()).response();
+        replica.startEmpty();
+        cluster.runUntil("the replica is ready", () -> replica.ready);
+        replica.data.host.suspend("hash"::equals);
+        long id = follower.id();
+        if (isWiped) {
+            write();
+            cluster.run(Duration.ofMinutes(1));
+            follower.startEmpty();
+        } else {
+            follower.alter("key", "value", 'X');
+            write();
+        }
+        awaitRepair(id);
+    }
+
+    @Test
+    void comparesHashesWhileCompactionsOverlap() {
+        start(ClusterOptions.DEFAULT, new CorruptionOptions(Duration.ofSeconds(5), Duration.ZERO));
+        cluster.machines.forEach(machine -> machine.data.host.suspend("compactor"::equals));
+        follower.alter("key", "value", 'X');
+        for (long revision = 3; revision < 6; revision++) {
+            leader.put("other", "");
+            leader.call(EtcdMethods.KV_COMPACT, CompactionRequest.newBuilder().setRevision(revision).build());
+            cluster.run(Duration.ofSeconds(10));
+        }
+        assertThat(alarms()).containsExactly(follower.id());
+    }
+
+    @Test
+    void remembersSuspectThatMissesTheHashRound() {
+        start(ClusterOptions.DEFAULT, new CorruptionOptions(Duration.ofSeconds(5), Duration.ZERO));
+        suspectAndKillFollower();
+        cluster.run(Duration.ofSeconds(20));
+follower.restart();
+// The member cannot take part in another scan, so only a remembered suspicion finds it in time.
+follower.data.host.suspend("compactor"::equals);
+write();
+leader.call(EtcdMethods.KV_COMPACT, CompactionRequest.newBuilder().setRevision(3).build());
+requireAlarmWithin(Duration.ofSeconds(20)); }
+
+    @Test
+    void forgetsRemovedSuspect() {
+        start(ClusterOptions.DEFAULT, new CorruptionOptions(Duration.ofSeconds(5), Duration.ZERO));
+        suspectAndKillFollower();
+        cluster.run(Duration.ofSeconds(10));
+        leader.call(EtcdMethods.MEMBER_REMOVE, MemberRemoveRequest.newBuilder().setID(follower.id()).build()).response();
+        cluster.run(Duration.ofSeconds(20));
+        long scans = leader.data.reads.sweeps;
+        write();
+        cluster.run(Duration.ofSeconds(20));
+        assertThat(leader.data.reads.sweeps).isEqualTo(scans);
+    }
+
+    @Test
+    void waitsForItsOwnHashBeyondTheTimeout() {
+        start(ClusterOptions.DEFAULT, PERIODIC);
+        Runnable resume = leader.data.host.suspend("hash"::equals);
+        write();
+        cluster.run(Duration.ofSeconds(10));
+        long scans = follower.data.reads.sweeps;
+        write();
+        cluster.run(Duration.ofMinutes(11));
+        assertThat(follower.data.reads.sweeps).as("no other comparison has begun").isEqualTo(scans);
+        double before = leader.metric(SUCCESS);
+        resume.run();
+        cluster.runUntil("the comparison ends", () -> leader.metric(SUCCESS) > before);
+    }
+
+    @Test
+    void hashFromBeforeTheDamageDoesNotHideItOnAnIdleStore() {
+        start(ClusterOptions.DEFAULT, PERIODIC);
+        follower.addStrayVersion();
+        write();
+        cluster.run(Duration.ofSeconds(20));
+        assertThat(leader.metric(MISMATCHES)).isPositive();
+        assertThat(alarms()).isEmpty();
+
+        follower.alter("key", "value", 'X');
+        requireAlarmWithin(Duration.ofSeconds(90));
+    }
+
+    private void start(ClusterOptions options, CorruptionOptions checks) {
+        cluster = new RepairingCluster(3, options);
+        cluster.knobs = "core.scan-above-bytes=1,core.check-after-start-bytes=1,core.sort-bytes=1";
+        cluster.checks = checks;
+        leader = cluster.start().leader();
+        follower = cluster.followers().getFirst();
+        leader.put("key", "value").response();
+        cluster.run(Duration.ofSeconds(8));
+    }
+
+    private void write() { leader.put("other", "").response(); }
+
+    private void restartWithInitialCheck() {
+        CorruptionOptions usual = cluster.checks;
+        cluster.checks = INITIAL;
+        follower.syncStore();
+        follower.restart();
+        cluster.checks = usual;
+    }
+
+    private void suspectAndKillFollower() {
+        follower.alter("key", "value", 'X');
+        leader.call(EtcdMethods.KV_COMPACT, CompactionRequest.newBuilder().setRevision(2).build()).response();
+        cluster.runUntil("the checksums differ", () -> leader.metric(MISMATCHES) > 0);
+        follower.syncStore();
+        follower.kill();
+    }
+
+    private void awaitRepair(long oldId) {
+        cluster.runUntil("the member is replaced", () -> follower.ready && follower.id() != oldId);
+        cluster.awaitVoters(3);
+    }
+
+    private void requireAlarmWithin(Duration time) {
+        cluster.run(time);
+        assertThat(alarms()).containsExactly(follower.id());
+    }
+
+    private List<Long> alarms() {
+        try {
+            return AlarmResponse.parseFrom(leader.call(EtcdMethods.MAINTENANCE_ALARM, AlarmRequest.getDefaultInstance()).response())
+                .getAlarmsList().stream().map(AlarmMember::getMemberID).toList();
+        } catch (IOException e) { throw new UncheckedIOException(e); }
+    }
+}
