@@ -27,8 +27,8 @@ final class DenseMode {
     private static final int LARGE_BYTES = 2 << 10;
 
     /** A larger value counts as this size, so that a few uploads do not decide the mode for good. */
-private static final int MAX_COUNTED_BYTES = 128 << 10;
-/** The amount of writes after which the mode is decided. */
+    private static final int MAX_COUNTED_BYTES = 128 << 10;
+    /** The amount of writes after which the mode is decided. */
     private static final long PERIOD_BYTES = 8 << 20;
 
     /** The share of large, compressible values that makes the store dense. */
@@ -47,15 +47,15 @@ private static final int MAX_COUNTED_BYTES = 128 << 10;
     private long writtenBytes;
     private long compressibleBytes;
     private boolean observes;
-private volatile boolean isDense;
+    private volatile boolean isDense;
 
     DenseMode(RocksdbStore store, RocksdbConfig config, List<Table> tables, Meters meters) {
         this.store = store;
         this.config = config;
         this.tables = tables;
         isDense = isOn(config, store.directory());
-observes = config.adaptsCompression() && !isDense;
-meters.gauge("quoin_rocksdb_dense", "Whether automatic compression has selected zstd.", () -> isDense ? 1 : 0);
+        observes = config.adaptsCompression() && !isDense;
+        meters.gauge("quoin_rocksdb_dense", "Whether automatic compression has selected zstd.", () -> isDense ? 1 : 0);
     }
 
     /** Returns true if the store in a directory must be opened as a dense store. */
@@ -69,7 +69,7 @@ meters.gauge("quoin_rocksdb_dense", "Whether automatic compression has selected 
             return;
         }
         int counted = Math.min(value.length, MAX_COUNTED_BYTES);
-writtenBytes += key.length + counted;
+        writtenBytes += key.length + counted;
         if (value.length >= LARGE_BYTES && looksCompressible(value)) {
             compressibleBytes += counted;
         }
@@ -100,8 +100,9 @@ writtenBytes += key.length + counted;
                                 store.families().of(table), NativeOptions.byName(options(config, table.seldomRead())));
             }
             Files.write(store.directory().resolve(MARKER), new byte[0]);
-            observes = false; isDense = true;
-LOG.log(System.Logger.Level.INFO, "most writes are large and compressible; the store now uses zstd");
+            observes = false;
+            isDense = true;
+            LOG.log(System.Logger.Level.INFO, "most writes are large and compressible; the store now uses zstd");
         } catch (RocksDBException | IOException e) {
             LOG.log(System.Logger.Level.WARNING, "cannot change the compression of the store: " + e);
         }

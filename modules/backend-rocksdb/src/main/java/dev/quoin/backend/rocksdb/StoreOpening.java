@@ -54,10 +54,14 @@ final class StoreOpening {
     }
 
     private static RocksdbBackend open(
-            RocksdbConfig config, Path directory, StorageBackendContext context, boolean onlyReads, NativeObjects natives)
+            RocksdbConfig config,
+            Path directory,
+            StorageBackendContext context,
+            boolean onlyReads,
+            NativeObjects natives)
             throws RocksDBException {
         List<Table> tables = context.tables();
-boolean present = isPresent(directory);
+        boolean present = isPresent(directory);
         DurableMark mark = natives.add(DurableMark.open(directory, present));
         RocksdbConfig onDisk = config.on(directory);
         NativeOptions options = new NativeOptions(onDisk, directory, natives);

@@ -68,13 +68,20 @@ class RocksdbDenseModeTest {
     }
 
     @Test
-void fewVeryLargeValuesDoNotDecideTheMode() throws IOException {
-try (StorageBackend backend = open("auto")) {
-try (WriteTxn txn = backend.begin()) { for (int i = 0; i < 10; i++) { txn.put(HISTORY, key(i), new byte[1 << 20]); } txn.commit(1); }
-backend.sync();
-assertThat(hasBlobFiles()).isTrue(); } }
+    void fewVeryLargeValuesDoNotDecideTheMode() throws IOException {
+        try (StorageBackend backend = open("auto")) {
+            try (WriteTxn txn = backend.begin()) {
+                for (int i = 0; i < 10; i++) {
+                    txn.put(HISTORY, key(i), new byte[1 << 20]);
+                }
+                txn.commit(1);
+            }
+            backend.sync();
+            assertThat(hasBlobFiles()).isTrue();
+        }
+    }
 
-@Test
+    @Test
     void keepsCompressionThatOperatorChose() throws IOException {
         try (StorageBackend backend = open("lz4")) {
             write(backend, 26, VERSIONS);

@@ -1,31 +1,33 @@
 package dev.quoin.tests.metamorphic;
 
-import java.io.IOException;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.quoin.core.admission.Verdict;
+import dev.quoin.core.corruption.CorruptionOptions;
 import dev.quoin.core.membership.ClusterOptions;
-import java.io.UncheckedIOException;
-import org.junit.jupiter.params.provider.ValueSource;
+import dev.quoin.core.membership.LeaderPriority;
+import dev.quoin.protocol.method.EtcdMethods;
+import dev.quoin.protocol.rpc.AlarmMember;
+import dev.quoin.protocol.rpc.AlarmRequest;
 import dev.quoin.protocol.rpc.AlarmResponse;
+import dev.quoin.protocol.rpc.CompactionRequest;
+import dev.quoin.protocol.rpc.MemberAddRequest;
+import dev.quoin.protocol.rpc.MemberRemoveRequest;
+import dev.quoin.tests.metamorphic.RepairingCluster.Machine;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.time.Duration;
+import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import dev.quoin.protocol.rpc.CompactionRequest;
-import dev.quoin.protocol.rpc.AlarmRequest;
-import dev.quoin.core.corruption.CorruptionOptions;
-import java.time.Duration;
-import dev.quoin.protocol.rpc.MemberRemoveRequest;
-import dev.quoin.core.admission.Verdict;
-import dev.quoin.protocol.rpc.MemberAddRequest;
 import org.junit.jupiter.params.ParameterizedTest;
-import java.util.List;
-import dev.quoin.protocol.rpc.AlarmMember;
-import dev.quoin.protocol.method.EtcdMethods;
-import static org.assertj.core.api.Assertions.assertThat;
-import dev.quoin.core.membership.LeaderPriority;
-import dev.quoin.tests.metamorphic.RepairingCluster.Machine;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the corruption checks of stores that count as large, in virtual time. */
 @Tag("full")
 class LargeStoreCheckTest {
-    private static final ClusterOptions REPAIR = new ClusterOptions(2, true, Duration.ofSeconds(1), 3, LeaderPriority.MAX, false);
+    private static final ClusterOptions REPAIR =
+            new ClusterOptions(2, true, Duration.ofSeconds(1), 3, LeaderPriority.MAX, false);
     private static final CorruptionOptions PERIODIC = new CorruptionOptions(Duration.ZERO, Duration.ofSeconds(5));
     private static final CorruptionOptions NEVER = new CorruptionOptions(Duration.ZERO, Duration.ZERO);
     private static final CorruptionOptions INITIAL = new CorruptionOptions(Duration.ZERO, Duration.ZERO, true);
@@ -80,8 +82,15 @@ class LargeStoreCheckTest {
     @ValueSource(booleans = {true, false})
     void stalledReplicaDoesNotDelayRepair(boolean isWiped) {
         start(REPAIR, PERIODIC);
-        Machine replica = cluster.new Machine("replica", new ClusterOptions(2, true, Duration.ofSeconds(1), 0, LeaderPriority.MAX, true));
-        leader.call(EtcdMethods.MEMBER_ADD, MemberAddRequest.newBuilder().addPeerURLs(replica.url.toString()).setIsLearner(true).build()).response();
+        Machine replica = cluster
+        .new Machine("replica", new ClusterOptions(2, true, Duration.ofSeconds(1), 0, LeaderPriority.MAX, true));
+        leader.call(
+                        EtcdMethods.MEMBER_ADD,
+                        MemberAddRequest.newBuilder()
+                                .addPeerURLs(replica.url.toString())
+                                .setIsLearner(true)
+                                .build())
+                .response();
         replica.startEmpty();
         cluster.runUntil("the replica is ready", () -> replica.ready);
         replica.data.host.suspend("hash"::equals);
@@ -104,7 +113,9 @@ class LargeStoreCheckTest {
         follower.alter("key", "value", 'X');
         for (long revision = 3; revision < 6; revision++) {
             leader.put("other", "");
-            leader.call(EtcdMethods.KV_COMPACT, CompactionRequest.newBuilder().setRevision(revision).build());
+            leader.call(
+                    EtcdMethods.KV_COMPACT,
+                    CompactionRequest.newBuilder().setRevision(revision).build());
             cluster.run(Duration.ofSeconds(10));
         }
         assertThat(alarms()).containsExactly(follower.id());
@@ -115,19 +126,25 @@ class LargeStoreCheckTest {
         start(ClusterOptions.DEFAULT, new CorruptionOptions(Duration.ofSeconds(5), Duration.ZERO));
         suspectAndKillFollower();
         cluster.run(Duration.ofSeconds(20));
-follower.restart();
-// The member cannot take part in another scan, so only a remembered suspicion finds it in time.
-follower.data.host.suspend("compactor"::equals);
-write();
-leader.call(EtcdMethods.KV_COMPACT, CompactionRequest.newBuilder().setRevision(3).build());
-requireAlarmWithin(Duration.ofSeconds(20)); }
+        follower.restart();
+        // The member cannot take part in another scan, so only a remembered suspicion finds it in time.
+        follower.data.host.suspend("compactor"::equals);
+        write();
+        leader.call(
+                EtcdMethods.KV_COMPACT,
+                CompactionRequest.newBuilder().setRevision(3).build());
+        requireAlarmWithin(Duration.ofSeconds(20));
+    }
 
     @Test
     void forgetsRemovedSuspect() {
         start(ClusterOptions.DEFAULT, new CorruptionOptions(Duration.ofSeconds(5), Duration.ZERO));
         suspectAndKillFollower();
         cluster.run(Duration.ofSeconds(10));
-        leader.call(EtcdMethods.MEMBER_REMOVE, MemberRemoveRequest.newBuilder().setID(follower.id()).build()).response();
+        leader.call(
+                        EtcdMethods.MEMBER_REMOVE,
+                        MemberRemoveRequest.newBuilder().setID(follower.id()).build())
+                .response();
         cluster.run(Duration.ofSeconds(20));
         long scans = leader.data.reads.sweeps;
         write();
@@ -144,7 +161,9 @@ requireAlarmWithin(Duration.ofSeconds(20)); }
         long scans = follower.data.reads.sweeps;
         write();
         cluster.run(Duration.ofMinutes(11));
-        assertThat(follower.data.reads.sweeps).as("no other comparison has begun").isEqualTo(scans);
+        assertThat(follower.data.reads.sweeps)
+                .as("no other comparison has begun")
+                .isEqualTo(scans);
         double before = leader.metric(SUCCESS);
         resume.run();
         cluster.runUntil("the comparison ends", () -> leader.metric(SUCCESS) > before);
@@ -173,7 +192,9 @@ requireAlarmWithin(Duration.ofSeconds(20)); }
         cluster.run(Duration.ofSeconds(8));
     }
 
-    private void write() { leader.put("other", "").response(); }
+    private void write() {
+        leader.put("other", "").response();
+    }
 
     private void restartWithInitialCheck() {
         CorruptionOptions usual = cluster.checks;
@@ -185,7 +206,10 @@ requireAlarmWithin(Duration.ofSeconds(20)); }
 
     private void suspectAndKillFollower() {
         follower.alter("key", "value", 'X');
-        leader.call(EtcdMethods.KV_COMPACT, CompactionRequest.newBuilder().setRevision(2).build()).response();
+        leader.call(
+                        EtcdMethods.KV_COMPACT,
+                        CompactionRequest.newBuilder().setRevision(2).build())
+                .response();
         cluster.runUntil("the checksums differ", () -> leader.metric(MISMATCHES) > 0);
         follower.syncStore();
         follower.kill();
@@ -203,8 +227,14 @@ requireAlarmWithin(Duration.ofSeconds(20)); }
 
     private List<Long> alarms() {
         try {
-            return AlarmResponse.parseFrom(leader.call(EtcdMethods.MAINTENANCE_ALARM, AlarmRequest.getDefaultInstance()).response())
-                .getAlarmsList().stream().map(AlarmMember::getMemberID).toList();
-        } catch (IOException e) { throw new UncheckedIOException(e); }
+            return AlarmResponse.parseFrom(leader.call(EtcdMethods.MAINTENANCE_ALARM, AlarmRequest.getDefaultInstance())
+                            .response())
+                    .getAlarmsList()
+                    .stream()
+                    .map(AlarmMember::getMemberID)
+                    .toList();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 }

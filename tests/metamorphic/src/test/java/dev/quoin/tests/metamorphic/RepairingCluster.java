@@ -1,14 +1,11 @@
 package dev.quoin.tests.metamorphic;
 
-import dev.quoin.api.host.Host;
-import dev.quoin.core.fixture.CountedReads;
-import dev.quoin.core.store.HistoryKey;
-import dev.quoin.core.store.KvRecord;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Message;
 import dev.quoin.api.consensus.Bootstrap;
 import dev.quoin.api.consensus.ConsensusContext;
 import dev.quoin.api.consensus.ConsensusStatus;
+import dev.quoin.api.host.Host;
 import dev.quoin.api.peer.MemberIdentity;
 import dev.quoin.api.storage.StorageBackend;
 import dev.quoin.api.storage.StorageBackendContext;
@@ -21,8 +18,10 @@ import dev.quoin.core.cluster.InitialMembers;
 import dev.quoin.core.cluster.KnownMember;
 import dev.quoin.core.cluster.MemberInfo;
 import dev.quoin.core.corruption.CorruptionOptions;
+import dev.quoin.core.fixture.CountedReads;
 import dev.quoin.core.fixture.RecordedCall;
 import dev.quoin.core.fixture.SimulatedNode;
+import dev.quoin.core.fixture.TunedHost;
 import dev.quoin.core.maintenance.StoreOptions;
 import dev.quoin.core.membership.ClusterOptions;
 import dev.quoin.core.node.FeatureOptions;
@@ -32,7 +31,9 @@ import dev.quoin.core.node.NodeEnvironment;
 import dev.quoin.core.peer.PeerHub;
 import dev.quoin.core.repair.Enrollment;
 import dev.quoin.core.snapshot.BackendHome;
+import dev.quoin.core.store.HistoryKey;
 import dev.quoin.core.store.Keys;
+import dev.quoin.core.store.KvRecord;
 import dev.quoin.core.store.Tables;
 import dev.quoin.protocol.method.EtcdMethods;
 import dev.quoin.protocol.rpc.PutRequest;
@@ -40,7 +41,6 @@ import dev.quoin.testkit.host.SimHost;
 import dev.quoin.testkit.host.Simulation;
 import dev.quoin.testkit.sim.SimNetwork;
 import dev.quoin.testkit.storage.memory.MemoryBackendProvider;
-import dev.quoin.core.fixture.TunedHost;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;
@@ -67,13 +67,13 @@ final class RepairingCluster {
     private final Map<String, List<String>> urls = new TreeMap<>();
     private int hosts;
 
-/** The settings of members that start from now on. */
-String knobs = "";
+    /** The settings of members that start from now on. */
+    String knobs = "";
 
-CorruptionOptions checks = new CorruptionOptions(Duration.ofMinutes(1), Duration.ofSeconds(5));
+    CorruptionOptions checks = new CorruptionOptions(Duration.ofMinutes(1), Duration.ofSeconds(5));
 
-/** The time by which each hash or scan advances the clock of the member's core. */
-Duration scanTime = Duration.ZERO;
+    /** The time by which each hash or scan advances the clock of the member's core. */
+    Duration scanTime = Duration.ZERO;
 
     /** Creates the machines of the initial members without starting them. */
     RepairingCluster(int size, ClusterOptions options) {
@@ -133,7 +133,7 @@ Duration scanTime = Duration.ZERO;
         final SimHost host = new SimHost(simulation, "host" + hosts++);
         private final MemoryBackendProvider backends = new MemoryBackendProvider();
         final CountedReads reads = new CountedReads();
-private StorageBackend backend;
+        private StorageBackend backend;
 
         Data(MemberIdentity identity) {
             this.identity = identity;
@@ -170,9 +170,9 @@ private StorageBackend backend;
         Verdict admission;
 
         /** The result of the checks before the last start, if the initial corruption check is on. */
-Verdict initialVerdict;
+        Verdict initialVerdict;
 
-boolean ready;
+        boolean ready;
         private SimHost process;
         private long address;
         private Node node;
@@ -234,8 +234,8 @@ boolean ready;
             PeerHub peers = new PeerHub(network.connect(address));
             Bootstrap bootstrap = new Bootstrap(admission instanceof Verdict.Found ? founders.changes() : List.of());
             CountedReads reads = data.reads;
-Host tuned = TunedHost.of(host, knobs, () -> reads.sweeps * scanTime.toNanos());
-node = new Node(
+            Host tuned = TunedHost.of(host, knobs, () -> reads.sweeps * scanTime.toNanos());
+            node = new Node(
                     config(),
                     new NodeEnvironment(tuned, data, peers, known),
                     machine -> raft.open(
@@ -244,8 +244,10 @@ node = new Node(
             node.whenReady(() -> ready = true);
             node.whenDiverged(reason -> later(host, () -> rejoin(State.EXISTING)));
             node.whenRemoved(() -> later(host, () -> rejoin(State.REMOVED)));
-            if (checks.initial()) { node.check(verdict -> initialVerdict = verdict); }
-running = new SimulatedNode(host, node);
+            if (checks.initial()) {
+                node.check(verdict -> initialVerdict = verdict);
+            }
+            running = new SimulatedNode(host, node);
         }
 
         private NodeConfig config() {
@@ -257,7 +259,8 @@ running = new SimulatedNode(host, node);
                             usual.leases(),
                             usual.watch(),
                             store,
-                            options, checks,
+                            options,
+                            checks,
                             usual.compaction()));
         }
 
@@ -289,18 +292,20 @@ running = new SimulatedNode(host, node);
         }
 
         /** Stores a version that no revision refers to. It changes the scan checksum, but not etcd's hash. */
-void addStrayVersion() {
-    byte[] key = {'x'};
-    try (WriteTxn txn = data.backend.begin()) {
-        txn.put(Tables.HISTORY, HistoryKey.of(key, 1), KvRecord.encode(key, 1, 1, 1, key, 0, 1, 0));
-        txn.commit(data.backend.appliedIndex());
-    }
-}
+        void addStrayVersion() {
+            byte[] key = {'x'};
+            try (WriteTxn txn = data.backend.begin()) {
+                txn.put(Tables.HISTORY, HistoryKey.of(key, 1), KvRecord.encode(key, 1, 1, 1, key, 0, 1, 0));
+                txn.commit(data.backend.appliedIndex());
+            }
+        }
 
-/** Makes the store durable, so that a restart keeps any damage. */
-void syncStore() { data.backend.sync(); }
+        /** Makes the store durable, so that a restart keeps any damage. */
+        void syncStore() {
+            data.backend.sync();
+        }
 
-long id() {
+        long id() {
             return data.identity.memberId();
         }
 

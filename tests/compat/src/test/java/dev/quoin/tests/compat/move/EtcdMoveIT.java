@@ -101,25 +101,27 @@ class EtcdMoveIT {
     }
 
     /** The snapshot of a large store has its leaves in another order. {@code snapshot status} runs bbolt's check. */
-@Test
-void oldAndNewEtcdRestoreTheLayoutOfALargeStore() throws Exception {
-    Path file = folder.resolve("snapshot.db");
-    NodeSpec source = quoin(folder.resolve("quoin"), "rocksdb").environment("QUOIN_JAVA_OPTS", "-Dquoin.tuning=core.sort-bytes=12000,core.own-leaf-bytes=120");
-    List<String> before = snapshot(source, file);
-    assertThat(Files.size(file)).as("a page for each large version").isGreaterThan(REQUESTS * 2048L);
-    for (Peer each : Stream.concat(Stream.of(peer), Peer.find().stream()).distinct().toList()) {
-        peer = each;
-        Path restored = Files.createTempDirectory(folder, "etcd").resolve("data");
-        etcdutl("snapshot", "status", file.toString());
-        etcdutl("snapshot", "restore", file.toString(), "--data-dir", restored.toString());
-        same(goesOn(etcd(restored)), before);
+    @Test
+    void oldAndNewEtcdRestoreTheLayoutOfALargeStore() throws Exception {
+        Path file = folder.resolve("snapshot.db");
+        NodeSpec source = quoin(folder.resolve("quoin"), "rocksdb")
+                .environment("QUOIN_JAVA_OPTS", "-Dquoin.tuning=core.sort-bytes=12000,core.own-leaf-bytes=120");
+        List<String> before = snapshot(source, file);
+        assertThat(Files.size(file)).as("a page for each large version").isGreaterThan(REQUESTS * 2048L);
+        for (Peer each :
+                Stream.concat(Stream.of(peer), Peer.find().stream()).distinct().toList()) {
+            peer = each;
+            Path restored = Files.createTempDirectory(folder, "etcd").resolve("data");
+            etcdutl("snapshot", "status", file.toString());
+            etcdutl("snapshot", "restore", file.toString(), "--data-dir", restored.toString());
+            same(goesOn(etcd(restored)), before);
+        }
+        Path own = folder.resolve("restored");
+        quoinutl("snapshot", "restore", file.toString(), "--data-dir", own.toString());
+        same(goesOn(quoin(own, "rocksdb")), before);
     }
-    Path own = folder.resolve("restored");
-    quoinutl("snapshot", "restore", file.toString(), "--data-dir", own.toString());
-    same(goesOn(quoin(own, "rocksdb")), before);
-}
 
-/** Kills etcd, so that its log has entries that are not in its database yet. */
+    /** Kills etcd, so that its log has entries that are not in its database yet. */
     @ParameterizedTest
     @ValueSource(strings = {"rocksdb", "lmdb", "mapdb"})
     void importsEtcdDataDirectory(String backend) throws Exception {
