@@ -26,6 +26,11 @@ public final class Backup implements AutoCloseable {
     /** The size of the chunks for clients. They are copies, so that a stalled call does not keep a whole value. */
     private static final int CLIENT_CHUNK_BYTES = 32 << 10;
 
+    /** The chunks of a large file. Fewer messages cost less CPU, mainly in the client. */
+    private static final int LARGE_CHUNK_BYTES = 256 << 10;
+
+    private static final long LARGE_FILE_BYTES = 256 << 20;
+
     private static final ByteBuffer EMPTY = ByteBuffer.allocate(0);
 
     private final StoreView view;
@@ -150,7 +155,8 @@ public final class Backup implements AutoCloseable {
             if (left == 0) {
                 return read();
             }
-            byte[] chunk = new byte[(int) Math.min(CLIENT_CHUNK_BYTES, left)];
+            byte[] chunk =
+                    new byte[(int) Math.min(size > LARGE_FILE_BYTES ? LARGE_CHUNK_BYTES : CLIENT_CHUNK_BYTES, left)];
             for (int filled = 0; filled < chunk.length; ) {
                 rest = rest.hasRemaining() ? rest : Objects.requireNonNull(read());
                 int length = Math.min(chunk.length - filled, rest.remaining());

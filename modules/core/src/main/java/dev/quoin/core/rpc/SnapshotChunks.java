@@ -12,9 +12,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The response stream of {@code Maintenance.Snapshot}. As in etcd, the backup is sent in chunks of at most 32 KiB, and
- * the last chunk is the checksum. The scan before the first chunk runs in steps, so that other reads can use the thread
- * in between.
+ * The response stream of {@code Maintenance.Snapshot}. As in etcd, the last chunk is the checksum. The scan before the
+ * first chunk runs in steps, so that other reads can use the thread in between.
  */
 final class SnapshotChunks implements PacedStream.ChunkSource {
 

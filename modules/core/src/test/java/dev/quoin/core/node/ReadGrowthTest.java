@@ -107,7 +107,7 @@ class ReadGrowthTest {
 
         Workload(int keys) throws IOException {
             this.keys = keys;
-            past = keys + 1;
+            past = keys + 1L;
             machine.host.disk().createDirectories(scratchDirectory());
             Store store = Store.open(backend);
             for (int i = 0; i < 2 * keys; i++) {

@@ -127,13 +127,11 @@ class LargeStoreCheckTest {
         suspectAndKillFollower();
         cluster.run(Duration.ofSeconds(20));
         follower.restart();
-        // The member cannot take part in another scan, so only a remembered suspicion finds it in time.
-        follower.data.host.suspend("compactor"::equals);
-        write();
-        leader.call(
-                EtcdMethods.KV_COMPACT,
-                CompactionRequest.newBuilder().setRevision(3).build());
-        requireAlarmWithin(Duration.ofSeconds(20));
+        for (int i = 0; i < 200 && alarms().isEmpty(); i++) {
+            cluster.run(Duration.ofMillis(50));
+        }
+        assertThat(alarms()).containsExactly(follower.id());
+        assertThat(leader.metric(MISMATCHES)).as("no second scan was needed").isEqualTo(1);
     }
 
     @Test
