@@ -44,6 +44,8 @@ final class StateFile {
     State read() {
         try {
             if (Files.exists(file)) {
+                // The last process may have ended before it synced the rename, and this state will count as durable.
+                syncDirectory();
                 return decode(Files.readAllBytes(file));
             }
             if (Files.exists(begun)) {
@@ -90,11 +92,15 @@ final class StateFile {
             if (!Files.exists(begun)) {
                 Files.createFile(begun);
             }
-            try (FileChannel names = FileChannel.open(directory, StandardOpenOption.READ)) {
-                names.force(true);
-            }
+            syncDirectory();
         } catch (IOException e) {
             throw StorageErrors.of(file, e);
+        }
+    }
+
+    private void syncDirectory() throws IOException {
+        try (FileChannel names = FileChannel.open(directory, StandardOpenOption.READ)) {
+            names.force(true);
         }
     }
 

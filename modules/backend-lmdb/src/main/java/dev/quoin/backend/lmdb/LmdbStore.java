@@ -110,7 +110,7 @@ final class LmdbStore implements BaseStore {
             // Map some space beyond the limit, because LMDB needs new pages even for deletions.
             long mapped = config.maxSize() + 2 * Volume.kept(config.maxSize());
             environment = Environment.open(lmdb, directory, mapped, tables.size() + 2, readers);
-            syncNames(directory);
+            syncFiles(directory);
             return new LmdbStore(directory, lock, sums, environment, found, tables, config);
         } catch (RuntimeException | Error e) {
             if (environment != null) {
@@ -124,8 +124,10 @@ final class LmdbStore implements BaseStore {
         }
     }
 
-    private static void syncNames(Path directory) {
+    /** Syncs the data file before a stamp refers to it. LMDB does not sync the meta pages of a new file. */
+    private static void syncFiles(Path directory) {
         try {
+            Fsync.file(directory.resolve(DataFile.NAME));
             Fsync.directory(directory);
         } catch (IOException e) {
             throw StorageErrors.of(directory, e);
@@ -142,7 +144,7 @@ final class LmdbStore implements BaseStore {
             throw StorageErrors.corrupt(directory.resolve(DataFile.NAME), "missing");
         }
         if (present && sums.txnId() < 0) {
-            DataFile.checkUnused(directory);
+            DataFile.discardUnused(directory);
             return null;
         }
         return present && sums.txnId() >= 0 ? DataFile.check(directory, sums) : null;
@@ -383,6 +385,7 @@ final class LmdbStore implements BaseStore {
         Path copy = target.toAbsolutePath().normalize();
         try {
             Files.createDirectory(copy);
+            Fsync.directory(copy.resolve(".."));
             for (String name : List.of(DataFile.NAME, PageChecksums.NAME)) {
                 copy(directory.resolve(name), copy.resolve(name));
             }

@@ -173,6 +173,7 @@ final class MapdbStore implements BaseStore {
         try {
             try {
                 Files.createDirectory(copy);
+                Fsync.directory(copy.resolve(".."));
                 Files.copy(directory.resolve(NAME), copy.resolve(NAME));
                 Fsync.file(copy.resolve(NAME));
                 Marker.create(copy);

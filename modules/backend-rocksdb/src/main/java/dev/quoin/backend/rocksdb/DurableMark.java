@@ -56,10 +56,13 @@ final class DurableMark implements AutoCloseable {
         }
     }
 
-    /** Creates a mark in a directory that has none. */
+    /** Creates a mark in a new directory, and makes the directory's own name durable. */
     static void create(Path directory, long durable) {
         try (DurableMark mark = open(directory, false)) {
             mark.advance(durable);
+            Fsync.directory(directory.resolve(".."));
+        } catch (IOException e) {
+            throw StorageErrors.of(directory, e);
         }
     }
 

@@ -38,21 +38,36 @@ public record DataFile(Meta newest, @Nullable Meta before) {
         }
     }
 
-    /** Checks that a data file without checksums was created by LMDB and never written. */
-    public static void checkUnused(Path directory) {
+    /**
+     * Deletes a data file without checksums, which a crash during the first start leaves, possibly with a torn meta
+     * page. Fails if a transaction has written to it.
+     */
+    public static void discardUnused(Path directory) {
         Path file = directory.resolve(NAME);
         try (FileChannel channel = FileChannel.open(file, StandardOpenOption.READ)) {
             Meta even = readMeta(channel, 0);
             Meta odd = readMeta(channel, 1);
-            boolean unused = channel.size() <= 2 * Pages.SIZE
-                    && (even == null || even.txnId() == 0)
-                    && (odd == null || odd.txnId() == 0);
+            boolean unused = (even == null || even.txnId() == 0)
+                    && (odd == null || odd.txnId() == 0)
+                    && hasOnlyMetaPages(channel);
             if (!unused) {
                 throw StorageErrors.corrupt(directory.resolve(PageChecksums.NAME), "missing or damaged");
             }
+            Files.delete(file);
         } catch (IOException e) {
             throw StorageErrors.of(file, e);
         }
+    }
+
+    /** Returns true if only zeros follow the meta pages. A new file can be longer than those two pages. */
+    private static boolean hasOnlyMetaPages(FileChannel channel) throws IOException {
+        ByteBuffer page = ByteBuffer.allocate(Pages.SIZE);
+        for (long at = 2L * Pages.SIZE; channel.read(page.clear(), at) > 0; at += page.limit()) {
+            if (!page.flip().equals(ByteBuffer.allocate(page.limit()))) {
+                return false;
+            }
+        }
+        return true;
     }
 
     public static boolean isPresent(Path directory) {

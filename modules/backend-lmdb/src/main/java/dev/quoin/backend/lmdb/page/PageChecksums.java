@@ -4,6 +4,7 @@ import dev.quoin.backend.support.AlternatingMark;
 import dev.quoin.backend.support.AlternatingMark.Mark;
 import dev.quoin.backend.support.StorageErrors;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.lang.foreign.Arena;
 import java.lang.foreign.MemorySegment;
 import java.lang.foreign.ValueLayout;
@@ -13,6 +14,7 @@ import java.nio.channels.FileChannel;
 import java.nio.channels.FileChannel.MapMode;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.Objects;
 
 /**
  * The PAGE-SUMS file, which holds a CRC-32C for each page of the data file. The file also holds a stamp, which
@@ -150,6 +152,8 @@ public final class PageChecksums implements AutoCloseable {
             }
             channel.force(true);
             stamps.write(new Mark(txnId, (long) metaCrc << Integer.SIZE));
+        } catch (UncheckedIOException e) {
+            throw StorageErrors.of(file, Objects.requireNonNull(e.getCause()));
         } catch (IOException e) {
             throw StorageErrors.of(file, e);
         }

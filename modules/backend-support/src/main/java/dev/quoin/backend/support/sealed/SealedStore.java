@@ -170,6 +170,7 @@ final class SealedStore implements BaseStore {
                 throw e;
             }
             Fsync.directory(copy);
+            Fsync.directory(copy.resolve(".."));
         } catch (IOException e) {
             throw StorageErrors.of(copy, e);
         }
