@@ -27,6 +27,9 @@ final class FolderFiles implements AutoCloseable {
     private final FileChannel head;
     private @Nullable SegmentReader reader;
 
+    /** The newest version of the head that the reading thread has synced. */
+    private long syncedVersion;
+
     FolderFiles(Path directory) throws IOException {
         this.directory = directory;
         this.lock = LOCKS.computeIfAbsent(directory, path -> new ReentrantLock());
@@ -84,6 +87,11 @@ final class FolderFiles implements AutoCloseable {
     LogBatch read(long after, int maxBytes) throws IOException {
         Head now = Head.read(head);
         requireWhole(now, after);
+        if (now.version() != syncedVersion) {
+            // A new head is visible before its writer has synced it, so a power loss could still take its records.
+            head.force(false);
+            syncedVersion = now.version();
+        }
         long first = Math.max(after + 1, now.first());
         if (first > now.last()) {
             return first == after + 1 ? null : new LogBatch(first, List.of());

@@ -4,6 +4,7 @@ import dev.quoin.api.config.ConfigException;
 import dev.quoin.api.config.ConfigSpec;
 import dev.quoin.api.config.ConfigType;
 import dev.quoin.api.config.ConfigValues;
+import dev.quoin.api.internal.Fsync;
 import dev.quoin.api.log.SharedLog;
 import dev.quoin.api.log.SharedLogContext;
 import dev.quoin.api.log.SharedLogProvider;
@@ -36,10 +37,19 @@ public final class FolderLogProvider implements SharedLogProvider {
     public SharedLog open(ConfigValues config, SharedLogContext context) {
         Path directory = Path.of(config.text("path"));
         try {
-            Files.createDirectories(directory);
+            createDurably(directory.toAbsolutePath());
             return new FolderLog(context.host(), directory.toRealPath());
         } catch (IOException e) {
             throw new ConfigException("--folder-path " + directory + ": " + e.getMessage());
+        }
+    }
+
+    private static void createDurably(Path directory) throws IOException {
+        Path parent = directory.getParent();
+        if (parent != null && !Files.isDirectory(directory)) {
+            createDurably(parent);
+            Files.createDirectories(directory);
+            Fsync.directory(parent);
         }
     }
 }

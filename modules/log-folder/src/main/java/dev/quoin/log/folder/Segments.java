@@ -33,7 +33,8 @@ final class Segments {
         boolean full = head.size() >= MAX_BYTES;
         long segment = full ? head.last() + 1 : head.segment();
         long at = full ? 0 : head.size();
-        boolean made = !Files.exists(file(segment));
+        // An append that failed may have created the file without syncing its name.
+        boolean first = at == 0;
         try (FileChannel file = FileChannel.open(file(segment), StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
             for (byte[] record : records) {
                 ByteBuffer out = ByteBuffer.allocate(Integer.BYTES + record.length);
@@ -44,7 +45,7 @@ final class Segments {
             }
             file.force(false);
         }
-        if (made) {
+        if (first) {
             Fsync.directory(directory);
         }
         return new Head(head.version() + 1, head.first(), head.last() + records.size(), segment, at);
