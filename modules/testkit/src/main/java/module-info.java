@@ -1,6 +1,7 @@
 /** Conformance kits, the simulator and fault injection for plugin authors. */
 module dev.quoin.testkit {
     requires java.compiler;
+    requires java.logging;
     requires java.management;
     requires java.net.http;
     requires static org.jspecify;
@@ -22,6 +23,7 @@ module dev.quoin.testkit {
     exports dev.quoin.testkit.node;
     exports dev.quoin.testkit.peer;
     exports dev.quoin.testkit.planted;
+    exports dev.quoin.testkit.rule;
     exports dev.quoin.testkit.sim;
     exports dev.quoin.testkit.storage;
     exports dev.quoin.testkit.storage.memory;

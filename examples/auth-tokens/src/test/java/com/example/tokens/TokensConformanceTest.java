@@ -10,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * Runs the conformance kit, which checks that valid credentials are accepted, that invalid ones are rejected, and that
@@ -45,6 +46,16 @@ class TokensConformanceTest extends AuthProviderConformance implements LoginCase
         Path odd = Files.writeString(folder.resolve("odd"), "one two three\n");
         return Map.of(
                 Map.of("file", missing.toString()), missing.toString(), Map.of("file", odd.toString()), odd.toString());
+    }
+
+    @Override
+    public Optional<FileChange> revocation(Path folder) {
+        return Optional.of(() -> Files.writeString(folder.resolve("tokens"), "swordfish bob\n"));
+    }
+
+    @Override
+    public List<FileChange> damages(Path folder) {
+        return List.of(() -> Files.writeString(folder.resolve("tokens"), "open-sesame alice\nsword"));
     }
 
     private static Credentials shown(String token) {

@@ -21,6 +21,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /** Runs the conformance tests on the OIDC provider. */
 final class OidcConformanceTest extends AuthProviderConformance {
@@ -34,7 +35,19 @@ final class OidcConformanceTest extends AuthProviderConformance {
     @Override
     public Map<String, String> configuration(Path folder) throws IOException {
         Path keys = Files.writeString(folder.resolve("keys.json"), issuer.keys());
-        return Map.of("issuer", Issuer.NAME, "audience", Issuer.AUDIENCE, "keys", keys.toString());
+        return Map.of(
+                "issuer", Issuer.NAME, "audience", Issuer.AUDIENCE, "keys", keys.toString(), "keys-interval", "30s");
+    }
+
+    @Override
+    public Optional<FileChange> revocation(Path folder) {
+        return Optional.of(() -> Files.writeString(folder.resolve("keys.json"), new Issuer("k2").keys()));
+    }
+
+    @Override
+    public List<FileChange> damages(Path folder) {
+        return List.of(() ->
+                Files.writeString(folder.resolve("keys.json"), issuer.keys().substring(0, 50)));
     }
 
     private static Credentials shown(String token) {

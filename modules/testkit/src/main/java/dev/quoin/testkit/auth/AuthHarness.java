@@ -2,12 +2,14 @@ package dev.quoin.testkit.auth;
 
 import dev.quoin.api.auth.AuthContext;
 import dev.quoin.api.auth.Authenticator;
+import dev.quoin.api.auth.Credentials;
 import dev.quoin.testkit.host.SimHost;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
@@ -50,6 +52,21 @@ public final class AuthHarness implements AutoCloseable {
 
     Authenticator authenticator() {
         return authenticator;
+    }
+
+    List<String> runningAgents() {
+        return host.runningAgents();
+    }
+
+    /** Returns the name that the authenticator currently gives to each of the credentials. */
+    Map<Credentials, String> names(Map<Credentials, String> known) {
+        Map<Credentials, String> names = new HashMap<>(known);
+        names.replaceAll((credentials, _) -> authenticator.identify(credentials).name());
+        return names;
+    }
+
+    Map<Credentials, String> known() throws IOException {
+        return subject.known(folder);
     }
 
     /** Advances virtual time until the files have been reloaded. */

@@ -11,7 +11,14 @@ import org.junit.jupiter.api.io.TempDir;
  * implemented interfaces, grouped by topic; {@code docs/spi/authentication.md} specifies the rules.
  */
 public abstract class AuthProviderConformance
-        implements AuthSubject, OpeningCases, IdentityCases, MaterialCases, ReloadCases, LoginCases {
+        implements AuthSubject,
+                OpeningCases,
+                IdentityCases,
+                MaterialCases,
+                ReloadCases,
+                RevocationCases,
+                SecretCases,
+                LoginCases {
     @TempDir
     private Path folder;
 

@@ -38,8 +38,16 @@ public interface AuthSubject {
         return List.of();
     }
 
-    /** Returns a change that replaces the files with other valid content; empty if the provider reads no files. */
+    /** Returns a change that replaces the files with other valid TLS material; empty if the provider reloads none. */
     default Optional<FileChange> renewal(Path folder) {
+        return Optional.empty();
+    }
+
+    /**
+     * Returns a change that replaces the files with valid content under which at least one of the {@link #known}
+     * credentials is no longer recognized; empty if the provider does not reload its users or keys.
+     */
+    default Optional<FileChange> revocation(Path folder) {
         return Optional.empty();
     }
 

@@ -1,17 +1,23 @@
 package dev.quoin.testkit.auth;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.quoin.api.auth.Authenticator;
 import dev.quoin.api.auth.Authenticator.Listener;
 import dev.quoin.api.auth.Credentials;
 import dev.quoin.api.auth.Identity;
+import dev.quoin.testkit.rule.Rule;
 import java.io.IOException;
 import java.net.InetAddress;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.security.cert.X509Certificate;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -21,6 +27,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
 /** Tests which credentials are recognized. */
+@Rule("identify must return the user of valid credentials.")
 interface IdentityCases extends AuthCases {
     /** Tokens that were never issued. */
     List<String> GARBAGE = List.of(
@@ -54,6 +61,7 @@ interface IdentityCases extends AuthCases {
      * token.
      */
     @Test
+    @Rule("identify must report the method CERTIFICATE exactly if the certificate identified the user.")
     default void whetherATokenOrACertificateNamesTheUserIsTold() throws IOException {
         harness().subject().known(harness().folder()).keySet().stream()
                 .filter(credentials -> credentials.token() == null
@@ -81,6 +89,7 @@ interface IdentityCases extends AuthCases {
     }
 
     @Test
+    @Rule("identify must never throw, and forged credentials must yield an anonymous identity.")
     default void strangersAreAnonymousAndNothingIsThrown() throws IOException {
         for (Credentials stranger : strangers()) {
             assertThat(harness().authenticator().identify(stranger).isKnown())
@@ -90,6 +99,7 @@ interface IdentityCases extends AuthCases {
     }
 
     @Test
+    @Rule("identify and tls must work on any thread, concurrently.")
     default void everyThreadGetsTheSameAnswers() throws Exception {
         Map<Credentials, String> known = harness().subject().known(harness().folder());
         List<Credentials> strangers = strangers();
@@ -117,6 +127,7 @@ interface IdentityCases extends AuthCases {
     }
 
     @Test
+    @Rule("The stage from admit must complete without failing, and a rejection must have a one-line reason.")
     default void connectionsAreDecidedAboutWithoutFailing() throws Exception {
         List<X509Certificate> chain = List.of(Authority.named("nobody")
                 .certificate("nobody")
@@ -134,6 +145,104 @@ interface IdentityCases extends AuthCases {
                     .satisfies(refusal -> refusal.ifPresent(
                             why -> assertThat(why).isNotBlank().doesNotContain("\n")));
         }
+    }
+
+    @Test
+    @Rule("identify must never throw, and forged credentials must yield an anonymous identity.")
+    default void alteredTokensDoNotIdentifyTheirUser() throws IOException {
+        Map<Credentials, String> known = harness().known();
+        assumeTrue(
+                known.keySet().stream().anyMatch(credentials -> credentials.token() != null),
+                "the provider does not support tokens");
+        // The genuine tokens come first, so that they are in any cache.
+        harness().names(known);
+        known.forEach((genuine, user) -> {
+            for (String token : alterations(Objects.requireNonNullElse(genuine.token(), ""))) {
+                Credentials forged = new Credentials(genuine.listener(), List.of(), token);
+                if (!known.containsKey(forged)) {
+                    assertThat(harness().authenticator().identify(forged).name())
+                            .as("the user of %s", token)
+                            .isNotEqualTo(user);
+                }
+            }
+        });
+    }
+
+    /**
+     * Returns changes that alter the meaning in any encoding. Base64 ignores some bits at the end, and hex ignores
+     * case.
+     */
+    private static List<String> alterations(String token) {
+        if (token.length() < 4) {
+            return List.of();
+        }
+        List<String> altered = new ArrayList<>(List.of(
+                token + "qqqq",
+                "qqqq" + token,
+                token.substring(1),
+                token.substring(0, token.length() - 3),
+                token.substring(0, token.length() / 2)));
+        if (token.matches(".*[g-zG-Z].*")) {
+            altered.add(token.toUpperCase(Locale.ROOT));
+            altered.add(token.toLowerCase(Locale.ROOT));
+        }
+        for (int i = 0; i + 1 < token.length(); i += 1 + token.length() / 50) {
+            if (Character.isLetterOrDigit(token.charAt(i)) && Character.isLetterOrDigit(token.charAt(i + 1))) {
+                // This change keeps the length and the hash code.
+                altered.add(token.substring(0, i)
+                        + (char) (token.charAt(i) + 1)
+                        + (char) (token.charAt(i + 1) - 31)
+                        + token.substring(i + 2));
+            }
+        }
+        altered.removeIf(token::equals);
+        return altered;
+    }
+
+    @Test
+    @Rule("identify must report the method CERTIFICATE exactly if the certificate identified the user.")
+    default void aCertificateDoesNotChangeTheMeaningOfAToken() throws IOException {
+        List<X509Certificate> chain = List.of(
+                Authority.named("ca").certificate("kit-certificate").issue().certificate());
+        harness().known().forEach((known, user) -> {
+            boolean byToken = known.certificates().isEmpty();
+            Identity forged = harness()
+                    .authenticator()
+                    .identify(new Credentials(known.listener(), byToken ? chain : known.certificates(), "forged"));
+            assertThat(forged.isByToken())
+                    .as("a forged token with a certificate gave %s", forged)
+                    .isFalse();
+            Identity both = harness().authenticator().identify(new Credentials(known.listener(), chain, known.token()));
+            if (byToken && both.isKnown()) {
+                assertThat(both.isByToken())
+                        .as("%s is by token", both)
+                        .isEqualTo(both.name().equals(user));
+            }
+        });
+    }
+
+    @Test
+    @Rule("identify and tls must not block.")
+    default void callsOnEventLoopsReadNoFiles() throws IOException {
+        Path statistics = Path.of("/proc/thread-self/io");
+        assumeTrue(Files.isReadable(statistics), "blocking was not checked: it needs Linux with I/O accounting");
+        List<Credentials> all = new ArrayList<>(harness().known().keySet());
+        all.add(stranger(Listener.CLIENT, "unknown"));
+        long reads = Long.MAX_VALUE;
+        // Class loading also reads files, but not in every round.
+        for (int round = 0; round < 3; round++) {
+            long before = readCalls(statistics);
+            for (int i = 0; i < 40; i++) {
+                all.forEach(harness().authenticator()::identify);
+                harness().authenticator().tls(Listener.CLIENT);
+            }
+            reads = Math.min(reads, readCalls(statistics) - before);
+        }
+        assertThat(reads).as("read system calls during 40 rounds of requests").isLessThan(40);
+    }
+
+    private static long readCalls(Path statistics) throws IOException {
+        return Long.parseLong(Files.readString(statistics).replaceFirst("(?s).*syscr: (\\d+).*", "$1"));
     }
 
     private List<Credentials> strangers() throws IOException {

@@ -8,6 +8,7 @@ import dev.quoin.api.auth.Credentials;
 import dev.quoin.testkit.node.JsonClient;
 import dev.quoin.testkit.node.LaunchedNode;
 import dev.quoin.testkit.node.NodeLauncher;
+import dev.quoin.testkit.rule.Rule;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -24,6 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
  * {@code quoin-junit} is not on the test path or the provider does not support tokens. A test class that extends
  * {@link AuthProviderConformance} inherits these tests.
  */
+@Rule("A member must admit exactly the users that the provider identifies by token.")
 public interface LoginCases extends AuthSubject {
     /** The header in which HTTP clients send the token. */
     String HEADER = "Authorization";

@@ -2,20 +2,25 @@ package dev.quoin.testkit.auth;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
 import dev.quoin.api.auth.Authenticator.Listener;
 import dev.quoin.api.auth.CertifiedKey;
 import dev.quoin.api.auth.TlsMaterial;
+import dev.quoin.testkit.rule.Rule;
 import java.security.GeneralSecurityException;
 import java.security.Signature;
 import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
 import java.util.Optional;
+import javax.net.ssl.SSLEngine;
 import org.junit.jupiter.api.Test;
 
 /** Tests that TLS material is consistent, and stable while its files are unchanged. */
+@Rule("The trust managers must reject certificates from unknown CAs, with a one-line reason.")
 interface MaterialCases extends AuthCases {
     @Test
+    @Rule("A private key must match the first certificate of its chain.")
     default void keysFitTheirCertificates() throws GeneralSecurityException {
         for (Listener listener : Listener.values()) {
             Optional<TlsMaterial> material = harness().authenticator().tls(listener);
@@ -57,6 +62,7 @@ interface MaterialCases extends AuthCases {
     }
 
     @Test
+    @Rule("tls must return the same material until something changes.")
     default void nothingChangesWhileNothingIsChanged() {
         for (Listener listener : Listener.values()) {
             Optional<TlsMaterial> before = harness().authenticator().tls(listener);
@@ -67,12 +73,33 @@ interface MaterialCases extends AuthCases {
     }
 
     @Test
+    @Rule("No secret may be logged or printed.")
     default void aPrintedKeyTellsNothing() {
         for (Listener listener : Listener.values()) {
             harness()
                     .authenticator()
                     .tls(listener)
                     .ifPresent(material -> assertThat(material.toString()).doesNotContain("PrivateKey", "PRIVATE"));
+        }
+    }
+
+    @Test
+    default void aServerFromAnUnknownAuthorityIsRefused() {
+        X509Certificate[] chain = {
+            Authority.named("unknown")
+                    .certificate("server")
+                    .hosts("127.0.0.1")
+                    .issue()
+                    .certificate()
+        };
+        for (Listener listener : Listener.values()) {
+            harness()
+                    .authenticator()
+                    .tls(listener)
+                    .ifPresent(material -> assertThat(catchThrowable(() ->
+                                    material.servers().checkServerTrusted(chain, "ECDHE_ECDSA", (SSLEngine) null)))
+                            .as("the rejection by %s", listener)
+                            .isNotNull());
         }
     }
 }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quoin.api.auth.Authenticator.Listener;
 import dev.quoin.api.auth.TlsMaterial;
+import dev.quoin.testkit.rule.Rule;
 import java.io.IOException;
 import java.util.EnumMap;
 import java.util.Map;
@@ -13,8 +14,11 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests reloading files while the node runs. Skipped for a provider that reads no files. */
+@Rule("While the files are unusable, a provider must keep its old state, and it must load them once they "
+        + "are valid.")
 interface ReloadCases extends AuthCases {
     @Test
+    @Rule("After its files change, tls must return new material with a higher version.")
     default void newFilesAreTakenWithAHigherVersion() throws IOException {
         AuthSubject.FileChange renewal = renewal();
         Map<Listener, TlsMaterial> before = materials();
@@ -52,7 +56,8 @@ interface ReloadCases extends AuthCases {
     private AuthSubject.FileChange renewal() {
         Optional<AuthSubject.FileChange> renewal =
                 harness().subject().renewal(harness().folder());
-        Assumptions.assumeTrue(renewal.isPresent(), "reads no files");
+        Assumptions.assumeTrue(
+                renewal.isPresent(), "reloading of TLS material was not checked, because renewal() is empty");
         return renewal.orElseThrow();
     }
 

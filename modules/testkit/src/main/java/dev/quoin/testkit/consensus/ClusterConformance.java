@@ -10,7 +10,7 @@ import java.util.Map;
  * {@code quoin.sim.first-seed} set the number of random fault runs and the first seed.
  */
 public abstract class ClusterConformance
-        implements ReplicationCases, LeadershipCases, CatchUpCases, ReconfigurationCases {
+        implements ReplicationCases, LeadershipCases, CatchUpCases, ReconfigurationCases, RestoreCases {
     /** Constructor for subclasses. */
     protected ClusterConformance() {}
 

@@ -53,6 +53,7 @@ public final class RecordingMachine implements StateMachine {
         private State state = new State(0, 0, Membership.empty(), List.of());
 
         private boolean stages;
+        private long restoreId;
 
         /** Creates the state of a machine that has applied no entries. */
         public Durable() {}
@@ -98,6 +99,16 @@ public final class RecordingMachine implements StateMachine {
     /** Returns the reported leader changes, each as {@code term:leader}. */
     public List<String> leaders() {
         return leaders;
+    }
+
+    /** Sets the result of {@link #restoreId} for this and future processes. */
+    public void restoreId(long id) {
+        durable.restoreId = id;
+    }
+
+    @Override
+    public long restoreId() {
+        return durable.restoreId;
     }
 
     /** Makes the state durable and returns its index. */

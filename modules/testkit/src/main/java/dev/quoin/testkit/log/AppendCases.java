@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quoin.api.log.SharedLog;
 import dev.quoin.api.peer.ClusterException.Reason;
+import dev.quoin.testkit.rule.Rule;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -13,6 +14,8 @@ import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 
 /** Tests that records are stored durably, exactly once and in order. */
+@Rule("Positions must start at 1 and have no gaps, and each append must be stored once and in order (rules "
+        + "1, 2 and 5).")
 interface AppendCases extends LogCases {
     @Test
     default void positionsBeginAtOneAndHaveNoGaps() {
@@ -34,6 +37,7 @@ interface AppendCases extends LogCases {
     }
 
     @Test
+    @Rule("A record must keep its position and content (rule 4).")
     default void whatWasAppendedIsThereWhenTheLogIsOpenedAgain() {
         SharedLog before = harness().open();
         LogHarness.append(before, "a", "b");
@@ -84,6 +88,7 @@ interface AppendCases extends LogCases {
     }
 
     @Test
+    @Rule("A log must accept records of up to 16 MiB (rule 10).")
     default void theLargestRecordIsTaken() {
         SharedLog log = harness().open();
         byte[] large = new byte[SharedLog.MAX_RECORD_BYTES];
@@ -95,6 +100,8 @@ interface AppendCases extends LogCases {
     }
 
     @Test
+    @Rule("If the log ends before a position that the caller has seen, append and read must fail with CORRUPT "
+            + "(rule 7).")
     default void aLogThatEndsBeforeWhatIsKnownTakesNothing() {
         SharedLog log = harness().open();
         LogHarness.append(log, "a", "b");

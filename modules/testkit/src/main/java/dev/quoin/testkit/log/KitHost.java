@@ -76,4 +76,9 @@ final class KitHost implements Host {
                 .map(Agent::name)
                 .toList();
     }
+
+    /** Returns the CPU time that the agents have used. */
+    long cpuNanos() {
+        return agents.stream().mapToLong(ThreadAgent::cpuNanos).sum();
+    }
 }

@@ -35,6 +35,10 @@ public final class LogHarness implements AutoCloseable {
         return provider;
     }
 
+    Map<String, String> config() {
+        return config;
+    }
+
     KitHost host() {
         return host;
     }
@@ -66,6 +70,12 @@ public final class LogHarness implements AutoCloseable {
         Reply<Long> reply = new Reply<>();
         log.append(known, List.of(new byte[] {1}), reply);
         return reply.reason();
+    }
+
+    static void trim(SharedLog log, long upTo) {
+        Reply<Long> reply = new Reply<>();
+        log.trim(upTo, reply);
+        assertThat(reply.result()).isEqualTo(upTo);
     }
 
     /** Reads one batch. */

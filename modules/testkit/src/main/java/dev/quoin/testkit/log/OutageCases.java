@@ -1,17 +1,23 @@
 package dev.quoin.testkit.log;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
 import dev.quoin.api.log.LogBatch;
 import dev.quoin.api.log.SharedLog;
 import dev.quoin.api.peer.ClusterException.Reason;
+import dev.quoin.testkit.rule.Rule;
+import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** Tests the behavior when the service is unreachable or the log is closed. */
+@Rule("close must release all threads and connections. Pending and later calls must fail with STOPPED (rule" + " 13).")
 interface OutageCases extends LogCases {
     @Test
+    @Rule("A provider must have a name that matches [a-z0-9-]+, and descriptions for itself and its keys.")
     default void itHasANameADescriptionAndASpec() {
         assertThat(harness().provider().name()).matches("[a-z0-9-]+");
         assertThat(harness().provider().description()).isNotBlank().doesNotContain("\n");
@@ -20,9 +26,10 @@ interface OutageCases extends LogCases {
     }
 
     @Test
+    @Rule("open must return while the service is unreachable, and calls must fail with IO (rule 12).")
     default void aServiceThatIsNotReachedFailsTheCallsAndNotTheStart() {
         Map<String, String> nobody = harness().unreachable();
-        assumeFalse(nobody.isEmpty(), "the log needs no service");
+        assumeFalse(nobody.isEmpty(), "outages were not checked, because unreachable() is empty");
         SharedLog log = harness().open(nobody);
         assertThat(LogHarness.appendFails(log, 0)).isEqualTo(Reason.IO);
         Reply<LogBatch> read = new Reply<>();
@@ -43,6 +50,9 @@ interface OutageCases extends LogCases {
         Reply<Long> trim = new Reply<>();
         log.trim(1, trim);
         assertThat(trim.reason()).isEqualTo(Reason.STOPPED);
+        Reply<LogBatch> late = new Reply<>();
+        log.read(0, 1000, late);
+        assertThat(late.reason()).isEqualTo(Reason.STOPPED);
         assertThat(harness().host().running()).isEmpty();
         assertThat(LogHarness.readUpTo(harness().open(), 0, 1)).containsExactly("a");
     }
@@ -57,5 +67,22 @@ interface OutageCases extends LogCases {
             log.close();
         }
         assertThat(Thread.activeCount()).isLessThan(before + 20);
+    }
+
+    @Test
+    default void closeCompletesPendingAppends() {
+        SharedLog log = harness().open();
+        SharedLog other = harness().open();
+        List<Reply<Long>> replies = Stream.generate(Reply<Long>::new).limit(8).toList();
+        replies.forEach(reply -> log.append(0, List.of(new byte[1000]), reply));
+        log.close();
+        for (Reply<Long> reply : replies) {
+            if (catchThrowable(reply::result) != null) {
+                assertThat(reply.reason()).isEqualTo(Reason.STOPPED);
+            }
+        }
+        assertThat(LogHarness.append(other, "a"))
+                .as("the position from a client that is still open")
+                .isPositive();
     }
 }

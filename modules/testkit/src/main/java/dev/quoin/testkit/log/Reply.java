@@ -2,6 +2,7 @@ package dev.quoin.testkit.log;
 
 import dev.quoin.api.peer.ClusterException;
 import dev.quoin.api.peer.Completion;
+import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -28,6 +29,12 @@ final class Reply<T> implements Completion<T> {
 
     boolean isAnswered() {
         return answer.isDone();
+    }
+
+    boolean completesWithin(Duration time) {
+        return answer.handle((_, _) -> true)
+                .completeOnTimeout(false, time.toMillis(), TimeUnit.MILLISECONDS)
+                .join();
     }
 
     /** Returns the result, or fails the test. */

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.BeforeEach;
  * <p>The tests are in the implemented interfaces, grouped by topic; {@code docs/spi/shared-log.md} specifies the rules.
  * The tests use real threads and time.
  */
-public abstract class SharedLogConformance implements AppendCases, ReadCases, TrimCases, OutageCases {
+public abstract class SharedLogConformance implements AppendCases, ReadCases, TrimCases, OutageCases, LocalLogCases {
     private LogHarness harness;
 
     /** Constructor for subclasses. */

@@ -1,6 +1,7 @@
 package dev.quoin.testkit.log;
 
 import dev.quoin.api.host.Agent;
+import java.lang.management.ManagementFactory;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -74,6 +75,11 @@ final class ThreadAgent implements Agent {
     @Override
     public boolean isCurrent() {
         return Thread.currentThread() == thread;
+    }
+
+    long cpuNanos() {
+        Thread running = thread;
+        return running == null ? 0 : ManagementFactory.getThreadMXBean().getThreadCpuTime(running.threadId());
     }
 
     boolean hasEnded() {

@@ -7,6 +7,7 @@ import dev.quoin.api.storage.Cursor;
 import dev.quoin.api.storage.ReadView;
 import dev.quoin.api.storage.StorageBackend;
 import dev.quoin.api.storage.WriteTxn;
+import dev.quoin.testkit.rule.Rule;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
@@ -15,6 +16,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
 /** Tests that no operation moves a cursor outside its bounds. */
+@Rule("A cursor must find exactly the records within its bounds, in unsigned key order, whatever key it " + "seeks.")
 public interface BoundsTests extends StorageFixture {
     /**
      * Checks every pair of bounds and every seek target from a small set of keys. Only half of these keys are in the
@@ -75,6 +77,7 @@ public interface BoundsTests extends StorageFixture {
 
     /** Cursors of one view do not disturb each other. */
     @Test
+    @Rule("The cursors of one view must be independent.")
     default void cursorsOfOneViewAreIndependent() {
         try (StorageBackend backend = open()) {
             Records.commit(backend, 1, ONE, "a", "1", "b", "2", "c", "3");
@@ -94,6 +97,7 @@ public interface BoundsTests extends StorageFixture {
 
     /** An unpositioned cursor throws when it is read, and can be repositioned. */
     @Test
+    @Rule("A cursor that is not on a record must throw IllegalStateException, and can be repositioned.")
     default void cursorOffARecordRefusesToBeRead() {
         try (StorageBackend backend = open()) {
             Records.commit(backend, 1, ONE, "a", "1");
@@ -111,6 +115,24 @@ public interface BoundsTests extends StorageFixture {
                 assertThat(cursor.previous()).isFalse();
                 assertThatIllegalStateException().isThrownBy(cursor::previous);
                 assertThat(Records.at(cursor.seek(Records.bytes("a")), cursor)).isEqualTo("a=1");
+            }
+        }
+    }
+
+    /** The caller may reuse the arrays of the bounds. */
+    @Test
+    @Rule("A cursor must not retain the arrays of its bounds.")
+    default void cursorCopiesItsBounds() {
+        try (StorageBackend backend = open()) {
+            Records.commit(backend, 1, ONE, "a", "1", "b", "2", "c", "3", "d", "4");
+            byte[] from = Records.bytes("b");
+            byte[] to = Records.bytes("d");
+            try (ReadView view = backend.openView();
+                    Cursor cursor = view.cursor(ONE, from, to)) {
+                from[0] = 'z';
+                to[0] = 'a';
+                assertThat(Records.at(cursor.first(), cursor)).isEqualTo("b=2");
+                assertThat(Records.at(cursor.last(), cursor)).isEqualTo("c=3");
             }
         }
     }

@@ -6,10 +6,16 @@ import dev.quoin.api.storage.Cursor;
 import dev.quoin.api.storage.ReadView;
 import dev.quoin.api.storage.StorageBackend;
 import dev.quoin.api.storage.WriteTxn;
+import dev.quoin.testkit.rule.Rule;
 import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
 /** Tests that a returned buffer stays unchanged for as long as the contract requires. */
+@Rule("A cursor's buffers must stay valid until it moves, and the buffer from get until that view's next " + "get.")
 public interface BufferTests extends StorageFixture {
     /** A record's key and value stay valid until the cursor moves, both before and after a sync. */
     @Test
@@ -42,6 +48,7 @@ public interface BufferTests extends StorageFixture {
 
     /** A returned array stays unchanged after later reads and writes, and after its view is closed. */
     @Test
+    @Rule("getArray must return the value in an array that never changes.")
     default void arraysStay() {
         try (StorageBackend backend = open()) {
             fill(backend);
@@ -59,6 +66,25 @@ public interface BufferTests extends StorageFixture {
                 txn.commit(backend.appliedIndex());
             }
             assertThat(stored).isEqualTo(Records.bytes(value(1)));
+        }
+    }
+
+    /** Views share no buffers, even if they show the same commit and one thread uses them. */
+    @Test
+    default void lookupsInOtherViewsLeaveBuffersValid() {
+        try (StorageBackend backend = open()) {
+            fill(backend);
+            List<ReadView> views = Stream.generate(backend::openView).limit(40).toList();
+            List<@Nullable ByteBuffer> values = new ArrayList<>();
+            for (int i = 0; i < views.size(); i++) {
+                values.add(views.get(i).get(ONE, Records.bytes(key(i))));
+            }
+            for (int i = 0; i < views.size(); i++) {
+                assertThat(Records.text(values.get(i)))
+                        .as("the result of get(), after get() on other views")
+                        .isEqualTo(value(i));
+                views.get(i).close();
+            }
         }
     }
 
@@ -93,6 +119,11 @@ public interface BufferTests extends StorageFixture {
                 .isEqualTo(value(i));
         cursor.key();
         assertThat(Records.text(value)).as("the value, after key()").isEqualTo(value(i));
+        ByteBuffer current = cursor.value();
+        view.get(ONE, Records.bytes(key((i + 1) % 40)));
+        assertThat(Records.text(current))
+                .as("the value, after get() of another key")
+                .isEqualTo(value(i));
     }
 
     private static void fill(StorageBackend backend) {

@@ -7,6 +7,7 @@ import dev.quoin.api.storage.BulkLoad;
 import dev.quoin.api.storage.StorageBackend;
 import dev.quoin.api.storage.StorageCapability;
 import dev.quoin.api.storage.WriteTxn;
+import dev.quoin.testkit.rule.Rule;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -20,6 +21,7 @@ import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Test;
 
 /** Tests {@link BulkLoad}, if the backend offers it. */
+@Rule("Loaded records must behave like committed ones, and survive a restart.")
 public interface BulkLoadTests extends StorageFixture {
     /** Loaded records behave like committed ones, and survive a restart. */
     @Test
@@ -55,6 +57,7 @@ public interface BulkLoadTests extends StorageFixture {
 
     /** A key that is out of order is refused. An unfinished load leaves an empty, usable store. */
     @Test
+    @Rule("A bulk load must refuse keys that are out of order, and leave no records unless it finishes.")
     default void unfinishedBulkLoadLeavesNoRecords() {
         try (StorageBackend backend = open()) {
             try (BulkLoad load = beginLoad(backend)) {
@@ -71,6 +74,7 @@ public interface BulkLoadTests extends StorageFixture {
 
     /** A sorter orders keys as unsigned bytes, even while it feeds another sorter. */
     @Test
+    @Rule("A sorter must return every record, in unsigned key order.")
     default void sorterReturnsEveryRecordInOrder() {
         Random random = new Random(1);
         Map<String, Integer> sizes = new HashMap<>(Map.of("x".repeat(128 << 10), 0, "large", 2 << 20));
@@ -97,7 +101,7 @@ public interface BulkLoadTests extends StorageFixture {
 
     private BulkLoad beginLoad(StorageBackend backend) {
         Optional<BulkLoad> load = backend.bulkLoad();
-        Assumptions.assumeTrue(load.isPresent(), "no bulk load");
+        Assumptions.assumeTrue(load.isPresent(), "the backend does not offer bulk loads");
         assertThat(provider().capabilities()).contains(StorageCapability.BULK_LOAD);
         return load.orElseThrow();
     }

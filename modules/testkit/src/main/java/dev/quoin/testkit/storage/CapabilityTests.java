@@ -10,15 +10,20 @@ import dev.quoin.api.storage.StorageCapability;
 import dev.quoin.api.storage.StorageException;
 import dev.quoin.api.storage.Table;
 import dev.quoin.api.storage.WriteTxn;
+import dev.quoin.testkit.rule.Rule;
 import java.nio.file.Path;
+import java.util.LinkedHashMap;
+import java.util.Map;
 import java.util.Random;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Test;
 
 /** Tests that declared capabilities work and undeclared ones are rejected. */
+@Rule("reclaim() must shrink the files to roughly the size of the live records, and keep those records.")
 public interface CapabilityTests extends StorageFixture {
     /** An operation that needs an undeclared capability throws and has no effect. */
     @Test
+    @Rule("The method of an undeclared capability must throw UnsupportedOperationException.")
     default void undeclaredIsRefused() {
         try (StorageBackend backend = open()) {
             if (!has(StorageCapability.CHECKPOINT)) {
@@ -34,8 +39,9 @@ public interface CapabilityTests extends StorageFixture {
 
     /** A checkpoint is an independent store with the state at the time of its creation. */
     @Test
+    @Rule("checkpoint() must copy the synced state into a new directory, and refuse an existing one.")
     default void checkpointOpensAtItsState() {
-        Assumptions.assumeTrue(has(StorageCapability.CHECKPOINT), "no checkpoints");
+        Assumptions.assumeTrue(has(StorageCapability.CHECKPOINT), "the backend does not declare CHECKPOINT");
         Path copy = folder().resolve("copy");
         try (StorageBackend backend = open()) {
             Records.commit(backend, 1, ONE, "k", "before", "l", "before");
@@ -79,8 +85,47 @@ public interface CapabilityTests extends StorageFixture {
         reclaimShrinks(TWO);
     }
 
+    /**
+     * Open views and transactions limit what an engine can flush, move or release. They must not affect the results.
+     */
+    @Test
+    @Rule(
+            "checkpoint() must copy the synced state, and reclaim() and close() must keep it, whichever views and transactions are open.")
+    default void maintenanceKeepsTheStateOfABusyStore() {
+        StoreModel model = new StoreModel(4);
+        try (StorageBackend backend = open()) {
+            Map<ReadView, StoreModel> views = new LinkedHashMap<>();
+            for (int round = 0; round < 3; round++) {
+                views.put(backend.openView(), model.copy());
+                model.commit(backend, 200);
+                backend.sync();
+                try (WriteTxn uncommitted = backend.begin()) {
+                    Records.put(uncommitted, ONE, "uncommitted", "v");
+                    if (round > 0 && has(StorageCapability.RECLAIM)) {
+                        backend.reclaim();
+                    }
+                    if (has(StorageCapability.CHECKPOINT)) {
+                        Path copy = folder().resolve("the store's copy " + round);
+                        backend.checkpoint(copy);
+                        requireState(copy, model);
+                    }
+                }
+            }
+            model.commit(backend, 200);
+            views.forEach((view, expected) -> expected.check(view));
+        }
+        requireState(directory(), model);
+    }
+
+    private void requireState(Path directory, StoreModel expected) {
+        try (StorageBackend backend = open(directory, ONE, TWO);
+                ReadView view = backend.openView()) {
+            expected.check(view);
+        }
+    }
+
     private void reclaimShrinks(Table table) {
-        Assumptions.assumeTrue(has(StorageCapability.RECLAIM), "no reclaiming");
+        Assumptions.assumeTrue(has(StorageCapability.RECLAIM), "the backend does not declare RECLAIM");
         Random random = new Random(3);
         try (StorageBackend backend = open()) {
             for (int commit = 0; commit < 10; commit++) {

@@ -8,10 +8,12 @@ import dev.quoin.api.storage.ReadView;
 import dev.quoin.api.storage.StorageBackend;
 import dev.quoin.api.storage.StorageException;
 import dev.quoin.api.storage.WriteTxn;
+import dev.quoin.testkit.rule.Rule;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.Test;
 
 /** Tests that use after close fails cleanly and never crashes the process. */
+@Rule("Any use of a closed object must fail with kind CLOSED, and close may be called more than once.")
 public interface CloseTests extends StorageFixture {
     /** Every method of a closed store fails. */
     @Test

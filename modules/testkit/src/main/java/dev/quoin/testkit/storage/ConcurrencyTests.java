@@ -8,6 +8,7 @@ import dev.quoin.api.storage.ReadView;
 import dev.quoin.api.storage.StorageBackend;
 import dev.quoin.api.storage.StorageException;
 import dev.quoin.api.storage.WriteTxn;
+import dev.quoin.testkit.rule.Rule;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -20,6 +21,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Test;
 
 /** Tests concurrent access from several threads. */
+@Rule("A commit must become visible atomically, and stay visible during a sync.")
 public interface ConcurrencyTests extends StorageFixture {
     /**
      * The writer moves amounts between the records of two tables. Readers on other threads must always see the same
@@ -83,6 +85,7 @@ public interface ConcurrencyTests extends StorageFixture {
 
     /** A view can be passed between threads, and successive transactions can run on different threads. */
     @Test
+    @Rule("Views and successive transactions must be able to move between threads.")
     default void viewsAndTransactionsChangeThreads() throws Exception {
         try (StorageBackend backend = open()) {
             for (int i = 1; i <= 20; i++) {
@@ -104,6 +107,7 @@ public interface ConcurrencyTests extends StorageFixture {
 
     /** An open view never blocks the writer or a sync, and an open transaction never blocks a reader. */
     @Test
+    @Rule("Views must not block the writer or a sync, and a transaction must not block readers.")
     default void viewsAndWriterDoNotWaitForEachOther() throws Exception {
         try (StorageBackend backend = open()) {
             Records.commit(backend, 1, ONE, "k", "1");
@@ -127,6 +131,7 @@ public interface ConcurrencyTests extends StorageFixture {
 
     /** If the store is closed during reads, the readers get an error and the process survives. */
     @Test
+    @Rule("If the store is closed during reads, they must fail with kind CLOSED.")
     default void closeWhileOthersRead() throws Exception {
         try (ExecutorService threads = Executors.newFixedThreadPool(3)) {
             for (int round = 0; round < 5; round++) {

@@ -4,13 +4,13 @@ import dev.quoin.api.storage.StorageBackend;
 import dev.quoin.api.storage.StorageBackendContext;
 import dev.quoin.api.storage.StorageBackendProvider;
 import dev.quoin.api.storage.StorageException;
+import dev.quoin.testkit.crash.JavaCommand;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
@@ -47,15 +47,8 @@ final class CrashChild {
 
     /** Opens the store that the {@link #arguments} describe. */
     static StorageBackend open(String[] arguments) throws ReflectiveOperationException {
-        Map<String, String> config = new LinkedHashMap<>();
-        for (int i = 3; i < arguments.length; i++) {
-            String[] pair = arguments[i].split("=", 2);
-            config.put(pair[0], pair[1]);
-        }
-        StorageBackendProvider provider = Class.forName(arguments[0])
-                .asSubclass(StorageBackendProvider.class)
-                .getConstructor()
-                .newInstance();
+        Map<String, String> config = JavaCommand.config(arguments, 3);
+        StorageBackendProvider provider = JavaCommand.provider(arguments, StorageBackendProvider.class);
         return provider.open(
                 provider.configSpec().read(config),
                 new StorageBackendContext(Path.of(arguments[1]), List.of(StorageFixture.ONE, StorageFixture.TWO)));

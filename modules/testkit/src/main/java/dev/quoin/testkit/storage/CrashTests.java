@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quoin.api.storage.ReadView;
 import dev.quoin.api.storage.StorageBackend;
+import dev.quoin.testkit.rule.Rule;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.Random;
@@ -14,6 +15,8 @@ import org.junit.jupiter.api.Test;
  * Tests process crashes. Synced commits must survive. A prefix of the unsynced commits may also survive. No commit may
  * survive only in part.
  */
+@Rule("After a crash at any moment, open must find the state of one complete commit, including everything "
+        + "that was synced.")
 public interface CrashTests extends StorageFixture {
     /** Kills the process between two calls, with unsynced commits. */
     @Test

@@ -1,13 +1,22 @@
 package dev.quoin.testkit.storage;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.quoin.api.storage.Cursor;
 import dev.quoin.api.storage.ReadView;
 import dev.quoin.api.storage.StorageBackend;
 import dev.quoin.api.storage.StorageException;
+import dev.quoin.api.storage.Table;
+import dev.quoin.testkit.crash.DirectoryImage;
+import dev.quoin.testkit.rule.Rule;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.List;
+import java.util.NavigableMap;
 import java.util.Random;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
@@ -18,6 +27,8 @@ import org.junit.jupiter.api.Test;
  * or the first read that hits the damage fails with an error that names the store, or the damage is harmless and every
  * record is intact. A store must never return wrong or missing records without an error.
  */
+@Rule("Damage to a file must leave all reads unchanged, or cause a one-line error of kind CORRUPT or IO "
+        + "that names the file.")
 public interface DamageTests extends StorageFixture {
     /**
      * Returns the number of single-bit flips to test per file. {@code -Dquoin.kit.flips} overrides the default. The
@@ -91,6 +102,63 @@ public interface DamageTests extends StorageFixture {
         whole.forEach((name, content) -> check(whole, name, null, "removed"));
     }
 
+    /** Flips a bit in stored keys and values, which random flips rarely hit if a file is mostly unused space. */
+    @Test
+    @Tag("full")
+    default void flippedBitsInRecords() throws IOException {
+        DirectoryImage whole = prepare();
+        List<String> patterns = new ArrayList<>(List.of("60:x", "59:x"));
+        CrashScript.at(31, 60).table(ONE).keySet().stream()
+                .filter(key -> key.matches("k1.[37]"))
+                .limit(6)
+                .forEach(patterns::add);
+        whole.forEach((name, content) -> {
+            String text = new String(content, ISO_8859_1);
+            for (String pattern : patterns.stream().filter(text::contains).toList()) {
+                byte[] damaged = content.clone();
+                for (int at = text.indexOf(pattern); at >= 0; at = text.indexOf(pattern, at + 1)) {
+                    damaged[at + pattern.length() - 1] ^= 0x40;
+                }
+                check(whole, name, damaged, "bit flipped in each copy of " + pattern);
+            }
+        });
+    }
+
+    /** Damages the files of a killed process, which may include a log that a clean shutdown removes. */
+    @Test
+    @Tag("full")
+    default void damagedFilesAfterKill() throws Exception {
+        Files.createDirectories(directory());
+        try (ChildJvm child = ChildJvm.start(CrashChild.class, CrashChild.arguments(this, 31))) {
+            child.write("commit 30\nsync\ncommit 30\nsync");
+            for (String line = child.read(); !"synced 60".equals(line); line = child.read()) {
+                assertThat(line).as("the child process has ended").isNotNull();
+            }
+        }
+        DirectoryImage whole = DirectoryImage.read(directory());
+        whole.forEach((name, content) -> {
+            check(whole, name, null, "removed after a kill");
+            check(whole, name, Arrays.copyOf(content, content.length / 2), "truncated after a kill");
+        });
+    }
+
+    /** Opens a store whose files are all invalid, twice. */
+    @Test
+    @Rule("An open that fails must release the lock of the store.")
+    default void failedOpenReleasesTheLock() throws IOException {
+        DirectoryImage whole = prepare();
+        for (var file : whole.files().entrySet()) {
+            Files.write(directory().resolve(file.getKey()), Records.bytes("?".repeat(file.getValue().length)));
+        }
+        for (int attempt = 0; attempt < 2; attempt++) {
+            try {
+                closeDamaged(open());
+            } catch (StorageException e) {
+                requireDamageError(e, directory(), "all files overwritten");
+            }
+        }
+    }
+
     private DirectoryImage prepare() throws IOException {
         try (StorageBackend backend = open()) {
             CrashScript script = new CrashScript(31);
@@ -118,10 +186,7 @@ public interface DamageTests extends StorageFixture {
             copy.write(directory);
             readAll(directory, what);
         } catch (StorageException e) {
-            assertThat(e.kind())
-                    .as("%s: %s", what, e.getMessage())
-                    .isIn(StorageException.Kind.CORRUPT, StorageException.Kind.IO);
-            assertThat(e).as(what).hasMessageContaining(directory.toString()).hasMessageNotContaining("\n");
+            requireDamageError(e, directory, what);
         } catch (IOException e) {
             throw new java.io.UncheckedIOException(e);
         } finally {
@@ -134,14 +199,58 @@ public interface DamageTests extends StorageFixture {
         StorageBackend backend = open(directory, ONE, TWO);
         try (ReadView view = backend.openView()) {
             assertThat(backend.appliedIndex()).as(what).isEqualTo(60);
-            assertThat(Records.all(view, ONE)).as(what).isEqualTo(expected.table(ONE));
-            assertThat(Records.all(view, TWO)).as(what).isEqualTo(expected.table(TWO));
-            for (var record : expected.table(ONE).entrySet()) {
-                assertThat(Records.get(view, ONE, record.getKey())).as(what).isEqualTo(record.getValue());
+            for (Table table : List.of(ONE, TWO)) {
+                // Each read must detect the damage itself, so an error in one does not excuse the others.
+                for (Runnable read : reads(view, table, expected.table(table), what)) {
+                    try {
+                        read.run();
+                    } catch (StorageException e) {
+                        requireDamageError(e, directory, what);
+                    }
+                }
             }
         } finally {
             closeDamaged(backend);
         }
+    }
+
+    private static List<Runnable> reads(ReadView view, Table table, NavigableMap<String, String> rows, String what) {
+        List<Runnable> reads = new ArrayList<>();
+        reads.add(() -> require(Records.all(view, table).equals(rows), what, "a scan"));
+        rows.forEach((key, value) -> {
+            reads.add(() -> require(value.equals(Records.get(view, table, key)), what, "get"));
+            reads.add(() -> {
+                try (Cursor cursor = view.cursor(table, null, null)) {
+                    require(cursor.seek(Records.bytes(key)) && isOn(cursor, key, value), what, "seek");
+                }
+            });
+            reads.add(() -> {
+                try (Cursor cursor = view.cursor(table, null, null)) {
+                    require(
+                            cursor.seekBefore(Records.bytes(key + "\0")) && isOn(cursor, key, value),
+                            what,
+                            "seekBefore");
+                }
+            });
+        });
+        return reads;
+    }
+
+    private static boolean isOn(Cursor cursor, String key, String value) {
+        return key.equals(Records.text(cursor.key())) && value.equals(Records.text(cursor.value()));
+    }
+
+    private static void require(boolean correct, String what, String read) {
+        if (!correct) {
+            throw new AssertionError(what + ": " + read + " returned a wrong result without an error");
+        }
+    }
+
+    private static void requireDamageError(StorageException e, Path directory, String what) {
+        assertThat(e.kind())
+                .as("%s: %s", what, e.getMessage())
+                .isIn(StorageException.Kind.CORRUPT, StorageException.Kind.IO);
+        assertThat(e).as(what).hasMessageContaining(directory.toString()).hasMessageNotContaining("\n");
     }
 
     private static void closeDamaged(StorageBackend backend) {

@@ -8,6 +8,7 @@ import dev.quoin.api.storage.StorageBackend;
 import dev.quoin.api.storage.StorageCapability;
 import dev.quoin.api.storage.StorageException;
 import dev.quoin.api.storage.WriteTxn;
+import dev.quoin.testkit.rule.Rule;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -19,6 +20,7 @@ import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Test;
 
 /** Tests {@link FileTransfer}, if the backend offers it. */
+@Rule("An export must hold exactly the commits before it, and an import must restore them.")
 public interface FileTransferTests extends StorageFixture {
     /** An export holds the unsynced commits before it, and nothing that the store does later. */
     @Test
@@ -56,6 +58,7 @@ public interface FileTransferTests extends StorageFixture {
 
     /** An import refuses a file that is damaged, truncated or missing, unless no record depends on the lost bytes. */
     @Test
+    @Rule("An import must refuse a file that is damaged, truncated or missing.")
     default void importDoesNotCopyDamage() {
         Map<String, String> expected;
         Map<String, byte[]> intact;
@@ -83,6 +86,7 @@ public interface FileTransferTests extends StorageFixture {
 
     /** An import refuses another index, and names that the engine does not export. */
     @Test
+    @Rule("An import must refuse another index, and file names that the engine does not export.")
     default void importRefusesOtherIndexAndForeignNames() {
         try (StorageBackend backend = open()) {
             FileTransfer transfer = transferOf(backend);
@@ -115,7 +119,7 @@ public interface FileTransferTests extends StorageFixture {
     }
 
     private FileTransfer transferOf(StorageBackend backend) {
-        Assumptions.assumeTrue(backend.fileTransfer().isPresent(), "no file transfer");
+        Assumptions.assumeTrue(backend.fileTransfer().isPresent(), "the backend does not offer file transfer");
         assertThat(provider().capabilities()).contains(StorageCapability.FILE_TRANSFER);
         return backend.fileTransfer().orElseThrow();
     }

@@ -7,6 +7,7 @@ import dev.quoin.api.storage.StorageBackend;
 import dev.quoin.api.storage.StorageException;
 import dev.quoin.api.storage.Table;
 import dev.quoin.api.storage.WriteTxn;
+import dev.quoin.testkit.rule.Rule;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Optional;
@@ -20,6 +21,7 @@ import org.junit.jupiter.api.Test;
  * lack of space. The test class of such an engine should implement this interface in addition to the other tests. The
  * tests are skipped if the user cannot mount file systems.
  */
+@Rule("On a full disk, the store must report kind FULL, keep its data and stay usable.")
 public interface FullVolumeTests extends StorageFixture {
     /** The size of the volume in mebibytes. */
     int MEGABYTES = 64;

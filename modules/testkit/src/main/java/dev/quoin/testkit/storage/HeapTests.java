@@ -2,6 +2,7 @@ package dev.quoin.testkit.storage;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.quoin.testkit.rule.Rule;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -11,6 +12,7 @@ import org.junit.jupiter.api.Test;
  *
  * <p>Implement this interface in your conformance test, unless your backend keeps all rows on the heap.
  */
+@Rule("Memory use must not grow with the number or size of the rows that share a long prefix.")
 public interface HeapTests extends StorageFixture {
     /** Stores rows like the history of a 600-byte key with values of 1 MB. */
     @Test

@@ -17,6 +17,7 @@ public abstract class InProcessStorageConformance
                 ScanTests,
                 BufferTests,
                 ViewTests,
+                EngineReadTests,
                 LimitTests,
                 ConcurrencyTests,
                 SizeTests,
@@ -24,6 +25,8 @@ public abstract class InProcessStorageConformance
                 ReopenTests,
                 IndexTests,
                 CloseTests,
+                FileTransferTests,
+                BulkLoadTests,
                 CapabilityTests {
     /** The directory that holds the stores of one test. */
     @TempDir

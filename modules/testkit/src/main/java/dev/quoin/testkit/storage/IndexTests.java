@@ -5,11 +5,13 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 
 import dev.quoin.api.storage.StorageBackend;
 import dev.quoin.api.storage.WriteTxn;
+import dev.quoin.testkit.rule.Rule;
 import org.junit.jupiter.api.Test;
 
 /**
  * Tests that each commit sets the applied index, and that each sync advances the durable index to the applied index.
  */
+@Rule("Each commit must set the applied index, and sync and close must make that index durable.")
 public interface IndexTests extends StorageFixture {
     /** Both indexes are 0 before the first commit. */
     @Test
@@ -60,6 +62,7 @@ public interface IndexTests extends StorageFixture {
 
     /** A decreasing index is a caller error, and nothing is committed. */
     @Test
+    @Rule("A commit with a smaller index must throw IllegalArgumentException and change nothing.")
     default void smallerIndexIsRefused() {
         try (StorageBackend backend = open()) {
             Records.commit(backend, 5, ONE, "k", "old");

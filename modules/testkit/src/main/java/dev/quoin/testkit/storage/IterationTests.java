@@ -5,9 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.quoin.api.storage.Cursor;
 import dev.quoin.api.storage.StorageBackend;
 import dev.quoin.api.storage.WriteTxn;
+import dev.quoin.testkit.rule.Rule;
 import org.junit.jupiter.api.Test;
 
 /** Tests that a transaction's cursor stays usable while records are added and deleted. */
+@Rule("A transaction's cursor must stay usable and in order while records are written and deleted.")
 public interface IterationTests extends StorageFixture {
     /** Deletes each record under the cursor while iterating forward, as a compaction does. */
     @Test

@@ -4,12 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quoin.api.storage.ReadView;
 import dev.quoin.api.storage.StorageBackend;
+import dev.quoin.testkit.rule.Rule;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /** Tests the limits that a backend reports for views and deletions. */
+@Rule("A backend must support maxClientViews() plus 500 open views, each with its own snapshot.")
 public interface LimitTests extends StorageFixture {
     /** The declared views and the reserved ones can be open at once. At most 5,000 declared views are tested. */
     @Test
@@ -33,6 +35,7 @@ public interface LimitTests extends StorageFixture {
 
     /** Only open views can retain too much. Otherwise, the member would limit long reads forever. */
     @Test
+    @Rule("viewsRetainTooMuch() must be false without open views.")
     default void closedViewsRetainNothing() {
         try (StorageBackend backend = open()) {
             assertThat(backend.viewsRetainTooMuch()).isFalse();
@@ -49,12 +52,14 @@ public interface LimitTests extends StorageFixture {
 
     /** The default quota is never below etcd's, so a backend must hold that much. */
     @Test
+    @Rule("testedBytes() must be at least 2 GiB.")
     default void testedSizeCoversSmallestDefaultQuota() {
         assertThat(provider().testedBytes()).isGreaterThanOrEqualTo(2L << 30);
     }
 
     /** A deletion may write at least as much as any other request. */
     @Test
+    @Rule("roomForDeletions() must be at least room().")
     default void roomForDeletionsIncludesRoom() {
         try (StorageBackend backend = open()) {
             Records.commit(backend, 1, ONE, "key", "value");

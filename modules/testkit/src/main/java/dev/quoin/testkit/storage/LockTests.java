@@ -5,11 +5,13 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.quoin.api.storage.StorageBackend;
 import dev.quoin.api.storage.StorageException;
+import dev.quoin.testkit.rule.Rule;
 import java.io.IOException;
 import java.nio.file.Files;
 import org.junit.jupiter.api.Test;
 
 /** Tests that a store has only one owner at a time. */
+@Rule("Opening a store that is open in any process must fail with kind LOCKED, until its owner ends.")
 public interface LockTests extends StorageFixture {
     /** A second owner in the same process is refused. */
     @Test
@@ -52,6 +54,7 @@ public interface LockTests extends StorageFixture {
 
     /** Opening fails if a regular file is in the directory's path. */
     @Test
+    @Rule("An unusable directory must cause an error that names it.")
     default void fileInPlaceOfTheDirectoryIsRefused() throws IOException {
         Files.createDirectories(folder());
         var file = Files.writeString(folder().resolve("file"), "not a store");

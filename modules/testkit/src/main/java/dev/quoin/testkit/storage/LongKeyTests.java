@@ -6,6 +6,7 @@ import dev.quoin.api.storage.Cursor;
 import dev.quoin.api.storage.ReadView;
 import dev.quoin.api.storage.StorageBackend;
 import dev.quoin.api.storage.WriteTxn;
+import dev.quoin.testkit.rule.Rule;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Objects;
@@ -15,6 +16,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
 /** Tests keys that share long prefixes. Engines with a small key limit have to split such keys. */
+@Rule("Keys that share a long prefix must stay distinct and in order.")
 public interface LongKeyTests extends StorageFixture {
     /** Compares random puts, deletions, lookups and cursor movements with a sorted map. */
     @Test

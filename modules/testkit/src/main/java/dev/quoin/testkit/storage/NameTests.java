@@ -5,12 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.quoin.api.storage.StorageBackend;
 import dev.quoin.api.storage.Table;
 import dev.quoin.api.storage.WriteTxn;
+import dev.quoin.testkit.rule.Rule;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /** Tests that tables may have any name that the contract allows, including names that an engine uses internally. */
+@Rule("Any table name that matches [a-z_]+ must work, and must not collide with the engine's own data.")
 public interface NameTests extends StorageFixture {
     /** The tables with which a node opens its store. */
     List<Table> OF_A_NODE = List.of(

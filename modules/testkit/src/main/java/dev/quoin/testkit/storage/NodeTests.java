@@ -6,6 +6,7 @@ import dev.quoin.api.storage.StorageBackendProvider;
 import dev.quoin.testkit.node.JsonClient;
 import dev.quoin.testkit.node.LaunchedNode;
 import dev.quoin.testkit.node.NodeLauncher;
+import dev.quoin.testkit.rule.Rule;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -14,6 +15,7 @@ import org.junit.jupiter.api.Test;
 /**
  * Tests that a node starts on the backend and recovers its data. Skipped without {@code quoin-junit} on the test path.
  */
+@Rule("A member must run on the backend, and keep its keys across restarts.")
 public interface NodeTests extends StorageFixture {
     /** Written keys survive a restart, whether they are recovered from the store or from the log. */
     @Test

@@ -6,6 +6,7 @@ import dev.quoin.api.storage.Cursor;
 import dev.quoin.api.storage.ReadView;
 import dev.quoin.api.storage.StorageBackend;
 import dev.quoin.api.storage.WriteTxn;
+import dev.quoin.testkit.rule.Rule;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
@@ -13,6 +14,7 @@ import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
 /** Tests that keys are compared as unsigned bytes, with a prefix before its extensions. */
+@Rule("Keys must sort as unsigned bytes, with a prefix before its extensions.")
 public interface OrderTests extends StorageFixture {
     /** Bytes above 0x7f sort last, and a prefix sorts before the keys that extend it. */
     @Test

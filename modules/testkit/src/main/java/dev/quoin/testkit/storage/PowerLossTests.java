@@ -4,9 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quoin.api.storage.ReadView;
 import dev.quoin.api.storage.StorageBackend;
+import dev.quoin.testkit.crash.DirectoryImage;
+import dev.quoin.testkit.rule.Rule;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.Arrays;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 
@@ -18,6 +19,8 @@ import org.junit.jupiter.api.Test;
  * <p>The tests assume that the store does not flush by itself between the two copies, which holds if it has little to
  * write.
  */
+@Rule("After a crash at any moment, open must find the state of one complete commit, including everything "
+        + "that was synced.")
 public interface PowerLossTests extends StorageFixture {
     /** For each of several stores, takes one pair of copies and checks many random mixtures of their pages. */
     @Test
@@ -64,9 +67,9 @@ public interface PowerLossTests extends StorageFixture {
         after.forEach((name, late) -> {
             byte[] early = before.files().get(name);
             if (early != null) {
-                mixed.files().put(name, mix(early, late, random));
+                mixed.files().put(name, DirectoryImage.mix(early, late, random));
             } else if (random.nextBoolean()) {
-                mixed.files().put(name, mix(new byte[0], late, random));
+                mixed.files().put(name, DirectoryImage.mix(new byte[0], late, random));
             }
         });
         // Simulate deletions that did not reach the disk.
@@ -75,19 +78,6 @@ public interface PowerLossTests extends StorageFixture {
                 mixed.files().put(name, early);
             }
         });
-        return mixed;
-    }
-
-    private static byte[] mix(byte[] early, byte[] late, Random random) {
-        int page = 4096;
-        int chance = random.nextInt(5);
-        boolean grown = random.nextBoolean() || late.length <= early.length;
-        byte[] mixed = Arrays.copyOf(early, grown ? late.length : early.length);
-        for (int at = 0; at < mixed.length; at += page) {
-            if (random.nextInt(4) < chance) {
-                System.arraycopy(late, at, mixed, at, Math.min(page, Math.min(mixed.length, late.length) - at));
-            }
-        }
         return mixed;
     }
 }

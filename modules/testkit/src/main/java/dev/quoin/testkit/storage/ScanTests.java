@@ -9,6 +9,7 @@ import dev.quoin.api.storage.ReadView;
 import dev.quoin.api.storage.StorageBackend;
 import dev.quoin.api.storage.StorageException;
 import dev.quoin.api.storage.WriteTxn;
+import dev.quoin.testkit.rule.Rule;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
@@ -16,6 +17,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
 /** Tests bulk scans: {@code nextValues} and {@code sweep} cursors. */
+@Rule("nextValues must be equivalent to alternating next and value, including the final position.")
 public interface ScanTests extends StorageFixture {
     /** The scan starts at the record after the cursor and ends at the upper bound. It delivers values of any length. */
     @Test
@@ -120,6 +122,7 @@ public interface ScanTests extends StorageFixture {
 
     /** A sweep returns the same records as a regular cursor. */
     @Test
+    @Rule("sweep must return the same records as cursor.")
     default void sweepShowsWhatACursorShows() {
         try (StorageBackend backend = open()) {
             fill(backend, 300);

@@ -7,12 +7,14 @@ import dev.quoin.api.storage.Cursor;
 import dev.quoin.api.storage.ReadView;
 import dev.quoin.api.storage.StorageBackend;
 import dev.quoin.api.storage.WriteTxn;
+import dev.quoin.testkit.rule.Rule;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 
 /** Tests the size limits: keys of 1 to 65,535 bytes, large values and large transactions. */
+@Rule("Keys of 1 to 65,535 bytes, large values and large transactions must work.")
 public interface SizeTests extends StorageFixture {
     /** Stores keys of maximum length that differ only in their last byte. */
     @Test
@@ -40,6 +42,7 @@ public interface SizeTests extends StorageFixture {
 
     /** A key that is too long or empty is refused, and the transaction stays usable. */
     @Test
+    @Rule("put must reject an empty or overlong key, and a lookup of one must find nothing.")
     default void keysBeyondTheLimitsAreRefused() {
         try (StorageBackend backend = open()) {
             try (WriteTxn txn = backend.begin()) {

@@ -18,7 +18,7 @@ package dev.quoin.testkit.storage;
  * behavior that would otherwise take hours to reach.
  */
 public abstract class StorageBackendConformance extends InProcessStorageConformance
-        implements CrashTests, PowerLossTests, DamageTests, LockTests, NodeTests {
+        implements SyncedReadTests, CrashTests, PowerLossTests, DurabilityTests, DamageTests, LockTests, NodeTests {
     /** Constructor for subclasses. */
     protected StorageBackendConformance() {}
 }

@@ -6,11 +6,13 @@ import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 import dev.quoin.api.storage.ReadView;
 import dev.quoin.api.storage.StorageBackend;
 import dev.quoin.api.storage.WriteTxn;
+import dev.quoin.testkit.rule.Rule;
 import java.util.Random;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
 /** Tests that a transaction sees its own writes, and that readers see all of them or none. */
+@Rule("A transaction must see its own writes. Views must see all of them after a commit, and none without.")
 public interface TransactionTests extends StorageFixture {
     /** Point reads see a key that is set, overwritten, deleted and set again. */
     @Test
@@ -108,6 +110,7 @@ public interface TransactionTests extends StorageFixture {
 
     /** Only one transaction can be open at a time. */
     @Test
+    @Rule("begin must throw IllegalStateException while a transaction is open.")
     default void secondTransactionIsRefused() {
         try (StorageBackend backend = open()) {
             try (WriteTxn first = backend.begin()) {
@@ -124,6 +127,7 @@ public interface TransactionTests extends StorageFixture {
 
     /** The engine does not modify the arrays passed to it. */
     @Test
+    @Rule("A backend must not modify the arrays that are passed to it.")
     default void arraysAreNotChanged() {
         try (StorageBackend backend = open()) {
             byte[] key = Records.bytes("key");
@@ -144,6 +148,7 @@ public interface TransactionTests extends StorageFixture {
 
     /** An empty value differs from an absent one, and deleting an absent key is not an error. */
     @Test
+    @Rule("An empty value must differ from a missing key.")
     default void emptyValuesAreValues() {
         try (StorageBackend backend = open()) {
             try (WriteTxn txn = backend.begin()) {

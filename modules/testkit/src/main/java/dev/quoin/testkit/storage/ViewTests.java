@@ -6,6 +6,7 @@ import dev.quoin.api.storage.Cursor;
 import dev.quoin.api.storage.ReadView;
 import dev.quoin.api.storage.StorageBackend;
 import dev.quoin.api.storage.WriteTxn;
+import dev.quoin.testkit.rule.Rule;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
@@ -14,6 +15,7 @@ import java.util.NavigableMap;
 import org.junit.jupiter.api.Test;
 
 /** Tests that a view shows one point in time for as long as it is open. */
+@Rule("A view must be a consistent snapshot for as long as it is open.")
 public interface ViewTests extends StorageFixture {
     /** Each of several views shows the commit after which it was opened. */
     @Test
@@ -95,6 +97,7 @@ public interface ViewTests extends StorageFixture {
      * the next one.
      */
     @Test
+    @Rule("A buffer must begin at position 0, and its limit must be the length of the value.")
     default void buffersHoldExactlyTheValue() {
         try (StorageBackend backend = open()) {
             Records.commit(backend, 1, ONE, "long", "0123456789".repeat(50), "short", "1");

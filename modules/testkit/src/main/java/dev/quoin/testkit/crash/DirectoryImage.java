@@ -1,4 +1,4 @@
-package dev.quoin.testkit.storage;
+package dev.quoin.testkit.crash;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -7,15 +7,21 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.SimpleFileVisitor;
 import java.nio.file.attribute.BasicFileAttributes;
+import java.util.Arrays;
+import java.util.Random;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /** An in-memory copy of a directory's files, by relative name. */
-final class DirectoryImage {
+public final class DirectoryImage {
     private final TreeMap<String, byte[]> files = new TreeMap<>();
+    private final Set<String> directories = new TreeSet<>();
 
-    static DirectoryImage read(Path directory) throws IOException {
+    /** Copies the files of a directory tree. */
+    public static DirectoryImage read(Path directory) throws IOException {
         DirectoryImage folder = new DirectoryImage();
         Files.walkFileTree(directory, new SimpleFileVisitor<>() {
             @Override
@@ -27,8 +33,12 @@ final class DirectoryImage {
         return folder;
     }
 
-    void write(Path directory) throws IOException {
+    /** Writes the image into a directory, which is created if necessary. */
+    public void write(Path directory) throws IOException {
         Files.createDirectories(directory);
+        for (String name : directories) {
+            Files.createDirectories(directory.resolve(name));
+        }
         for (var file : files.entrySet()) {
             Path path = directory.resolve(file.getKey());
             Path above = path.getParent();
@@ -39,7 +49,8 @@ final class DirectoryImage {
         }
     }
 
-    static void remove(Path directory) {
+    /** Deletes a directory tree if it exists. */
+    public static void remove(Path directory) {
         try {
             if (Files.exists(directory)) {
                 Files.walkFileTree(directory, new SimpleFileVisitor<>() {
@@ -62,11 +73,39 @@ final class DirectoryImage {
         }
     }
 
-    void forEach(BiConsumer<String, byte[]> consumer) {
+    /** Visits the name and content of each file. */
+    public void forEach(BiConsumer<String, byte[]> consumer) {
         files.forEach(consumer);
     }
 
-    TreeMap<String, byte[]> files() {
+    /** Returns the modifiable map from names to contents. */
+    public TreeMap<String, byte[]> files() {
         return files;
+    }
+
+    void addDirectory(String name) {
+        directories.add(name);
+    }
+
+    long checksum() {
+        long sum = directories.hashCode();
+        for (var file : files.entrySet()) {
+            sum = sum * 31 + file.getKey().hashCode() + Arrays.hashCode(file.getValue());
+        }
+        return sum;
+    }
+
+    /** Returns a file in which a random subset of the changed pages has reached the disk. */
+    public static byte[] mix(byte[] early, byte[] late, Random random) {
+        int page = 4096;
+        int chance = random.nextInt(5);
+        boolean grown = random.nextBoolean() || late.length <= early.length;
+        byte[] mixed = Arrays.copyOf(early, grown ? late.length : early.length);
+        for (int at = 0; at < mixed.length; at += page) {
+            if (random.nextInt(4) < chance) {
+                System.arraycopy(late, at, mixed, at, Math.min(page, Math.min(mixed.length, late.length) - at));
+            }
+        }
+        return mixed;
     }
 }

@@ -1,0 +1,152 @@
+package dev.quoin.testkit.crash;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.junit.jupiter.api.Assumptions.abort;
+import static org.junit.jupiter.api.Assumptions.assumeFalse;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+
+/**
+ * Runs a {@link Workload} in a child JVM, and suspends it before each sync, rename, deletion and truncation, and before
+ * some writes. At each of these points, it builds the directories that a crash could leave, and has them verified.
+ */
+public final class CrashExplorer {
+    private static final String NOT_CHECKED = "durability was not checked: ";
+
+    private static final Path MEMORY = Path.of("/dev/shm");
+    private static final long MIN_FREE_MEMORY = 1L << 30;
+
+    private final Path root;
+    private final Verifier verifier;
+
+    /** The highest acknowledged step with which each image has passed, by checksum. */
+    private final Map<Long, Long> verified = new HashMap<>();
+
+    private boolean asynchronousIo;
+
+    /** Checks the state after a crash. */
+    public interface Verifier {
+        /** Fails unless this copy of the root directory is consistent and includes the acknowledged step. */
+        void verify(Path copy, long acknowledged) throws Exception;
+    }
+
+    /** Creates an explorer for an existing directory. The copies are created beside it. */
+    public CrashExplorer(Path root, Verifier verifier) throws IOException {
+        this.root = root.toRealPath();
+        this.verifier = verifier;
+    }
+
+    /**
+     * Runs a main class that calls {@link Workload#run}. Aborts the test if syncs cannot be observed on this system.
+     */
+    public void run(Class<?> main, List<String> arguments) throws IOException, InterruptedException {
+        runInTurn(main, List.of(arguments));
+    }
+
+    /** Runs one process after another on the same disk, so that each finds the unsynced data of the last. */
+    public void runInTurn(Class<?> main, List<List<String>> runs) throws IOException, InterruptedException {
+        assumeTrue("Linux".equals(System.getProperty("os.name")), NOT_CHECKED + "it needs Linux");
+        try (DiskModel disk = new DiskModel(root)) {
+            for (List<String> arguments : runs) {
+                Process child = JavaCommand.start(
+                        main,
+                        arguments,
+                        "--enable-native-access="
+                                + Objects.requireNonNullElse(
+                                        getClass().getModule().getName(), "ALL-UNNAMED"),
+                        "-D" + Workload.ROOT_PROPERTY + "=" + root);
+                try {
+                    follow(child, disk);
+                } finally {
+                    child.destroyForcibly().waitFor();
+                }
+            }
+        }
+    }
+
+    private void follow(Process child, DiskModel disk) throws IOException {
+        BufferedReader lines = child.inputReader(UTF_8);
+        for (String line = lines.readLine(); line != null; line = lines.readLine()) {
+            Event event = Event.parse(line);
+            if (event == null) {
+                continue;
+            }
+            switch (event.kind()) {
+                case DONE -> {
+                    return;
+                }
+                case FAILED -> throw new AssertionError(event.phase());
+                case UNSUPPORTED -> abort(NOT_CHECKED + event.phase());
+                case ASYNCHRONOUS_IO -> asynchronousIo = true;
+                case POINT -> tryCrashes(disk, event);
+                case SYNC, SYNCHRONOUS_WRITE -> {
+                    tryCrashes(disk, event);
+                    disk.sync(event);
+                }
+                case SYNC_ALL -> {
+                    tryCrashes(disk, event);
+                    disk.syncAll();
+                }
+            }
+            child.getOutputStream().write('\n');
+            child.getOutputStream().flush();
+        }
+        throw new AssertionError("the child process has ended; its error is on standard error");
+    }
+
+    private void tryCrashes(DiskModel disk, Event event) throws IOException {
+        disk.refresh();
+        if (!event.crashes()) {
+            return;
+        }
+        for (DiskModel.Loss loss : DiskModel.Loss.values()) {
+            DirectoryImage image = disk.image(loss);
+            Long before = verified.put(image.checksum(), event.acknowledged());
+            if (before != null && before == event.acknowledged() || passesInMemory(image, event.acknowledged())) {
+                continue;
+            }
+            Path copy = Files.createTempDirectory(Objects.requireNonNull(root.getParent()), "crash");
+            image.write(copy);
+            try {
+                verifier.verify(copy, event.acknowledged());
+            } catch (Exception | AssertionError e) {
+                assumeFalse(
+                        asynchronousIo,
+                        NOT_CHECKED + "the plugin uses io_uring or AIO, whose syncs are invisible. Without them: " + e);
+                throw new AssertionError(
+                        "After " + loss.description + ", at " + event.phase() + " (unsynced: " + disk.unsynced() + "): "
+                                + (e instanceof AssertionError ? e.getMessage() : e),
+                        e);
+            }
+            DirectoryImage.remove(copy);
+        }
+    }
+
+    /**
+     * Verifies on tmpfs, where the syncs of a recovery take no time. A failure is no proof, because tmpfs lacks
+     * features.
+     */
+    private boolean passesInMemory(DirectoryImage image, long acknowledged) throws IOException {
+        if (!Files.isWritable(MEMORY) || MEMORY.toFile().getUsableSpace() < MIN_FREE_MEMORY) {
+            return false;
+        }
+        Path copy = Files.createTempDirectory(MEMORY, "quoin-crash");
+        try {
+            image.write(copy);
+            verifier.verify(copy, acknowledged);
+            return true;
+        } catch (Exception | AssertionError e) {
+            return false;
+        } finally {
+            DirectoryImage.remove(copy);
+        }
+    }
+}

@@ -1,0 +1,198 @@
+package dev.quoin.testkit.crash;
+
+import java.io.IOException;
+import java.nio.channels.Channels;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.nio.file.attribute.BasicFileAttributes;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/**
+ * Tracks the durable state of a directory tree by the rules of POSIX: syncing a file makes its content durable, and
+ * only syncing a directory makes its entries durable. Used by one thread.
+ */
+final class DiskModel implements AutoCloseable {
+    private static final int PAGE = 4096;
+
+    private final Path root;
+    private final Map<Object, Inode> inodes = new HashMap<>();
+    private final Random random = new Random(1);
+
+    /** The last synchronous write of each thread. Its completion is not reported, so its range is copied repeatedly. */
+    private final Map<Integer, Range> synchronousWrites = new HashMap<>();
+
+    /** The part of the unsynced state that a crash destroys. */
+    enum Loss {
+        ALL("a power loss that dropped everything without an fsync"),
+        NOTHING("a kill of the process"),
+        CONTENT("a power loss that kept directory entries, but dropped file content without an fsync"),
+        PAGES("a power loss that dropped some of the pages without an fsync");
+
+        final String description;
+
+        Loss(String description) {
+            this.description = description;
+        }
+    }
+
+    private static final class Inode {
+        /** Stays open, so that the file system cannot reuse the inode number after a deletion. */
+        final FileChannel channel;
+
+        final boolean directory;
+        byte[] content = {};
+        byte[] durableContent = {};
+        Map<String, Inode> entries = Map.of();
+        Map<String, Inode> durableEntries = Map.of();
+
+        Inode(FileChannel channel, boolean directory) {
+            this.channel = channel;
+            this.directory = directory;
+        }
+
+        byte[] read() throws IOException {
+            return Channels.newInputStream(channel.position(0)).readAllBytes();
+        }
+    }
+
+    private record Range(Inode file, long offset, long end) {
+        void sync() throws IOException {
+            byte[] current = file.read();
+            if (end == Long.MAX_VALUE) {
+                file.durableContent = current;
+            } else if (offset < current.length) {
+                int from = (int) offset / PAGE * PAGE;
+                int to = (int) Math.min(current.length, Math.ceilDiv(end, PAGE) * PAGE);
+                file.durableContent = Arrays.copyOf(file.durableContent, Math.max(file.durableContent.length, to));
+                System.arraycopy(current, from, file.durableContent, from, to - from);
+            }
+        }
+    }
+
+    /** Creates a model in which the existing files are durable. */
+    DiskModel(Path root) throws IOException {
+        this.root = root;
+        refresh();
+        syncAll();
+    }
+
+    private Inode inode(Path path) throws IOException {
+        BasicFileAttributes attributes = Files.readAttributes(path, BasicFileAttributes.class);
+        Inode inode = inodes.get(attributes.fileKey());
+        if (inode == null) {
+            inode = new Inode(FileChannel.open(path), attributes.isDirectory());
+            inodes.put(attributes.fileKey(), inode);
+        }
+        return inode;
+    }
+
+    /** Reads the current state. Repeats until the names are stable, because a rename may still be running. */
+    void refresh() throws IOException {
+        for (boolean changed = true; changed; ) {
+            try {
+                changed = scan(root);
+            } catch (NoSuchFileException renamed) {
+                changed = Files.exists(root);
+            }
+        }
+        for (Range range : synchronousWrites.values()) {
+            range.sync();
+        }
+    }
+
+    private boolean scan(Path directory) throws IOException {
+        boolean changed = false;
+        Map<String, Inode> entries = new TreeMap<>();
+        try (Stream<Path> paths = Files.list(directory)) {
+            for (Path path : paths.toList()) {
+                Inode inode = inode(path);
+                entries.put(String.valueOf(path.getFileName()), inode);
+                if (inode.directory) {
+                    changed |= scan(path);
+                } else {
+                    inode.content = inode.read();
+                }
+            }
+        }
+        Inode parent = inode(directory);
+        changed |= !entries.equals(parent.entries);
+        parent.entries = entries;
+        return changed;
+    }
+
+    void sync(Event event) throws IOException {
+        synchronousWrites.remove(event.thread());
+        Inode inode = inode(Path.of(event.file()));
+        Range range = new Range(inode, event.offset(), event.end());
+        if (event.kind() == Event.Kind.SYNCHRONOUS_WRITE) {
+            synchronousWrites.put(event.thread(), range);
+        } else if (inode.directory) {
+            inode.durableEntries = inode.entries;
+        } else {
+            range.sync();
+        }
+    }
+
+    void syncAll() {
+        for (Inode inode : inodes.values()) {
+            inode.durableContent = inode.content;
+            inode.durableEntries = inode.entries;
+        }
+    }
+
+    /** Returns the files after a crash at the last {@link #refresh}. */
+    DirectoryImage image(Loss loss) throws IOException {
+        DirectoryImage image = new DirectoryImage();
+        collect(inode(root), "", loss, image);
+        return image;
+    }
+
+    private void collect(Inode directory, String prefix, Loss loss, DirectoryImage image) {
+        (loss == Loss.ALL ? directory.durableEntries : directory.entries).forEach((name, inode) -> {
+            if (inode.directory) {
+                image.addDirectory(prefix + name);
+                collect(inode, prefix + name + "/", loss, image);
+            } else {
+                image.files().put(prefix + name, survivingContent(inode, loss));
+            }
+        });
+    }
+
+    private byte[] survivingContent(Inode file, Loss loss) {
+        return switch (loss) {
+            case ALL, CONTENT -> file.durableContent;
+            case NOTHING -> file.content;
+            case PAGES -> DirectoryImage.mix(file.durableContent, file.content, random);
+        };
+    }
+
+    /** Returns the files and directories that have changed since their last sync. */
+    List<String> unsynced() throws IOException {
+        List<String> names = new ArrayList<>();
+        addUnsynced(inode(root), ".", names);
+        return names;
+    }
+
+    private static void addUnsynced(Inode inode, String path, List<String> names) {
+        if (!inode.entries.equals(inode.durableEntries) || !Arrays.equals(inode.content, inode.durableContent)) {
+            names.add(inode.directory ? path + "/" : path);
+        }
+        inode.entries.forEach((name, child) -> addUnsynced(child, path + "/" + name, names));
+    }
+
+    @Override
+    public void close() throws IOException {
+        for (Inode inode : inodes.values()) {
+            inode.channel.close();
+        }
+    }
+}

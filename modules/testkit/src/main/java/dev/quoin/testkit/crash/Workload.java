@@ -1,0 +1,224 @@
+package dev.quoin.testkit.crash;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.io.BufferedReader;
+import java.io.FileDescriptor;
+import java.io.FileOutputStream;
+import java.io.IOException;
+import java.io.InputStreamReader;
+import java.io.PrintStream;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.locks.LockSupport;
+
+/**
+ * The child's side of a {@link CrashExplorer}: runs a script against a plugin, and reports its file operations.
+ *
+ * <p>Every intercepted call needs this object's monitor, and a report holds it until the parent responds. No sync can
+ * therefore start while the parent copies the files.
+ */
+public final class Workload {
+    static final String ROOT_PROPERTY = "quoin.kit.root";
+
+    private static final int O_DSYNC = 0x1000;
+    private static final int RWF_DSYNC_OR_SYNC = 6;
+    private static final int MS_SYNC = 4;
+    private static final int EIO = 5;
+    private static final int ENOSPC = 28;
+
+    private final Path root = Path.of(System.getProperty(ROOT_PROPERTY));
+    private final PrintStream events = new PrintStream(new FileOutputStream(FileDescriptor.out), true, UTF_8);
+    private final BufferedReader responses = new BufferedReader(new InputStreamReader(System.in, UTF_8));
+    private final AtomicLong acknowledged = new AtomicLong();
+    private String phase = "open";
+    private Duration syncDelay = Duration.ZERO;
+    private int writes;
+    private boolean crashes = true;
+    private Fault fault = Fault.NONE;
+    private int callsBeforeFault;
+
+    /** A failure of the disk under the observed directory. */
+    public enum Fault {
+        /** All calls succeed. */
+        NONE,
+        /** Writes fail with {@code ENOSPC}. */
+        FULL,
+        /** Syncs fail with {@code EIO}. */
+        SYNC_ERROR,
+        /** The process ends instead of syncing. */
+        KILL
+    }
+
+    /** The operations to observe. */
+    public interface Script {
+        /** Creates the provider and uses it. Threads that the provider has started earlier are not observed. */
+        void run(Workload workload) throws Exception;
+    }
+
+    private Workload() {}
+
+    /** Runs a script, and ends the process. */
+    public static void run(Script script) {
+        Workload workload = new Workload();
+        try {
+            Seccomp.install(workload::intercept);
+        } catch (UnsupportedOperationException | IllegalCallerException e) {
+            workload.exit(Event.Kind.UNSUPPORTED, String.valueOf(e.getMessage()));
+        }
+        try {
+            script.run(workload);
+            workload.exit(Event.Kind.DONE, "");
+        } catch (Throwable e) {
+            workload.exit(Event.Kind.FAILED, workload.phase + ": " + e);
+        }
+    }
+
+    private synchronized void exit(Event.Kind kind, String reason) {
+        phase = reason;
+        report(kind);
+        Runtime.getRuntime().halt(0);
+    }
+
+    /** Names the operation that follows, and tries crashes before it. */
+    public synchronized void begin(String operation) {
+        phase = operation;
+        crashes = true;
+        writes = 0;
+        report(Event.Kind.POINT);
+    }
+
+    /** Tries no crashes until the next operation begins or this one returns. Syncs are still tracked. */
+    public synchronized void skipCrashes() {
+        crashes = false;
+    }
+
+    /** Records that the plugin has reported all steps up to this one as durable. Does not block. */
+    public void acknowledge(long step) {
+        acknowledged.accumulateAndGet(step, Math::max);
+    }
+
+    /** Acknowledges a step, and tries crashes before the plugin can sync anything else. */
+    public void returned(long step) {
+        acknowledge(step);
+        begin("the return from " + phase);
+    }
+
+    /** Delays each sync, so that an acknowledgment that does not wait for the sync overtakes it. */
+    public synchronized void delaySyncs(Duration delay) {
+        syncDelay = delay;
+    }
+
+    /** Lets a number of the affected calls succeed, and fails all later ones. */
+    public synchronized void inject(Fault next, int successes) {
+        fault = next;
+        callsBeforeFault = successes;
+    }
+
+    private boolean fails(Fault kind) {
+        return fault == kind && callsBeforeFault-- <= 0;
+    }
+
+    private synchronized int intercept(Syscall call, int thread, long[] arguments) throws IOException {
+        Path process = Path.of("/proc", Integer.toString(thread));
+        Path file = process.resolve("fd/" + (int) arguments[0]);
+        return switch (call) {
+            case WRITE, PWRITE, WRITEV, PWRITEV, PWRITEV2, SENDFILE ->
+                isObserved(file) ? write(call, thread, file, arguments) : 0;
+            case FSYNC, FDATASYNC -> isObserved(file) ? sync(thread, file, 0, Long.MAX_VALUE) : 0;
+            case MSYNC ->
+                (arguments[2] & MS_SYNC) == 0
+                        ? 0
+                        : syncMapping(thread, process, arguments[0], arguments[0] + arguments[1]);
+            case SYNC, SYNCFS -> proceedAfter(Event.Kind.SYNC_ALL);
+            case FTRUNCATE, RENAME, RENAMEAT, RENAMEAT2, UNLINK, UNLINKAT -> proceedAfter(Event.Kind.POINT);
+            case IO_SETUP, IO_URING_SETUP -> proceedAfter(Event.Kind.ASYNCHRONOUS_IO);
+        };
+    }
+
+    private int proceedAfter(Event.Kind kind) {
+        report(kind);
+        return 0;
+    }
+
+    private boolean isObserved(Path descriptor) throws IOException {
+        try {
+            return Files.readSymbolicLink(descriptor).startsWith(root);
+        } catch (NoSuchFileException closed) {
+            return false;
+        }
+    }
+
+    private int write(Syscall call, int thread, Path file, long[] arguments) throws IOException {
+        if (fails(Fault.FULL)) {
+            return ENOSPC;
+        }
+        String flags = Files.readAllLines(Path.of("/proc/" + thread + "/fdinfo/" + file.getFileName()))
+                .get(1);
+        if ((Integer.parseInt(flags.substring("flags:".length()).strip(), 8) & O_DSYNC) != 0
+                || call == Syscall.PWRITEV2 && (arguments[5] & RWF_DSYNC_OR_SYNC) != 0) {
+            boolean ranged = call == Syscall.PWRITE;
+            report(
+                    Event.Kind.SYNCHRONOUS_WRITE,
+                    thread,
+                    ranged ? arguments[3] : 0,
+                    ranged ? arguments[3] + arguments[2] : Long.MAX_VALUE,
+                    file);
+        } else if (Integer.bitCount(++writes) == 1 && Integer.numberOfTrailingZeros(writes) % 2 == 1) {
+            // Writes 2, 8, 32 and so on sample an operation of any size.
+            report(Event.Kind.POINT);
+        }
+        return 0;
+    }
+
+    private int sync(int thread, Path file, long offset, long end) {
+        if (fails(Fault.KILL)) {
+            exit(Event.Kind.DONE, "");
+        }
+        if (fails(Fault.SYNC_ERROR)) {
+            return EIO;
+        }
+        LockSupport.parkNanos(syncDelay.toNanos());
+        report(Event.Kind.SYNC, thread, offset, end, file);
+        return 0;
+    }
+
+    private int syncMapping(int thread, Path process, long from, long to) throws IOException {
+        int error = 0;
+        for (String line : Files.readAllLines(process.resolve("maps"))) {
+            // The fields are addresses, permissions, offset, device, inode and path.
+            String[] fields = line.split(" +", 6);
+            if (fields.length == 6 && Path.of(fields[5]).startsWith(root) && Files.exists(Path.of(fields[5]))) {
+                String[] addresses = fields[0].split("-");
+                long start = Long.parseLong(addresses[0], 16);
+                long end = Long.parseLong(addresses[1], 16);
+                long shift = Long.parseLong(fields[2], 16) - start;
+                if (start < to && from < end) {
+                    error |= sync(thread, Path.of(fields[5]), Math.max(from, start) + shift, Math.min(to, end) + shift);
+                }
+            }
+        }
+        return error;
+    }
+
+    private void report(Event.Kind kind) {
+        report(kind, 0, 0, 0, root);
+    }
+
+    private void report(Event.Kind kind, int thread, long offset, long end, Path file) {
+        events.print(new Event(kind, crashes, acknowledged.get(), phase, thread, offset, end, file.toString()).format()
+                + "\n");
+        try {
+            if (responses.readLine() == null) {
+                // The parent has exited.
+                Runtime.getRuntime().halt(1);
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+}
