@@ -82,6 +82,7 @@
     <module>modules/junit</module>
     <module>tests/architecture</module>
     <module>tests/metamorphic</module>
+    <module>tests/kits</module>
     <module>tests/simulation</module>
     <module>tests/fuzz</module>
     <module>benchmarks</module>
@@ -611,6 +612,12 @@
         <groupId>com.tngtech.archunit</groupId>
         <artifactId>archunit-junit5</artifactId>
         <version>${archunit.version}</version>
+      </dependency>
+      <dependency>
+        <!-- tests/kits compiles examples/backend-sqlite. -->
+        <groupId>org.xerial</groupId>
+        <artifactId>sqlite-jdbc</artifactId>
+        <version>3.54.1.0</version>
       </dependency>
       <dependency>
         <groupId>com.github.siom79.japicmp</groupId>
