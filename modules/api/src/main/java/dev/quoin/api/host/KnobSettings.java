@@ -18,7 +18,6 @@ public final class KnobSettings implements Knobs {
 
     /** The knobs of removed optimizations. A member that sets one must still start after an upgrade. */
     private static final Set<String> REMOVED = Set.of(
-            "core.known-blocks",
             "core.share-views",
             "rocksdb.direct-scan",
             "server.preload-libraries",

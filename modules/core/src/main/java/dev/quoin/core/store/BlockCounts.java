@@ -4,8 +4,8 @@ import dev.quoin.api.storage.Cursor;
 import dev.quoin.api.storage.ReadView;
 import dev.quoin.api.storage.StorageBackend;
 import dev.quoin.api.storage.WriteTxn;
+import dev.quoin.core.store.KnownBlocks.Block;
 import java.nio.ByteBuffer;
-import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -21,32 +21,15 @@ final class BlockCounts {
 
     private final WriteTxn txn;
     private final int maxKeys;
+    private final KnownBlocks known;
     private @Nullable Cursor rows;
     private @Nullable Block block;
     private boolean dirty;
 
-    private static final class Block {
-        /** The first key of the block. */
-        final byte[] start;
-        /** The first key of the next block; null for the last one. */
-        byte @Nullable [] end;
-
-        long count;
-
-        Block(byte[] start, byte @Nullable [] end, long count) {
-            this.start = start;
-            this.end = end;
-            this.count = count;
-        }
-
-        boolean contains(byte[] key) {
-            return Arrays.compareUnsigned(start, key) <= 0 && (end == null || Arrays.compareUnsigned(key, end) < 0);
-        }
-    }
-
-    BlockCounts(WriteTxn txn, int maxKeys) {
+    BlockCounts(WriteTxn txn, int maxKeys, KnownBlocks known) {
         this.txn = txn;
         this.maxKeys = maxKeys;
+        this.known = known;
     }
 
     /**
@@ -127,7 +110,11 @@ final class BlockCounts {
             return current;
         }
         flush();
-        Block its = find(key);
+        Block its = known.of(key);
+        if (its == null) {
+            its = find(key);
+            known.add(its);
+        }
         block = its;
         return its;
     }
@@ -164,6 +151,7 @@ final class BlockCounts {
         full.count = half;
         write(full);
         write(second);
+        known.add(second);
         forget();
     }
 
@@ -176,6 +164,7 @@ final class BlockCounts {
         dirty = false;
         if (current.count == 0 && current.start.length > 0) {
             txn.delete(Tables.COUNT, row(current.start));
+            known.remove(current);
             forget();
         } else {
             write(current);

@@ -2,6 +2,7 @@ package dev.quoin.core.store;
 
 import dev.quoin.api.storage.StorageBackend;
 import dev.quoin.api.storage.WriteTxn;
+import dev.quoin.core.tuning.Tuning;
 import dev.quoin.core.wire.WireException;
 import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
@@ -18,6 +19,7 @@ public final class RevisionLoader implements VersionSink, AutoCloseable {
     private long size;
     private final KvRecord after = new KvRecord();
     private WriteTxn txn;
+    private final KnownBlocks blocks = new KnownBlocks(Tuning.DEFAULT.knownBlocks());
     private BlockCounts counts;
     private KeyRows keys;
     private int batchBytes;
@@ -28,7 +30,7 @@ public final class RevisionLoader implements VersionSink, AutoCloseable {
         this.size = size;
         this.backend = backend;
         this.txn = backend.begin();
-        this.counts = new BlockCounts(txn, BlockCounts.MAX_KEYS);
+        this.counts = new BlockCounts(txn, BlockCounts.MAX_KEYS, blocks);
         this.keys = new KeyRows(txn, counts, new TrackedPrefixes());
         StoreMeta.FORMAT.write(txn, Store.FORMAT);
         StoreMeta.COUNTS_VERIFIED.write(txn, 1);
@@ -103,7 +105,7 @@ public final class RevisionLoader implements VersionSink, AutoCloseable {
             size += keys.takeAddedBytes();
             commit(0);
             txn = backend.begin();
-            counts = new BlockCounts(txn, BlockCounts.MAX_KEYS);
+            counts = new BlockCounts(txn, BlockCounts.MAX_KEYS, blocks);
             keys = new KeyRows(txn, counts, new TrackedPrefixes());
             batchBytes = 0;
         }

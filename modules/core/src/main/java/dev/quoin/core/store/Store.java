@@ -39,6 +39,7 @@ public final class Store {
     private final StorageBackend backend;
     private final ReentrantLock writer = new ReentrantLock();
     private final ClientViews clientViews;
+    private final KnownBlocks blocks;
     private final Tuning tuning;
     private final PageCounts pageCounts = new PageCounts();
     private final StoreSize size = new StoreSize();
@@ -70,6 +71,7 @@ public final class Store {
     private Store(StorageBackend backend, Tuning tuning) {
         this.backend = backend;
         this.clientViews = new ClientViews(backend);
+        this.blocks = new KnownBlocks(tuning.knownBlocks());
         this.tuning = tuning;
         this.scratch = Scratch.inMemory(tuning.sortBytes());
     }
@@ -126,6 +128,7 @@ public final class Store {
             swap.run();
             generation++;
             pageCounts.clear();
+            blocks.clear();
             defragmented();
             load();
             BlockCounts.verify(backend, this::progressed);
@@ -368,7 +371,7 @@ public final class Store {
                 throw new IllegalStateException("a large revision has failed; the store must be opened again");
             }
             prefixes.discard();
-            return new StoreTxn(this, backend.begin(), tuning.partBytes(), listener);
+            return new StoreTxn(this, backend.begin(), blocks, tuning.partBytes(), listener);
         } catch (RuntimeException e) {
             writer.unlock();
             throw e;
@@ -384,6 +387,9 @@ public final class Store {
     public List<RevisionEvents> commit(StoreTxn batch, long appliedIndex) {
         try {
             return commit(batch, appliedIndex, false);
+        } catch (RuntimeException | Error e) {
+            blocks.clear();
+            throw e;
         } finally {
             writer.unlock();
         }
@@ -425,6 +431,7 @@ public final class Store {
      */
     public void rollback(StoreTxn batch) {
         try {
+            blocks.clear();
             batch.tables().close();
         } finally {
             writer.unlock();

@@ -28,6 +28,7 @@ public final class StoreTxn extends StoreView {
     private static final int CHUNK_BYTES = 256 << 10;
 
     private final Store store;
+    private final KnownBlocks blocks;
     private final int partBytes;
     private final Listener listener;
 
@@ -84,13 +85,14 @@ public final class StoreTxn extends StoreView {
         void firstPartCommitted(List<RevisionEvents> revisions, long appliedIndex);
     }
 
-    StoreTxn(Store store, WriteTxn txn, int partBytes, Listener listener) {
+    StoreTxn(Store store, WriteTxn txn, KnownBlocks blocks, int partBytes, Listener listener) {
         super(txn, store.revision(), store.compacted());
         this.store = store;
+        this.blocks = blocks;
         this.partBytes = partBytes;
         this.listener = listener;
         this.txn = txn;
-        this.counts = new BlockCounts(txn, BlockCounts.MAX_KEYS);
+        this.counts = new BlockCounts(txn, BlockCounts.MAX_KEYS, blocks);
         this.rows = new KeyRows(txn, counts, store.prefixes());
         this.current = store.revision();
         this.compacted = store.compacted();
@@ -282,7 +284,7 @@ public final class StoreTxn extends StoreView {
         long index = Math.max(appliedIndex, store.backend().appliedIndex());
         List<RevisionEvents> earlier = store.commitPart(this, index);
         txn = store.backend().begin();
-        counts = new BlockCounts(txn, BlockCounts.MAX_KEYS);
+        counts = new BlockCounts(txn, BlockCounts.MAX_KEYS, blocks);
         rows = new KeyRows(txn, counts, store.prefixes());
         if (isFirstPart) {
             listener.firstPartCommitted(earlier, index);

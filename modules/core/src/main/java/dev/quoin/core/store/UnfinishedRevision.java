@@ -58,11 +58,12 @@ final class UnfinishedRevision {
             revision = StoreMeta.REVISION.read(view, Store.FIRST_REVISION) + 1;
         }
         LOG.atInfo().addKeyValue("revision", revision).log("rolling back a partly applied revision");
+        KnownBlocks blocks = new KnownBlocks(tuning.knownBlocks());
         byte[] position = LogRow.lowerBound(revision);
         boolean more = true;
         while (more) {
             try (WriteTxn txn = backend.begin()) {
-                BlockCounts counts = new BlockCounts(txn, BlockCounts.MAX_KEYS);
+                BlockCounts counts = new BlockCounts(txn, BlockCounts.MAX_KEYS, blocks);
                 try (Cursor rows = txn.cursor(Tables.LOG, position, null)) {
                     more = rows.first();
                     for (long bytes = 0; more && bytes <= tuning.partBytes(); more = rows.next()) {

@@ -6,6 +6,8 @@ import dev.quoin.api.host.Knobs;
  * The settings of this module's optimizations. A value of zero or false disables the optimization. The benchmarks in
  * {@code benchmarks/bench optimizations} measure the effect of each setting.
  *
+ * @param knownBlocks the number of {@code BlockCounts} blocks to cache. The cache saves a lookup when a put creates a
+ *     key. The default covers 10 million keys in 1 MiB
  * @param loopKeys the maximum number of keys that the event loop reads itself for one range. Short reads then avoid a
  *     thread switch, but they delay the loop's other connections
  * @param sweepBytes the size above which a range bypasses the backend's cache. The range then does not evict other
@@ -29,6 +31,7 @@ import dev.quoin.api.host.Knobs;
  *     started. The start does not wait for a scan, but a diverged member serves clients until the check ends
  */
 public record Tuning(
+        int knownBlocks,
         int loopKeys,
         int sweepBytes,
         int compactionRest,
@@ -45,6 +48,7 @@ public record Tuning(
     /** Reads the knobs. */
     public static Tuning of(Knobs knobs) {
         return new Tuning(
+                knobs.number("core.known-blocks", 8192),
                 knobs.number("core.loop-keys", 256),
                 knobs.number("core.sweep-bytes", 16 << 20),
                 knobs.number("core.compaction-rest", 6),

@@ -18,6 +18,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 class BlockCountsTest {
     private static final int MAX_KEYS = 4;
 
+    /** Small enough to produce both cache hits and misses. */
+    private final KnownBlocks known = new KnownBlocks(20);
+
     @TempDir
     private Path directory;
 
@@ -39,7 +42,7 @@ class BlockCountsTest {
     private void change(StorageBackend backend, int batch, SplittableRandom random, TreeSet<byte[]> keys) {
         boolean shrinking = batch % 10 > 6;
         try (var txn = backend.begin()) {
-            BlockCounts counts = new BlockCounts(txn, MAX_KEYS);
+            BlockCounts counts = new BlockCounts(txn, MAX_KEYS, known);
             for (int i = 0; i < 30; i++) {
                 byte[] key = key(random);
                 if (random.nextInt(10) < (shrinking ? 2 : 8)) {

@@ -27,7 +27,6 @@ class KnobsTest {
     @ParameterizedTest
     @ValueSource(
             strings = {
-                "core.known-blocks",
                 "core.share-views",
                 "rocksdb.direct-scan",
                 "server.preload-libraries",
