@@ -15,6 +15,11 @@ public final class HeldMemory {
      *
      * @param most the limit in bytes
      */
+    public HeldMemory(long most) {
+        this(HeapAccounts.unlimited(), "", most);
+    }
+
+    /** Creates a budget that is an account of the heap. Only for bundled transports. */
     public HeldMemory(HeapAccounts parent, String name, long most) {
         account = parent.open(name, held::get);
         this.most = most;

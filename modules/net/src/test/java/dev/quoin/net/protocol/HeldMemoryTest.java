@@ -2,13 +2,12 @@ package dev.quoin.net.protocol;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quoin.api.internal.HeapAccounts;
 import org.junit.jupiter.api.Test;
 
 class HeldMemoryTest {
     @Test
     void refusedShareLeavesRoomForItsCompetitorAtOnce() {
-        HeldMemory memory = new HeldMemory(HeapAccounts.unlimited(), "", 64);
+        HeldMemory memory = new HeldMemory(64);
         HeldMemory.Share first = memory.share();
         HeldMemory.Share second = memory.share();
         assertThat(first.holdOrRelease(32)).isTrue();

@@ -44,7 +44,7 @@ public final class GrpcProtocol implements CarriesHttp {
                 new ResponseMemory(HeapAccounts.ofProcess(), "grpc-unread", config.maxEventBytes()),
                 new ResponseMemory(options.maxQueuedBytes(), SmallResponses.STALL),
                 new RequestMemory(config.maxHeldBytes()));
-        memory = new HeldMemory(HeapAccounts.unlimited(), "grpc-requests", config.maxHeldBytes());
+        memory = new HeldMemory(config.maxHeldBytes());
     }
 
     @Override
