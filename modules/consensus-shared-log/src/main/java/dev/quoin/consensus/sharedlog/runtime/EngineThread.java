@@ -156,12 +156,14 @@ final class EngineThread implements EngineInbox, Leadership.Steps {
 
     /**
      * A leader that has stopped applying expires no leases. It must append nothing, because each record is a heartbeat.
+     * If the log was trimmed past its state, it has been replaced, and must be able to request a snapshot.
      */
     private boolean isStalledLeader(long now) {
         return appliedPosition < appendedPosition
                 && now - keptUpAt > options.outageNanos()
                 && leadership.isOwn()
-                && !leadership.isAlone();
+                && !leadership.isAlone()
+                && !feeder.transfer().isWaiting();
     }
 
     void acknowledged(Append append, long position) {

@@ -7,6 +7,7 @@ import dev.quoin.testkit.consensus.SimMember;
 import dev.quoin.testkit.host.Simulation;
 import dev.quoin.testkit.log.SimulatedLog;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
@@ -61,15 +62,27 @@ class BusyApplyThreadTest {
     }
 
     @Test
-    void leaderThatStopsApplyingIsReplaced() {
-        SimCluster three = new SimCluster(simulation, log.under(new SharedLogEngineProvider()), Map.of(), 3);
+    void leaderThatStopsApplyingIsReplacedAndCatchesUp() {
+        SimCluster three = new SimCluster(
+                simulation, log.under(new SharedLogEngineProvider()), Map.of("snapshot-catchup-entries", "1"), 3);
         three.startAll();
         SimMember leader = three.awaitLeader();
         three.proposeAndAwait(leader, "a");
-        var _ = leader.host().suspend("shared-log-apply"::equals);
+        Runnable resume = leader.host().suspend("shared-log-apply"::equals);
 
         simulation.runFor(Duration.ofSeconds(15));
 
         assertThat(three.members()).anyMatch(member -> member != leader && member.leads());
+
+        List<SimMember> others =
+                three.members().stream().filter(member -> member != leader).toList();
+        three.proposeAndAwait(others.getFirst(), "b", "c");
+        others.forEach(member -> member.node().compact(member.machine().persist()));
+        simulation.runFor(Duration.ofSeconds(5));
+        resume.run();
+        simulation.runUntil(
+                "the former leader catches up",
+                () -> SimCluster.commandsOf(leader).size() == 3,
+                SimCluster.PATIENCE);
     }
 }
