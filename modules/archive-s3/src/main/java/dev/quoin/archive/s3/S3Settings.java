@@ -141,7 +141,7 @@ final class S3Settings {
         // own checksum.
         S3ClientBuilder client = S3Client.builder()
                 .region(Region.of(region()))
-                .forcePathStyle(config.flag("path-style"))
+                .forcePathStyle(config.flag("path-style") || alias != null)
                 .serviceConfiguration(service -> service.chunkedEncodingEnabled(false))
                 .requestChecksumCalculation(RequestChecksumCalculation.WHEN_REQUIRED)
                 .responseChecksumValidation(ResponseChecksumValidation.WHEN_REQUIRED)

@@ -156,9 +156,9 @@ class S3RequestsTest {
     @Test
     void reachesAHostThatUriCannotParse() throws IOException {
         String authority = "127.1:" + server.getAddress().getPort();
-        try (Archive archive = open(Map.of("endpoint", "http://" + authority))) {
+        try (Archive archive = open(Map.of("endpoint", "http://" + authority, "path-style", "false"))) {
             assertThat(archive.create("object", new byte[3])).isTrue();
         }
-        assertThat(puts.getFirst().headers().getFirst("Host")).isEqualTo(authority);
+        assertThat(puts.getFirst().headers().getFirst("Host")).isEqualTo(authority); assertThat(puts.getFirst().path()).isEqualTo("/bucket/path/object");
     }
 }
