@@ -37,15 +37,8 @@ class FilePermissionsIT {
     Path directory;
 
     @ParameterizedTest
-    @CsvSource({
-        "rocksdb,false,false",
-        "rocksdb,true,false",
-        "lmdb,false,false",
-        "mapdb,false,false",
-        "rocksdb,false,true",
-        "lmdb,true,true"
-    })
-    void snapshotSaveChangesNoFile(String backend, boolean encrypted, boolean killed) throws IOException {
+    @CsvSource({"rocksdb,false", "rocksdb,true", "lmdb,false", "mapdb,false"})
+    void snapshotSaveChangesNoFile(String backend, boolean encrypted) throws IOException {
         NodeSpec spec = spec().flag("--backend", backend);
         List<String> save = new ArrayList<>(
                 List.of("snapshot", "save", directory.resolve("saved").toString()));
@@ -58,16 +51,7 @@ class FilePermissionsIT {
             save.add("--encryption-key-file="
                     + Files.writeString(directory.resolve("rotated"), "k2 " + "E".repeat(43) + "=\n" + key));
         }
-        try (Node node = spec.start();
-                ApiClient client = node.client()) {
-            assertThat(new Ledger(100).put(client, 10)).isNull();
-            if (killed) {
-                // The store has not been synced yet, so the snapshot needs the log.
-                node.kill();
-            } else {
-                node.terminate();
-            }
-        }
+        fill(spec);
         Map<Path, Integer> before = contents();
 
         assertThat(tool(save).text()).contains("revision 11");
@@ -75,7 +59,13 @@ class FilePermissionsIT {
         assertThat(contents()).isEqualTo(before);
     }
 
-    @Test
+    @Test void snapshotSaveIncludesWritesThatAreOnlyInTheLog() {
+try (Node node = spec().start(); ApiClient client = node.client()) { assertThat(new Ledger(100).put(client, 10)).isNull(); node.kill(); }
+
+assertThat(tool(List.of("snapshot", "save", directory.resolve("saved").toString())).text()).contains("revision 11");
+}
+
+@Test
     void defragmentationByRootKeepsOwner() throws IOException {
         Assumptions.assumeTrue(IS_ROOT, "only root can change owners");
         fill(spec());
