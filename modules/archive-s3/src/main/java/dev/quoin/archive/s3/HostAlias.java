@@ -9,7 +9,8 @@ import software.amazon.awssdk.http.SdkHttpRequest;
 
 /**
  * Lets the SDK reach a host that {@link URI} cannot parse, such as {@code app_s3}. The SDK builds each request for a
- * placeholder, which this class replaces before the request is signed. The SDK adds no bucket to a replaced host, so the bucket must be in the path.
+ * placeholder, which this class replaces before the request is signed. The SDK adds no bucket to a replaced host, so
+ * the bucket must be in the path.
  */
 record HostAlias(URI endpoint) implements ExecutionInterceptor {
     private static final String PLACEHOLDER = "endpoint.invalid";
@@ -24,8 +25,6 @@ record HostAlias(URI endpoint) implements ExecutionInterceptor {
     @Override
     public SdkHttpRequest modifyHttpRequest(Context.ModifyHttpRequest context, ExecutionAttributes attributes) {
         SdkHttpRequest request = context.httpRequest();
-        return request.toBuilder()
-                .host(UrlAuthority.host(endpoint))
-                .build();
+        return request.toBuilder().host(UrlAuthority.host(endpoint)).build();
     }
 }

@@ -159,6 +159,7 @@ class S3RequestsTest {
         try (Archive archive = open(Map.of("endpoint", "http://" + authority, "path-style", "false"))) {
             assertThat(archive.create("object", new byte[3])).isTrue();
         }
-        assertThat(puts.getFirst().headers().getFirst("Host")).isEqualTo(authority); assertThat(puts.getFirst().path()).isEqualTo("/bucket/path/object");
+        assertThat(puts.getFirst().headers().getFirst("Host")).isEqualTo(authority);
+        assertThat(puts.getFirst().path()).isEqualTo("/bucket/path/object");
     }
 }

@@ -1,7 +1,5 @@
 package dev.quoin.server.node;
 
-import java.nio.file.Files;
-import java.util.stream.Stream;
 import dev.quoin.api.config.ConfigException;
 import dev.quoin.core.cluster.InitialMembers;
 import dev.quoin.server.config.NodeOptions;
@@ -12,9 +10,11 @@ import dev.quoin.server.data.DurableDirectories;
 import dev.quoin.server.data.EtcdGuardFile;
 import dev.quoin.server.data.MemberFile;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -56,7 +56,10 @@ record MemberHome(DataDirectory directory, BootstrapPlan plan, Path log, long di
         MemberFile member = found.orElseGet(() -> MemberFile.create(
                 plan.identity(), options.plugins().backend(), options.plugins().consensus()));
         requireSame(options, member);
-        Path log = log(options, directory); if (found.isEmpty() && options.identity().walDir() != null) { requireNoFormerLog(options, log); }
+        Path log = log(options, directory);
+        if (found.isEmpty() && options.identity().walDir() != null) {
+            requireNoFormerLog(options, log);
+        }
         if (found.isEmpty() || options.joining().forceNew()) {
             // The record belongs to a former member, or to the cluster from which this directory may have been copied.
             directory.forgetLastCommand();
@@ -91,13 +94,19 @@ record MemberHome(DataDirectory directory, BootstrapPlan plan, Path log, long di
     }
 
     /** A new member that replayed its predecessor's log would never become ready. */
-private static void requireNoFormerLog(NodeOptions options, Path log) {
-try (Stream<Path> files = Files.list(log)) {
-if (files.anyMatch(file -> file.getFileName().toString().matches("\\p{XDigit}{16}-\\p{XDigit}{16}\\.log"))) {
-throw new ConfigException("data directory " + options.identity().dataDir() + " is empty, but --wal-dir " + log + " is not: mount the data volume, or, if it is lost, move the log away too");
-} } catch (IOException e) { throw DurableDirectories.cannotAccess("--wal-dir", log, e); } }
+    private static void requireNoFormerLog(NodeOptions options, Path log) {
+        try (Stream<Path> files = Files.list(log)) {
+            if (files.anyMatch(
+                    file -> file.getFileName().toString().matches("\\p{XDigit}{16}-\\p{XDigit}{16}\\.log"))) {
+                throw new ConfigException("data directory " + options.identity().dataDir() + " is empty, but --wal-dir "
+                        + log + " is not: mount the data volume, or, if it is lost, move the log away too");
+            }
+        } catch (IOException e) {
+            throw DurableDirectories.cannotAccess("--wal-dir", log, e);
+        }
+    }
 
-private static Path log(NodeOptions options, DataDirectory directory) {
+    private static Path log(NodeOptions options, DataDirectory directory) {
         if (options.identity().walDir() == null) {
             EtcdGuardFile.requireNotEtcds("log directory", directory.log());
             return directory.log();

@@ -76,6 +76,11 @@ final class Migration {
                     report = "copied %d rows from %s (%s, %s) to %s (%s, %s); its log begins with the state at entry %d"
                             .formatted(rows, from, member.backend(), member.consensus(), to, backend, consensus, index);
                 }
+                if (!keepsLog && !hasLocalLog(member.consensus())) {
+                    messages.println(
+                            "warning: the shared log is not read, so writes after this member's state are missing:"
+                                    + " convert the member that was last stopped gracefully, which has the highest entry");
+                }
                 copy.record(new MemberFile(member.identity(), backend, consensus, member.directoryId()));
             }
             FileOwner.assign(target.path(), from);
@@ -93,11 +98,16 @@ final class Migration {
 
     /** Refuses to leave a log behind unread, because it may hold acknowledged writes that the store lacks. */
     private void requireLog(Path from, Path log, String consensus) {
-        ConsensusProvider engine = plugins.choose(Kind.CONSENSUS, ConsensusProvider.class, consensus);
-        if (engine.capabilities().contains(ConsensusCapability.LOG_VIEW) && !DataDirectory.isInUse(from, log)) {
+        if (hasLocalLog(consensus) && !DataDirectory.isInUse(from, log)) {
             throw new ConfigException(
                     "there is no log in " + log + ": if the member runs with --wal-dir, give the same --wal-dir here");
         }
+    }
+
+    private boolean hasLocalLog(String consensus) {
+        return plugins.choose(Kind.CONSENSUS, ConsensusProvider.class, consensus)
+                .capabilities()
+                .contains(ConsensusCapability.LOG_VIEW);
     }
 
     private StorageBackendProvider provider(String name) {

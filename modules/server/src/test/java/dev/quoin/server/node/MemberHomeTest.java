@@ -1,7 +1,7 @@
 package dev.quoin.server.node;
 
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.quoin.core.cluster.InitialMembers;
 import dev.quoin.server.config.NodeKeys;
@@ -36,22 +36,25 @@ class MemberHomeTest {
         assertThat(file).doesNotExist();
     }
 
-    @Test void refusesTheLogOfAnEmptiedDirectory(@TempDir Path log) throws IOException {
-Path segment = Files.createFile(log.resolve("0000000000000001-0000000000000001.log"));
-assertThatThrownBy(() -> open("--wal-dir=" + log)).hasMessageContaining("move the log away");
+    @Test
+    void refusesTheLogOfAnEmptiedDirectory(@TempDir Path log) throws IOException {
+        Path segment = Files.createFile(log.resolve("0000000000000001-0000000000000001.log"));
+        assertThatThrownBy(() -> open("--wal-dir=" + log)).hasMessageContaining("move the log away");
 
-Files.delete(segment);
-open("--wal-dir=" + log);
-}
+        Files.delete(segment);
+        open("--wal-dir=" + log);
+    }
 
-private Path createLastCommand() throws IOException {
+    private Path createLastCommand() throws IOException {
         return Files.createFile(Files.createDirectories(dir.resolve("member")).resolve("last-command"));
     }
 
     private void open(boolean forceNew) {
-        open("--force-new-cluster=" + forceNew); }
+        open("--force-new-cluster=" + forceNew);
+    }
 
-private void open(String flag) { List<String> flags = List.of("--data-dir=" + dir, flag);
+    private void open(String flag) {
+        List<String> flags = List.of("--data-dir=" + dir, flag);
         NodeOptions options = NodeOptions.of(
                 Settings.read(flags, Map.of(), NodeKeys.spec(), List.of()).node());
         InitialMembers founders = new InitialMembers(options.joining().cluster().texts(), "token");

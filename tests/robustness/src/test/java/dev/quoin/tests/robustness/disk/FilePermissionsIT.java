@@ -59,13 +59,20 @@ class FilePermissionsIT {
         assertThat(contents()).isEqualTo(before);
     }
 
-    @Test void snapshotSaveIncludesWritesThatAreOnlyInTheLog() {
-try (Node node = spec().start(); ApiClient client = node.client()) { assertThat(new Ledger(100).put(client, 10)).isNull(); node.kill(); }
+    @Test
+    void snapshotSaveIncludesWritesThatAreOnlyInTheLog() {
+        try (Node node = spec().start();
+                ApiClient client = node.client()) {
+            assertThat(new Ledger(100).put(client, 10)).isNull();
+            node.kill();
+        }
 
-assertThat(tool(List.of("snapshot", "save", directory.resolve("saved").toString())).text()).contains("revision 11");
-}
+        assertThat(tool(List.of("snapshot", "save", directory.resolve("saved").toString()))
+                        .text())
+                .contains("revision 11");
+    }
 
-@Test
+    @Test
     void defragmentationByRootKeepsOwner() throws IOException {
         Assumptions.assumeTrue(IS_ROOT, "only root can change owners");
         fill(spec());
