@@ -27,11 +27,10 @@ public final class SnapshotChecksum {
      * Verifies a file against its trailing checksum.
      *
      * @param path used in messages
-     * @param progress receives the number of bytes read so far
      * @throws ChecksumException if the content does not match the checksum
      */
-    public static void verify(Path path, DiskFile file, LongConsumer progress) throws IOException {
-        byte[] actual = compute(path, file, file.size() - Backup.TRAILER, progress);
+    public static void verify(Path path, DiskFile file) throws IOException {
+        byte[] actual = compute(path, file, file.size() - Backup.TRAILER);
         byte[] expected = trailer(file);
         if (!MessageDigest.isEqual(expected, actual)) {
             throw new ChecksumException(path, expected, actual);
@@ -40,13 +39,13 @@ public final class SnapshotChecksum {
 
     /** Returns the file's checksum without verifying it. Computes the checksum of a file that has none. */
     public static byte[] of(Path path, DiskFile file) throws IOException {
-        return size(file) == 0 ? compute(path, file, file.size(), bytes -> {}) : trailer(file);
+        return size(file) == 0 ? compute(path, file, file.size()) : trailer(file);
     }
 
-    private static byte[] compute(Path path, DiskFile file, long end, LongConsumer progress) throws IOException {
+    private static byte[] compute(Path path, DiskFile file, long end) throws IOException {
         MessageDigest digest = Backup.sha256();
         ByteBuffer buffer = ByteBuffer.allocate(BUFFER);
-        for (long read = 0; read < end; progress.accept(read)) {
+        for (long read = 0; read < end; ) {
             buffer.clear().limit((int) Math.min(BUFFER, end - read));
             int count = file.read(buffer, read);
             if (count == 0) {

@@ -1,5 +1,7 @@
 package dev.quoin.server.utl;
 
+import org.jspecify.annotations.Nullable;
+import dev.quoin.seal.MasterKeys;
 import dev.quoin.api.config.ConfigException;
 import dev.quoin.api.host.DiskFile;
 import dev.quoin.cli.command.Flag;
@@ -18,11 +20,21 @@ final class SnapshotInput {
     /** The flag for the key file of an encrypted snapshot. */
     static final Flag FLAG = Flag.string(KEYS, "", "the keys of a snapshot that was saved with --encrypt-with");
 
-    private SnapshotInput() {}
+    private final Path file;
+private final ToolArguments given;
+
+/** Read once, because the key file may be a pipe. */
+private @Nullable MasterKeys masterKeys;
+
+SnapshotInput(Path file, ToolArguments given) { this.file = file; this.given = given; }
 
     /** Opens a snapshot. An encrypted snapshot is decrypted as it is read; the plaintext is never written to disk. */
     static DiskFile open(Path file, ToolArguments given) throws IOException {
-        Path keys = given.path(KEYS);
+        return new SnapshotInput(file, given).open(); }
+
+/** Opens the snapshot. Each thread needs its own result. */
+synchronized DiskFile open() throws IOException {
+Path keys = given.path(KEYS);
         if (Files.isDirectory(file)) {
             throw ExitStyle.refusal(
                     "read " + file + ": is a directory", file + " is a directory, expected a snapshot or a database");
@@ -36,7 +48,8 @@ final class SnapshotInput {
             if (keys == null) {
                 throw new ConfigException(file + " is an encrypted snapshot: pass its key file with --decrypt-with");
             }
-            return SealedFile.open(file, opened, KeySource.file(keys));
+            if (masterKeys == null) { masterKeys = KeySource.file(keys); }
+return SealedFile.open(file, opened, masterKeys);
         } catch (IOException | RuntimeException e) {
             opened.close();
             throw e;
