@@ -6,7 +6,6 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.security.MessageDigest;
-import java.util.function.LongConsumer;
 
 /**
  * The SHA-256 that follows the database in a snapshot file. A database is a multiple of 512 bytes, so the file size

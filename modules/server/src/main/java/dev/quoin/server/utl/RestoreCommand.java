@@ -1,14 +1,10 @@
 package dev.quoin.server.utl;
 
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import dev.quoin.api.host.DiskFile;
 import dev.quoin.api.storage.StorageBackend;
 import dev.quoin.cli.command.Command;
 import dev.quoin.cli.command.Flag;
 import dev.quoin.cli.print.Progress;
-import dev.quoin.core.cluster.ClusterHistory;
-import dev.quoin.core.cluster.InitialMembers;
 import dev.quoin.core.etcdformat.Backup;
 import dev.quoin.core.etcdformat.ChecksumException;
 import dev.quoin.core.etcdformat.EtcdFile;
@@ -18,6 +14,8 @@ import dev.quoin.server.tool.ToolArguments;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 
 /**
  * {@code snapshot restore}: creates a member of a new cluster from a snapshot. Flags, defaults and messages match
@@ -27,13 +25,13 @@ final class RestoreCommand {
     private final ToolContext with;
     private final ToolArguments given;
     private final Path file;
-private final SnapshotInput input;
+    private final SnapshotInput input;
 
     private RestoreCommand(ToolContext with, ToolArguments given) {
         this.with = with;
         this.given = given;
         this.file = given.only("snapshot restore requires exactly one argument");
-this.input = new SnapshotInput(file, given);
+        this.input = new SnapshotInput(file, given);
     }
 
     static Command command(ToolContext with) {
@@ -65,33 +63,34 @@ this.input = new SnapshotInput(file, given);
         with.out().println("restored " + file + " to " + target + " (" + given.text("backend") + ")");
     }
 
-private void restore(NewCluster cluster, NewMember member) {
-FileWork.done(() -> {
-    DiskFile content = input.open();
-    int trailer = trailerSize(content);
-    // The checksum is computed during the load, so that a file larger than memory is read from disk once.
-    CompletableFuture<byte[]> checksum = new CompletableFuture<>();
-    Thread.ofPlatform().daemon().name("snapshot-checksum").start(() -> {
-        try {
-            FileWork.done(() -> checksum.complete(readChecksum()));
-        } catch (RuntimeException | Error e) {
-            checksum.completeExceptionally(e);
-        }
-    });
-    try (EtcdFile read = EtcdFile.open(file, content, trailer)) {
-        member.make(cluster.identity(), store -> {
-            fill(read, store, cluster, checksum);
-            Restored.history(read, await(checksum), cluster.identity().clusterId(), cluster.bumpRevision()).assignTo(store);
-            cluster.warnOfStaleCaches(store, with.messages());
-            return cluster.seed(store, with.plugins(), given);
+    private void restore(NewCluster cluster, NewMember member) {
+        FileWork.done(() -> {
+            DiskFile content = input.open();
+            int trailer = trailerSize(content);
+            // The checksum is computed during the load, so that a file larger than memory is read from disk once.
+            CompletableFuture<byte[]> checksum = new CompletableFuture<>();
+            Thread.ofPlatform().daemon().name("snapshot-checksum").start(() -> {
+                try {
+                    FileWork.done(() -> checksum.complete(readChecksum()));
+                } catch (RuntimeException | Error e) {
+                    checksum.completeExceptionally(e);
+                }
+            });
+            try (EtcdFile read = EtcdFile.open(file, content, trailer)) {
+                member.make(cluster.identity(), store -> {
+                    fill(read, store, cluster, checksum);
+                    Restored.history(read, await(checksum), cluster.identity().clusterId(), cluster.bumpRevision())
+                            .assignTo(store);
+                    cluster.warnOfStaleCaches(store, with.messages());
+                    return cluster.seed(store, with.plugins(), given);
+                });
+            } catch (IOException | RuntimeException e) {
+                // A wrong checksum explains any other error.
+                await(checksum);
+                throw e;
+            }
         });
-    } catch (IOException | RuntimeException e) {
-        // A wrong checksum explains any other error.
-        await(checksum);
-        throw e;
     }
-});
-}
 
     private int trailerSize(DiskFile content) throws IOException {
         long size = content.size();
@@ -108,35 +107,39 @@ FileWork.done(() -> {
             String missing = "snapshot missing hash but --skip-hash-check=false";
             throw ExitStyle.refusal(missing, file + ": " + missing);
         }
-        return trailer; }
+        return trailer;
+    }
 
-/** Returns the file's checksum, and verifies it unless the user has turned that off. */
-private byte[] readChecksum() throws IOException {
-    try (DiskFile content = input.open()) {
-        if (!given.on("skip-hash-check")) {
-            SnapshotChecksum.verify(file, content);
+    /** Returns the file's checksum, and verifies it unless the user has turned that off. */
+    private byte[] readChecksum() throws IOException {
+        try (DiskFile content = input.open()) {
+            if (!given.on("skip-hash-check")) {
+                SnapshotChecksum.verify(file, content);
+            }
+            return SnapshotChecksum.of(file, content);
+        } catch (ChecksumException e) {
+            throw ExitStyle.refusal(e.etcdText(), String.valueOf(e.getMessage()));
         }
-        return SnapshotChecksum.of(file, content);
-    } catch (ChecksumException e) {
-        throw ExitStyle.refusal(e.etcdText(), String.valueOf(e.getMessage()));
     }
-}
 
-private byte[] await(CompletableFuture<byte[]> checksum) {
-    try (Progress _ = Progress.elapsed(with.messages(), "checking " + file)) {
-        return checksum.join();
-    } catch (CompletionException e) {
-        throw e.getCause() instanceof RuntimeException cause ? cause : e;
+    private byte[] await(CompletableFuture<byte[]> checksum) {
+        try (Progress _ = Progress.elapsed(with.messages(), "checking " + file)) {
+            return checksum.join();
+        } catch (CompletionException e) {
+            throw e.getCause() instanceof RuntimeException cause ? cause : e;
+        }
     }
-}
 
     private void fill(EtcdFile read, StorageBackend store, NewCluster cluster, CompletableFuture<byte[]> checksum)
             throws IOException {
         long size = Files.size(file);
         try (Progress progress = Progress.bytes(with.messages(), "restoring " + file)) {
             Restored.fill(read, store, cluster.founders(), cluster.bumpRevision(), bytes -> {
-if (checksum.isCompletedExceptionally()) { await(checksum); }
-progress.show(bytes, size); });
+                if (checksum.isCompletedExceptionally()) {
+                    await(checksum);
+                }
+                progress.show(bytes, size);
+            });
         }
     }
 }
