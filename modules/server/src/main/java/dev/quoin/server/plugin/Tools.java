@@ -12,8 +12,8 @@ import java.util.ServiceLoader;
 import java.util.spi.ToolProvider;
 
 /**
- * Loads tools on demand from a subdirectory of {@code lib/}. A tool sees the JDK but not the node's libraries. This
- * isolation is needed because a tool's library may have the same name as a different library of the node.
+ * Loads tools on demand from a subdirectory of {@code lib/}. A tool's libraries stay off the module path, where they
+ * could clash with a plugin's. A package that the boot layer has is taken from there.
  */
 public final class Tools {
     private Tools() {}
