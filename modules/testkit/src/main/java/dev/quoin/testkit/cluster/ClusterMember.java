@@ -157,6 +157,7 @@ final class ClusterMember {
         resume();
         RunningMember member = running();
         member.close();
+        site.host().disk().finishSyncs();
         site.host().kill();
         onProcessExit();
     }

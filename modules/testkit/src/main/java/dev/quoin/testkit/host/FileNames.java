@@ -142,6 +142,11 @@ final class FileNames {
         unsynced.removeIf(change -> change.durableAt <= now);
     }
 
+    void finishSyncs(long until) {
+        settle(until);
+        files().forEach(content -> content.settle(until));
+    }
+
     void syncAll() {
         unsynced.forEach(change -> change.applyTo(durable));
         unsynced.clear();
@@ -152,8 +157,7 @@ final class FileNames {
         // The last task may have run ahead. If its rename counts as made, so must the syncs that it waited for.
         long last = unsynced.stream().mapToLong(change -> change.madeAt).reduce(now, Math::max);
         if (last > now) {
-            settle(last);
-            files().forEach(content -> content.settle(last));
+            finishSyncs(last);
         }
 
         unsynced.forEach(change -> change.madeAt = Math.min(change.madeAt, now));

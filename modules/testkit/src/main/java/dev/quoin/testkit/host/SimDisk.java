@@ -143,6 +143,11 @@ public final class SimDisk implements Disk {
         generation++;
     }
 
+    /** Completes the syncs that have begun. A process that stops cleanly waits for them. */
+    public void finishSyncs() {
+        names.finishSyncs(Long.MAX_VALUE - 1);
+    }
+
     /** Makes all content and names durable, so that a test starts from a known state. */
     public void settle() {
         names.files().forEach(FileContent::sync);
