@@ -351,14 +351,18 @@ public final class Lessor implements AutoCloseable {
         if (current == null || lease == null) {
             renewed.accept(0);
         } else {
-            switch (lease.renew(now())) {
-                case TOO_LATE -> current.whenRevoked(lease, () -> renewed.accept(0));
-                case DONE -> {
-                    counts.renewed.increment();
-                    renewed.accept(lease.ttlSeconds);
-                }
-                case NOTE_IN_THE_WAY -> clearCheckpointAndRenew(current, lease, renewed, failed);
+            renew(current, lease, renewed, failed);
+        }
+    }
+
+    private void renew(PrimaryLessor current, TimedLease lease, LongConsumer renewed, Consumer<EtcdError> failed) {
+        switch (lease.renew(now())) {
+            case TOO_LATE -> current.whenRevoked(lease, () -> renewed.accept(0));
+            case DONE -> {
+                counts.renewed.increment();
+                renewed.accept(lease.ttlSeconds);
             }
+            case NOTE_IN_THE_WAY -> clearCheckpointAndRenew(current, lease, renewed, failed);
         }
     }
 
@@ -373,9 +377,14 @@ public final class Lessor implements AutoCloseable {
                                 .addCheckpoints(nothing)
                                 .build(),
                         error -> {
+                            boolean overtook = lease.hasCheckpoint();
                             boolean anew = lease.endClearing(error == null, now());
                             if (error != null) {
                                 failed.accept(error);
+                            } else if (anew && overtook && current.isLive(lease)) {
+                                // An engine need not keep the order of proposals, so the checkpoint must be cleared
+                                // again.
+                                agent.schedule(LeaseTiming.TICK, () -> renew(current, lease, renewed, failed));
                             } else if (anew) {
                                 renewed.accept(current.isLive(lease) ? lease.ttlSeconds : 0);
                             } else {

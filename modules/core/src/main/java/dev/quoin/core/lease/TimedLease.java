@@ -64,7 +64,7 @@ final class TimedLease {
         if (end(now)) {
             return Renewal.TOO_LATE;
         }
-        if (checkpointed || checkpointInFlight || clearing > 0) {
+        if (hasCheckpoint() || clearing > 0) {
             clearing++;
             return Renewal.NOTE_IN_THE_WAY;
         }
@@ -106,5 +106,10 @@ final class TimedLease {
     /** Records an applied checkpoint. */
     synchronized void checkpointed(long remainingSeconds) {
         checkpointed = remainingSeconds > 0;
+    }
+
+    /** Returns true if a checkpoint exists or may still be applied. */
+    synchronized boolean hasCheckpoint() {
+        return checkpointed || checkpointInFlight;
     }
 }

@@ -37,6 +37,7 @@ final class ScriptedLog implements ConsensusNode {
     Runnable afterVeto = () -> {};
 
     boolean loseLeadershipAtNextProposal;
+    boolean loseNextProposal;
     int barriers;
     boolean closed;
     String trouble = "";
@@ -143,6 +144,10 @@ final class ScriptedLog implements ConsensusNode {
     public boolean propose(byte[] command, Priority priority, DropListener onDropped) {
         commands.add(command);
         priorities.add(priority);
+        if (loseNextProposal) {
+            loseNextProposal = false;
+            return true;
+        }
         if (loseLeadershipAtNextProposal) {
             loseLeadershipAtNextProposal = false;
             leaderId = 0;
