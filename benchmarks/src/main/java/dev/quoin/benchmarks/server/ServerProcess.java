@@ -57,7 +57,7 @@ public final class ServerProcess implements AutoCloseable {
     }
 
     private synchronized void add(int member, List<String> command) throws IOException {
-        members.add(new ProcessBuilder(command)
+        members.add(ServerEnvironment.isolate(new ProcessBuilder(command))
                 .directory(home.directory().toFile())
                 .redirectErrorStream(true)
                 .redirectOutput(

@@ -1,6 +1,7 @@
 package dev.quoin.benchmarks.upkeep;
 
 import dev.quoin.benchmarks.http2.BlockingCall;
+import dev.quoin.benchmarks.server.ServerEnvironment;
 import dev.quoin.benchmarks.server.ServerHome;
 import dev.quoin.benchmarks.server.ServerProcess;
 import dev.quoin.benchmarks.server.ServerSpec;
@@ -64,7 +65,7 @@ record SnapshotFile(Path path) {
         List<String> command = new ArrayList<>(List.of(program.toString(), "snapshot", verb, path.toString()));
         command.addAll(flags);
         Path log = path.resolveSibling(verb + ".log");
-        Process process = new ProcessBuilder(command)
+        Process process = ServerEnvironment.isolate(new ProcessBuilder(command))
                 .redirectErrorStream(true)
                 .redirectOutput(log.toFile())
                 .start();

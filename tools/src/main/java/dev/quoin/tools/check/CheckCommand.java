@@ -28,7 +28,8 @@ import picocli.CommandLine.Parameters;
             "",
             "The kits write and delete data. In --flag and --archive-url, {id} becomes a new word for each test.",
             "",
-            "Exit codes: 0 if no test failed, 1 if one did, 2 for invalid arguments, and 3 if a plugin's kit did not run."
+            "Exit codes: 0 if no test failed, 1 if one did, 2 for invalid arguments, and 3 if a kit did not run"
+                    + " or could not check durability."
         })
 public final class CheckCommand implements Callable<Integer> {
     private final Path server;

@@ -17,6 +17,8 @@ import java.util.stream.Stream;
 
 /** A server archive with a plugin directory. Both paths are absolute and have no symbolic links. */
 record Installation(Path server, Path plugins) {
+    private static final String LIBRARY_PATH = "-Djava.library.path=";
+
     /** Lets the server load the directory. Returns its plugins, or nothing after reporting the server's error. */
     List<Plugin> load(Report report, Path log) throws IOException {
         Process process = isolated(List.of(server + "/bin/quoin", "plugins", "--json", "--plugin-dir=" + plugins))
@@ -54,10 +56,10 @@ record Installation(Path server, Path plugins) {
                 "-Dslf4j.provider=org.slf4j.helpers.NOP_FallbackServiceProvider",
                 "-Dslf4j.internal.verbosity=WARN",
                 "-Djava.io.tmpdir=" + work,
-                "-Djava.library.path=" + home.resolve("native") + File.pathSeparator
-                        + System.getProperty("java.library.path")));
+                LIBRARY_PATH + libraryPath(home)));
         // On the class path, the plugin is part of the unnamed module.
         settings(home.resolve("jvm.options"))
+                .filter(option -> !option.startsWith(LIBRARY_PATH))
                 .forEach(option -> command.add(option.replaceFirst("^(--[a-z-]+) +", "$1=")
                         .replaceFirst("^(--add-(opens|exports)=[^=]+|--enable-native-access)=.*", "$1=ALL-UNNAMED")));
         command.addAll(options);
@@ -69,6 +71,15 @@ record Installation(Path server, Path plugins) {
                 .filter(pair -> pair.length == 2)
                 .forEach(pair -> jvm.environment().putIfAbsent(pair[0], pair[1]));
         return jvm;
+    }
+
+    private static String libraryPath(Path home) throws IOException {
+        List<String> paths = new ArrayList<>(List.of(home.resolve("native").toString()));
+        settings(home.resolve("jvm.options"))
+                .filter(option -> option.startsWith(LIBRARY_PATH))
+                .forEach(option -> paths.add(option.substring(LIBRARY_PATH.length())));
+        paths.add(System.getProperty("java.library.path", ""));
+        return String.join(File.pathSeparator, paths);
     }
 
     /** Orders the jars as the server does: the API and logging are shared, and otherwise the plugin's own jars win. */
@@ -126,6 +137,8 @@ record Installation(Path server, Path plugins) {
     private static ProcessBuilder isolated(List<String> command) {
         ProcessBuilder builder = new ProcessBuilder(command);
         builder.environment().keySet().removeIf(name -> name.startsWith("QUOIN_") || name.startsWith("ETCD_"));
+        // Members then also ignore the defaults of an assembled distribution.
+        builder.environment().put("_QUOIN_TRAINING", "true");
         return builder;
     }
 }

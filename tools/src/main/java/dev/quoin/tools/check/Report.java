@@ -9,6 +9,9 @@ final class Report {
     private static final int FAILED = 1;
     private static final int INCOMPLETE = 3;
 
+    /** The kits' words if they cannot observe a plugin's syncs. Such a plugin may lose data, so it does not pass. */
+    private static final String NO_DURABILITY = "durability was not checked";
+
     private final PrintWriter out;
     private final List<String> failures = new ArrayList<>();
     private final List<String> omissions = new ArrayList<>();
@@ -30,6 +33,7 @@ final class Report {
     }
 
     void notChecked(String check, String reason) {
+        incomplete |= reason.contains(NO_DURABILITY);
         omissions.add(entry(check, reason));
     }
 

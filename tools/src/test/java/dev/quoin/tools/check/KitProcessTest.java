@@ -48,6 +48,13 @@ class KitProcessTest {
     }
 
     @SampleKit
+    static class Unobservable extends Mixed {
+        @Test
+        @Override
+        void breaks() {}
+    }
+
+    @SampleKit
     static class Exiting {
         @Test
         void exits() {
@@ -104,6 +111,11 @@ class KitProcessTest {
     void doesNotSucceedIfNoTestRan() throws IOException {
         assertThat(run(Slow.class, Duration.ofMinutes(5))).isEqualTo(3);
         assertThat(output.toString()).contains("Slow.isDurable", "left out by --quick");
+    }
+
+    @Test
+    void doesNotSucceedIfDurabilityCannotBeChecked() throws IOException {
+        assertThat(run(Unobservable.class, Duration.ofMinutes(5))).isEqualTo(3);
     }
 
     private int run(Class<?> kit, Duration timeout) throws IOException {

@@ -76,8 +76,10 @@ public final class Torture {
                 System.getProperty("java.class.path"),
                 Torture.class.getName()));
         command.addAll(List.of(arguments));
-        Process child = new ProcessBuilder(sandboxed ? Sandbox.around(command, directory) : command)
-                .redirectOutput(ProcessBuilder.Redirect.INHERIT)
+        ProcessBuilder builder = new ProcessBuilder(sandboxed ? Sandbox.around(command, directory) : command);
+        // Members ignore the defaults of an assembled distribution, which may name real directories or a real backup.
+        builder.environment().put("_QUOIN_TRAINING", "true");
+        Process child = builder.redirectOutput(ProcessBuilder.Redirect.INHERIT)
                 .redirectError(ProcessBuilder.Redirect.INHERIT)
                 .start();
         Runtime.getRuntime().addShutdownHook(new Thread(() -> stop(child)));

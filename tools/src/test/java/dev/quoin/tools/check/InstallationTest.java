@@ -1,0 +1,35 @@
+package dev.quoin.tools.check;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class InstallationTest {
+    @TempDir
+    Path directory;
+
+    @Test
+    void membersIgnoreTheDefaultsOfTheDistribution() throws IOException {
+        assertThat(kitJvm("").environment()).containsKey("_QUOIN_TRAINING");
+    }
+
+    @Test
+    void pluginExtendsTheLibraryPath() throws IOException {
+        assertThat(kitJvm("-Djava.library.path=/vendor").command())
+                .filteredOn(word -> word.startsWith("-Djava.library.path="))
+                .singleElement()
+                .asString()
+                .contains("my/native:/vendor:");
+    }
+
+    private ProcessBuilder kitJvm(String options) throws IOException {
+        Files.writeString(Files.createDirectory(directory.resolve("my")).resolve("jvm.options"), options);
+        return new Installation(directory, directory)
+                .kitJvm(new Plugin("backend", "my", "my/my.jar", List.of()), List.of(), List.of(), directory);
+    }
+}
