@@ -21,6 +21,7 @@ class FlagsTest {
 
     /** Flags of java, curl, podman, helm and the Kubernetes programs. */
     private static final Set<String> THIRD_PARTY_FLAGS = Set.of(
+            "--add-exports",
             "--add-opens",
             "--enable-native-access",
             "--sun-misc-unsafe-memory-access",
