@@ -13,6 +13,7 @@ import java.nio.file.attribute.FileTime;
 import java.nio.file.attribute.PosixFilePermission;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Instant;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -33,6 +34,8 @@ final class NewTree {
     private final Path from;
     private final Path to;
     private final boolean uncompressed;
+    /** The plugin files that their owner has hidden from other users, with their permissions. */
+    private final Map<Path, Set<PosixFilePermission>> privateFiles = new HashMap<>();
 
     /**
      * Prepares a copy.
@@ -106,7 +109,7 @@ final class NewTree {
         copy(source, target, true);
     }
 
-    private void copy(Path source, Path target, boolean bundled) throws IOException {
+    void copy(Path source, Path target, boolean bundled) throws IOException {
         Files.walkFileTree(source, Set.of(FileVisitOption.FOLLOW_LINKS), Integer.MAX_VALUE, new SimpleFileVisitor<>() {
             @Override
             public FileVisitResult preVisitDirectory(Path dir, BasicFileAttributes attributes) throws IOException {
@@ -128,6 +131,13 @@ final class NewTree {
                     Licences.of(file, to.resolve("licences"));
                 } else {
                     Files.copy(file, copy);
+                    Set<PosixFilePermission> permissions = Files.getPosixFilePermissions(file);
+                    // Downloads are beside the new tree, and their permissions come only from the umask.
+                    if (!bundled
+                            && !file.startsWith(to.getParent())
+                            && !permissions.contains(PosixFilePermission.OTHERS_READ)) {
+                        privateFiles.put(copy, permissions);
+                    }
                 }
                 return FileVisitResult.CONTINUE;
             }
@@ -152,7 +162,9 @@ final class NewTree {
                     boolean executable =
                             Files.getPosixFilePermissions(file).contains(PosixFilePermission.OWNER_EXECUTE);
                     Files.setPosixFilePermissions(
-                            file, PosixFilePermissions.fromString(executable ? "rwxr-xr-x" : "rw-r--r--"));
+                            file,
+                            privateFiles.getOrDefault(
+                                    file, PosixFilePermissions.fromString(executable ? "rwxr-xr-x" : "rw-r--r--")));
                 }
             }
         }

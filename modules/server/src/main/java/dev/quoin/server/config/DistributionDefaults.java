@@ -19,10 +19,12 @@ public final class DistributionDefaults {
     private static final Set<String> IN_SPEC =
             Set.of("backend", "consensus", "transport", "peer-transport", NodeKeys.PLUGIN_DIR);
 
-    private static final Set<String> NEVER = Set.of("config-file", "force-new-cluster", NodeKeys.PLUGIN_DIR);
+    /** With a default {@code wal-dir}, a member would not find the log that a restore or an import has written. */
+    private static final Set<String> NEVER = Set.of("wal-dir", "config-file", "force-new-cluster", NodeKeys.PLUGIN_DIR);
 
     /**
-     * Set by {@code bin/make-cache}, whose members must not use a real member's directories, archive or log service.
+     * Set by {@code bin/make-cache} and by the checks, benchmarks and torture tests of {@code quoin-tools}, whose
+     * members must not use a real member's directories, archive or log service.
      */
     private static final String TRAINING = "_QUOIN_TRAINING";
 

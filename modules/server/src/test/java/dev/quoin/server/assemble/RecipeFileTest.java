@@ -56,6 +56,7 @@ class RecipeFileTest {
             transport:       | transprot:           | :8: unknown setting "transprot"
             transport:       | backend:             | :8: backend needs one value
             transport:       | force-new-cluster:   | :8: force-new-cluster cannot have a default
+            transport:       | wal-dir:             | :8: wal-dir cannot have a default
             [grpc, http]     | ~                    | :8: transport needs one value
             auto-compaction-retention | max-txn-ops | :9:
             auto-compaction-retention | discovery-password | :9: discovery-password holds a secret

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class DistributionDefaultsTest {
-    private static final Map<String, String> DEFAULTS = Map.of("max-txn-ops", "7", "wal-dir", "/wal");
+    private static final Map<String, String> DEFAULTS = Map.of("max-txn-ops", "7", "backup-url", "file:///backup");
 
     @Test
     void everySourceOverridesThem(@TempDir Path directory) throws IOException {
@@ -21,14 +21,14 @@ class DistributionDefaultsTest {
                 read(Map.of("ETCD_MAX_TXN_OPS", "8")),
                 read(Map.of(), "--config-file=" + file))) {
             assertThat(settings.text("max-txn-ops")).isEqualTo("8");
-            assertThat(settings.text("wal-dir")).isEqualTo("/wal");
-            assertThat(settings.origin("wal-dir")).isEqualTo("lib/defaults");
+            assertThat(settings.text("backup-url")).isEqualTo("file:///backup");
+            assertThat(settings.origin("backup-url")).isEqualTo("lib/defaults");
         }
     }
 
     @Test
     void trainingMembersIgnoreThem() {
-        assertThat(read(Map.of("_QUOIN_TRAINING", "true")).text("wal-dir")).isNull();
+        assertThat(read(Map.of("_QUOIN_TRAINING", "true")).text("backup-url")).isNull();
     }
 
     private static Settings read(Map<String, String> variables, String... flags) {

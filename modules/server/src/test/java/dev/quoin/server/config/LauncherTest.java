@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -192,6 +193,17 @@ class LauncherTest {
         assertThat(javaOptions(variable, "-XX:+UseG1GC")).doesNotContain("UseSerialGC", "soft-limit");
         assertThat(javaOptions(variable, "-XX:VMOptionsFile=" + dir + "/options"))
                 .doesNotContain("UseSerialGC");
+    }
+
+    @Test
+    void pluginExtendsLibraryPath() throws Exception {
+        write("lib/jvm.options", "");
+        write("lib/shipped-plugins", "");
+        write("lib/native/bundled.so", "");
+        write("plugins/vendor/jvm.options", "-Djava.library.path=/vendor\n");
+        assertThat(javaOptions("JAVA_OPTS", ""))
+                .containsOnlyOnce("-Djava.library.path=")
+                .contains(dir + "/lib/native:/vendor ");
     }
 
     private String javaOptions(String variable, String value) throws Exception {
