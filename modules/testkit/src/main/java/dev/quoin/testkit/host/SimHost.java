@@ -5,7 +5,9 @@ import dev.quoin.api.host.Clock;
 import dev.quoin.api.host.Host;
 import dev.quoin.api.host.Knobs;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
@@ -29,6 +31,7 @@ public final class SimHost implements Host {
     private long wallSkewMillis;
     private int process;
     private boolean paused;
+    private final Map<String, Integer> fixedKnobs = new HashMap<>();
     private boolean drawsKnobs;
     private boolean fatalExpected;
     private @Nullable String fatalReason;
@@ -104,9 +107,14 @@ public final class SimHost implements Host {
         drawsKnobs = true;
     }
 
+    /** Fixes the value of a knob, for behavior that random values would rarely reach. */
+    public void setKnob(String knob, int value) {
+        fixedKnobs.put(knob, value);
+    }
+
     @Override
     public Knobs knobs() {
-        return (knob, usual) -> drawsKnobs ? draw(random("knob " + knob), usual) : usual;
+        return (knob, usual) -> fixedKnobs.getOrDefault(knob, drawsKnobs ? draw(random("knob " + knob), usual) : usual);
     }
 
     /**

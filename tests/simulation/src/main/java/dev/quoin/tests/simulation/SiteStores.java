@@ -19,6 +19,10 @@ final class SiteStores implements BackendHome {
 
     SiteStores(MemberSite site) {
         this.site = site;
+        // Simulated stores are far below the size from which snapshots are sent as files.
+        if (site.host().simulation().seed() % 3 == 1) {
+            site.host().setKnob("core.files-above-bytes", 1);
+        }
         this.provider = new MemoryBackendProvider(site.medium());
     }
 
