@@ -2,7 +2,6 @@ package dev.quoin.testkit.crash;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assumptions.abort;
-import static org.junit.jupiter.api.Assumptions.assumeFalse;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.BufferedReader;
@@ -13,13 +12,17 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
+import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Runs a {@link Workload} in a child JVM, and suspends it before each sync, rename, deletion and truncation, and before
  * some writes. At each of these points, it builds the directories that a crash could leave, and has them verified.
  */
 public final class CrashExplorer {
-    private static final String NOT_CHECKED = "durability was not checked: ";
+    /** {@code quoin-tools check} looks for these words to choose its exit code. */
+    static final String NOT_CHECKED = "durability was not checked: ";
 
     private static final Path MEMORY = Path.of("/dev/shm");
     private static final long MIN_FREE_MEMORY = 1L << 30;
@@ -30,7 +33,12 @@ public final class CrashExplorer {
     /** The highest acknowledged step with which each image has passed, by checksum. */
     private final Map<Long, Long> verified = new HashMap<>();
 
+    private final Set<String> requestedFaults = new TreeSet<>();
+    private final Set<String> injectedFaults = new TreeSet<>();
     private boolean asynchronousIo;
+
+    /** A failed recovery that invisible syncs could explain. Only kills are tried after it, as they need no sync. */
+    private @Nullable Throwable inconclusive;
 
     /** Checks the state after a crash. */
     public interface Verifier {
@@ -70,6 +78,14 @@ public final class CrashExplorer {
                 }
             }
         }
+        if (inconclusive != null) {
+            abort(NOT_CHECKED + "the plugin uses io_uring or AIO, whose syncs are invisible. Without them: "
+                    + inconclusive);
+        }
+        requestedFaults.removeAll(injectedFaults);
+        if (!requestedFaults.isEmpty()) {
+            abort("the disk faults " + requestedFaults + " were not checked: the plugin made no call that they affect");
+        }
     }
 
     private void follow(Process child, DiskModel disk) throws IOException {
@@ -86,6 +102,9 @@ public final class CrashExplorer {
                 case FAILED -> throw new AssertionError(event.phase());
                 case UNSUPPORTED -> abort(NOT_CHECKED + event.phase());
                 case ASYNCHRONOUS_IO -> asynchronousIo = true;
+                case FAULT_REQUESTED -> requestedFaults.add(event.phase());
+                case FAULT_INJECTED -> injectedFaults.add(event.phase());
+                case WRITE_RETURNED -> disk.finishWrite(event.thread());
                 case POINT -> tryCrashes(disk, event);
                 case SYNC, SYNCHRONOUS_WRITE -> {
                     tryCrashes(disk, event);
@@ -108,6 +127,9 @@ public final class CrashExplorer {
             return;
         }
         for (DiskModel.Loss loss : DiskModel.Loss.values()) {
+            if (inconclusive != null && loss != DiskModel.Loss.NOTHING) {
+                continue;
+            }
             DirectoryImage image = disk.image(loss);
             Long before = verified.put(image.checksum(), event.acknowledged());
             if (before != null && before == event.acknowledged() || passesInMemory(image, event.acknowledged())) {
@@ -118,9 +140,11 @@ public final class CrashExplorer {
             try {
                 verifier.verify(copy, event.acknowledged());
             } catch (Exception | AssertionError e) {
-                assumeFalse(
-                        asynchronousIo,
-                        NOT_CHECKED + "the plugin uses io_uring or AIO, whose syncs are invisible. Without them: " + e);
+                if (asynchronousIo && loss != DiskModel.Loss.NOTHING) {
+                    inconclusive = e;
+                    verified.remove(image.checksum());
+                    continue;
+                }
                 throw new AssertionError(
                         "After " + loss.description + ", at " + event.phase() + " (unsynced: " + disk.unsynced() + "): "
                                 + (e instanceof AssertionError ? e.getMessage() : e),

@@ -19,6 +19,7 @@ import org.jspecify.annotations.Nullable;
 public final class DirectoryImage {
     private final TreeMap<String, byte[]> files = new TreeMap<>();
     private final Set<String> directories = new TreeSet<>();
+    private final TreeMap<String, Path> links = new TreeMap<>();
 
     /** Copies the files of a directory tree. */
     public static DirectoryImage read(Path directory) throws IOException {
@@ -26,11 +27,35 @@ public final class DirectoryImage {
         Files.walkFileTree(directory, new SimpleFileVisitor<>() {
             @Override
             public FileVisitResult visitFile(Path file, BasicFileAttributes attributes) throws IOException {
-                folder.files.put(directory.relativize(file).toString(), Files.readAllBytes(file));
+                String name = directory.relativize(file).toString();
+                if (attributes.isSymbolicLink() && !leadsOutside(file, directory)) {
+                    folder.addLink(name, linkTarget(file, directory));
+                } else {
+                    folder.files.put(name, Files.readAllBytes(file));
+                }
                 return FileVisitResult.CONTINUE;
             }
         });
         return folder;
+    }
+
+    static boolean leadsOutside(Path link, Path root) throws IOException {
+        return Files.exists(link) && !link.toRealPath().startsWith(root.toRealPath());
+    }
+
+    /** Returns a link's target. One under the root becomes relative, so that a copy does not use the original. */
+    static Path linkTarget(Path link, Path root) throws IOException {
+        Path target = Files.readSymbolicLink(link);
+        return target.startsWith(root)
+                ? Path.of(".").resolve(link.resolveSibling("").relativize(target))
+                : target;
+    }
+
+    /** Returns an image with only the symbolic links of this one. */
+    public DirectoryImage onlyLinks() {
+        DirectoryImage image = new DirectoryImage();
+        image.links.putAll(links);
+        return image;
     }
 
     /** Writes the image into a directory, which is created if necessary. */
@@ -46,6 +71,12 @@ public final class DirectoryImage {
                 Files.createDirectories(above);
             }
             Files.write(path, file.getValue());
+        }
+        for (var link : links.entrySet()) {
+            Path path = directory.resolve(link.getKey());
+            Files.createDirectories(path.resolveSibling(""));
+            Files.deleteIfExists(path);
+            Files.createSymbolicLink(path, link.getValue());
         }
     }
 
@@ -87,8 +118,12 @@ public final class DirectoryImage {
         directories.add(name);
     }
 
+    void addLink(String name, Path target) {
+        links.put(name, target);
+    }
+
     long checksum() {
-        long sum = directories.hashCode();
+        long sum = directories.hashCode() * 31L + links.hashCode();
         for (var file : files.entrySet()) {
             sum = sum * 31 + file.getKey().hashCode() + Arrays.hashCode(file.getValue());
         }

@@ -1,5 +1,7 @@
 package dev.quoin.testkit.crash;
 
+import static org.junit.jupiter.api.Assumptions.abort;
+
 import java.io.IOException;
 import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
@@ -21,13 +23,13 @@ import java.util.stream.Stream;
  * only syncing a directory makes its entries durable. Used by one thread.
  */
 final class DiskModel implements AutoCloseable {
-    private static final int PAGE = 4096;
+    private static final int MAX_SCANS = 1000;
 
     private final Path root;
     private final Map<Object, Inode> inodes = new HashMap<>();
     private final Random random = new Random(1);
 
-    /** The last synchronous write of each thread. Its completion is not reported, so its range is copied repeatedly. */
+    /** The range of each thread's running synchronous write, which is copied repeatedly until it has returned. */
     private final Map<Integer, Range> synchronousWrites = new HashMap<>();
 
     /** The part of the unsynced state that a crash destroys. */
@@ -44,15 +46,19 @@ final class DiskModel implements AutoCloseable {
         }
     }
 
-    private static final class Inode {
+    private sealed interface Entry permits Inode, Link {}
+
+    private record Link(Path target) implements Entry {}
+
+    private static final class Inode implements Entry {
         /** Stays open, so that the file system cannot reuse the inode number after a deletion. */
         final FileChannel channel;
 
         final boolean directory;
         byte[] content = {};
         byte[] durableContent = {};
-        Map<String, Inode> entries = Map.of();
-        Map<String, Inode> durableEntries = Map.of();
+        Map<String, Entry> entries = Map.of();
+        Map<String, Entry> durableEntries = Map.of();
 
         Inode(FileChannel channel, boolean directory) {
             this.channel = channel;
@@ -67,11 +73,11 @@ final class DiskModel implements AutoCloseable {
     private record Range(Inode file, long offset, long end) {
         void sync() throws IOException {
             byte[] current = file.read();
-            if (end == Long.MAX_VALUE) {
+            if (offset == 0 && end == Long.MAX_VALUE) {
                 file.durableContent = current;
             } else if (offset < current.length) {
-                int from = (int) offset / PAGE * PAGE;
-                int to = (int) Math.min(current.length, Math.ceilDiv(end, PAGE) * PAGE);
+                int from = (int) offset;
+                int to = (int) Math.min(current.length, end);
                 file.durableContent = Arrays.copyOf(file.durableContent, Math.max(file.durableContent.length, to));
                 System.arraycopy(current, from, file.durableContent, from, to - from);
             }
@@ -97,7 +103,11 @@ final class DiskModel implements AutoCloseable {
 
     /** Reads the current state. Repeats until the names are stable, because a rename may still be running. */
     void refresh() throws IOException {
-        for (boolean changed = true; changed; ) {
+        boolean changed = true;
+        for (int scans = 0; changed; scans++) {
+            if (scans == MAX_SCANS) {
+                abort(CrashExplorer.NOT_CHECKED + "the plugin's directory keeps changing while it is suspended");
+            }
             try {
                 changed = scan(root);
             } catch (NoSuchFileException renamed) {
@@ -111,11 +121,19 @@ final class DiskModel implements AutoCloseable {
 
     private boolean scan(Path directory) throws IOException {
         boolean changed = false;
-        Map<String, Inode> entries = new TreeMap<>();
+        Map<String, Entry> entries = new TreeMap<>();
         try (Stream<Path> paths = Files.list(directory)) {
             for (Path path : paths.toList()) {
+                String name = String.valueOf(path.getFileName());
+                if (Files.isSymbolicLink(path)) {
+                    if (DirectoryImage.leadsOutside(path, root)) {
+                        abort(CrashExplorer.NOT_CHECKED + "the link " + name + " leads out of the plugin's directory");
+                    }
+                    entries.put(name, new Link(DirectoryImage.linkTarget(path, root)));
+                    continue;
+                }
                 Inode inode = inode(path);
-                entries.put(String.valueOf(path.getFileName()), inode);
+                entries.put(name, inode);
                 if (inode.directory) {
                     changed |= scan(path);
                 } else {
@@ -130,7 +148,6 @@ final class DiskModel implements AutoCloseable {
     }
 
     void sync(Event event) throws IOException {
-        synchronousWrites.remove(event.thread());
         Inode inode = inode(Path.of(event.file()));
         Range range = new Range(inode, event.offset(), event.end());
         if (event.kind() == Event.Kind.SYNCHRONOUS_WRITE) {
@@ -138,6 +155,13 @@ final class DiskModel implements AutoCloseable {
         } else if (inode.directory) {
             inode.durableEntries = inode.entries;
         } else {
+            range.sync();
+        }
+    }
+
+    void finishWrite(int thread) throws IOException {
+        Range range = synchronousWrites.remove(thread);
+        if (range != null) {
             range.sync();
         }
     }
@@ -157,12 +181,15 @@ final class DiskModel implements AutoCloseable {
     }
 
     private void collect(Inode directory, String prefix, Loss loss, DirectoryImage image) {
-        (loss == Loss.ALL ? directory.durableEntries : directory.entries).forEach((name, inode) -> {
-            if (inode.directory) {
-                image.addDirectory(prefix + name);
-                collect(inode, prefix + name + "/", loss, image);
-            } else {
-                image.files().put(prefix + name, survivingContent(inode, loss));
+        (loss == Loss.ALL ? directory.durableEntries : directory.entries).forEach((name, entry) -> {
+            switch (entry) {
+                case Link link -> image.addLink(prefix + name, link.target());
+                case Inode inode
+                when inode.directory -> {
+                    image.addDirectory(prefix + name);
+                    collect(inode, prefix + name + "/", loss, image);
+                }
+                case Inode file -> image.files().put(prefix + name, survivingContent(file, loss));
             }
         });
     }
@@ -186,7 +213,11 @@ final class DiskModel implements AutoCloseable {
         if (!inode.entries.equals(inode.durableEntries) || !Arrays.equals(inode.content, inode.durableContent)) {
             names.add(inode.directory ? path + "/" : path);
         }
-        inode.entries.forEach((name, child) -> addUnsynced(child, path + "/" + name, names));
+        inode.entries.forEach((name, entry) -> {
+            if (entry instanceof Inode child) {
+                addUnsynced(child, path + "/" + name, names);
+            }
+        });
     }
 
     @Override

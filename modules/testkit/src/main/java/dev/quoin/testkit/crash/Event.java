@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param crashes whether to try crashes before the event
  * @param acknowledged the last step that the plugin has reported as durable
- * @param phase the current operation, or the reason for {@code FAILED} and {@code UNSUPPORTED}
+ * @param phase the current operation, the name of a fault, or the reason for {@code FAILED} and {@code UNSUPPORTED}
  * @param file the file to sync, in the range from {@code offset} to {@code end}
  */
 record Event(
@@ -26,6 +26,12 @@ record Event(
         SYNC_ALL,
         /** A write is about to start that is durable on return. */
         SYNCHRONOUS_WRITE,
+        /** The thread's synchronous write has returned. Later changes to its range are not durable. */
+        WRITE_RETURNED,
+        /** The script has asked for a fault. */
+        FAULT_REQUESTED,
+        /** A fault has hit a call. */
+        FAULT_INJECTED,
         /** The plugin has set up asynchronous I/O, whose syncs are invisible. */
         ASYNCHRONOUS_IO,
         UNSUPPORTED,

@@ -45,7 +45,8 @@ public final class JavaCommand {
                 Modifier.isPublic(type.getModifiers())
                         && Stream.of(type.getConstructors())
                                 .anyMatch(constructor -> constructor.getParameterCount() == 0),
-                "not checked in a second process: " + type.getName() + " has no public constructor without arguments");
+                CrashExplorer.NOT_CHECKED + "a second process cannot create " + type.getName()
+                        + ", which has no public constructor without arguments");
         List<String> arguments = new ArrayList<>(List.of(type.getName()));
         arguments.addAll(List.of(fixed));
         config.forEach((key, value) -> arguments.add(key + "=" + value));

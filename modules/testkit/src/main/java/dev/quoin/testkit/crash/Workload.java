@@ -13,6 +13,9 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 
@@ -25,8 +28,7 @@ import java.util.concurrent.locks.LockSupport;
 public final class Workload {
     static final String ROOT_PROPERTY = "quoin.kit.root";
 
-    private static final int O_DSYNC = 0x1000;
-    private static final int RWF_DSYNC_OR_SYNC = 6;
+    private static final int PAGE = 4096;
     private static final int MS_SYNC = 4;
     private static final int EIO = 5;
     private static final int ENOSPC = 28;
@@ -35,6 +37,10 @@ public final class Workload {
     private final PrintStream events = new PrintStream(new FileOutputStream(FileDescriptor.out), true, UTF_8);
     private final BufferedReader responses = new BufferedReader(new InputStreamReader(System.in, UTF_8));
     private final AtomicLong acknowledged = new AtomicLong();
+
+    /** The synchronous writes that may still be running, by thread. The kernel does not report their return. */
+    private final Map<Integer, WriteCall> runningWrites = new HashMap<>();
+
     private String phase = "open";
     private Duration syncDelay = Duration.ZERO;
     private int writes;
@@ -48,7 +54,7 @@ public final class Workload {
         NONE,
         /** Writes fail with {@code ENOSPC}. */
         FULL,
-        /** Syncs fail with {@code EIO}. */
+        /** Syncs and synchronous writes fail with {@code EIO}. */
         SYNC_ERROR,
         /** The process ends instead of syncing. */
         KILL
@@ -79,6 +85,7 @@ public final class Workload {
     }
 
     private synchronized void exit(Event.Kind kind, String reason) {
+        Set.copyOf(runningWrites.keySet()).forEach(this::finishWrite);
         phase = reason;
         report(kind);
         Runtime.getRuntime().halt(0);
@@ -117,13 +124,21 @@ public final class Workload {
     public synchronized void inject(Fault next, int successes) {
         fault = next;
         callsBeforeFault = successes;
+        if (next != Fault.NONE) {
+            reportFault(Event.Kind.FAULT_REQUESTED);
+        }
     }
 
     private boolean fails(Fault kind) {
-        return fault == kind && callsBeforeFault-- <= 0;
+        if (fault != kind || callsBeforeFault-- > 0) {
+            return false;
+        }
+        reportFault(Event.Kind.FAULT_INJECTED);
+        return true;
     }
 
     private synchronized int intercept(Syscall call, int thread, long[] arguments) throws IOException {
+        finishWrite(thread);
         Path process = Path.of("/proc", Integer.toString(thread));
         Path file = process.resolve("fd/" + (int) arguments[0]);
         return switch (call) {
@@ -133,8 +148,10 @@ public final class Workload {
             case MSYNC ->
                 (arguments[2] & MS_SYNC) == 0
                         ? 0
-                        : syncMapping(thread, process, arguments[0], arguments[0] + arguments[1]);
-            case SYNC, SYNCFS -> proceedAfter(Event.Kind.SYNC_ALL);
+                        : syncMapping(
+                                thread, process, arguments[0], arguments[0] + Math.ceilDiv(arguments[1], PAGE) * PAGE);
+            case SYNC -> proceedAfter(Event.Kind.SYNC_ALL);
+            case SYNCFS -> syncFails() ? EIO : proceedAfter(Event.Kind.SYNC_ALL);
             case FTRUNCATE, RENAME, RENAMEAT, RENAMEAT2, UNLINK, UNLINKAT -> proceedAfter(Event.Kind.POINT);
             case IO_SETUP, IO_URING_SETUP -> proceedAfter(Event.Kind.ASYNCHRONOUS_IO);
         };
@@ -157,29 +174,43 @@ public final class Workload {
         if (fails(Fault.FULL)) {
             return ENOSPC;
         }
-        String flags = Files.readAllLines(Path.of("/proc/" + thread + "/fdinfo/" + file.getFileName()))
-                .get(1);
-        if ((Integer.parseInt(flags.substring("flags:".length()).strip(), 8) & O_DSYNC) != 0
-                || call == Syscall.PWRITEV2 && (arguments[5] & RWF_DSYNC_OR_SYNC) != 0) {
-            boolean ranged = call == Syscall.PWRITE;
-            report(
-                    Event.Kind.SYNCHRONOUS_WRITE,
-                    thread,
-                    ranged ? arguments[3] : 0,
-                    ranged ? arguments[3] + arguments[2] : Long.MAX_VALUE,
-                    file);
-        } else if (Integer.bitCount(++writes) == 1 && Integer.numberOfTrailingZeros(writes) % 2 == 1) {
+        WriteCall write = WriteCall.decode(call, thread, file, arguments);
+        if (write.synchronous()) {
+            if (syncFails()) {
+                return EIO;
+            }
+            LockSupport.parkNanos(syncDelay.toNanos());
+            report(Event.Kind.SYNCHRONOUS_WRITE, thread, write.offset(), write.end(), file);
+            runningWrites.put(thread, write);
+            return 0;
+        }
+        Map.copyOf(runningWrites).forEach((writer, earlier) -> {
+            if (earlier.overlaps(write)) {
+                finishWrite(writer);
+            }
+        });
+        if (Integer.bitCount(++writes) == 1 && Integer.numberOfTrailingZeros(writes) % 2 == 1) {
             // Writes 2, 8, 32 and so on sample an operation of any size.
             report(Event.Kind.POINT);
         }
         return 0;
     }
 
-    private int sync(int thread, Path file, long offset, long end) {
+    private void finishWrite(int thread) {
+        if (runningWrites.remove(thread) != null) {
+            report(Event.Kind.WRITE_RETURNED, thread, 0, 0, root);
+        }
+    }
+
+    private boolean syncFails() {
         if (fails(Fault.KILL)) {
             exit(Event.Kind.DONE, "");
         }
-        if (fails(Fault.SYNC_ERROR)) {
+        return fails(Fault.SYNC_ERROR);
+    }
+
+    private int sync(int thread, Path file, long offset, long end) {
+        if (syncFails()) {
             return EIO;
         }
         LockSupport.parkNanos(syncDelay.toNanos());
@@ -210,8 +241,15 @@ public final class Workload {
     }
 
     private void report(Event.Kind kind, int thread, long offset, long end, Path file) {
-        events.print(new Event(kind, crashes, acknowledged.get(), phase, thread, offset, end, file.toString()).format()
-                + "\n");
+        send(new Event(kind, crashes, acknowledged.get(), phase, thread, offset, end, file.toString()));
+    }
+
+    private void reportFault(Event.Kind kind) {
+        send(new Event(kind, false, 0, fault.name(), 0, 0, 0, ""));
+    }
+
+    private void send(Event event) {
+        events.print(event.format() + "\n");
         try {
             if (responses.readLine() == null) {
                 // The parent has exited.

@@ -176,7 +176,7 @@ public interface DamageTests extends StorageFixture {
         String what = name + " " + how;
         Path directory = folder().resolve("damaged-" + Integer.toHexString(what.hashCode()));
         try {
-            DirectoryImage copy = new DirectoryImage();
+            DirectoryImage copy = whole.onlyLinks();
             copy.files().putAll(whole.files());
             if (damaged == null) {
                 copy.files().remove(name);

@@ -63,7 +63,7 @@ public interface PowerLossTests extends StorageFixture {
     }
 
     private static DirectoryImage mix(DirectoryImage before, DirectoryImage after, Random random) throws IOException {
-        DirectoryImage mixed = new DirectoryImage();
+        DirectoryImage mixed = after.onlyLinks();
         after.forEach((name, late) -> {
             byte[] early = before.files().get(name);
             if (early != null) {
