@@ -28,11 +28,6 @@ final class Volumes {
         this.syncs = syncs;
     }
 
-    /** Returns the last result of {@link #areFull}. */
-    boolean wereFull() {
-        return isFull;
-    }
-
     /** Checks the free space, and returns true if a volume is full. */
     boolean areFull() {
         long freeBytes = Math.min(store.backend().room(), consensus.room());

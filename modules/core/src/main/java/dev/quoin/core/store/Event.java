@@ -11,11 +11,6 @@ import org.jspecify.annotations.Nullable;
  * @param previous the previous version, or null if there was none
  */
 public record Event(boolean deletion, byte[] key, byte[] record, byte @Nullable [] previous) {
-    /** Returns true if the key did not exist before. */
-    public boolean isCreation() {
-        return !deletion && previous == null;
-    }
-
     /** Returns the approximate heap size in bytes. */
     public int footprint() {
         return 64 + key.length + record.length + (previous == null ? 0 : previous.length);

@@ -59,12 +59,6 @@ public final class HistoryKey {
         return bytes;
     }
 
-    /** Returns true if a row belongs to the user key from which the given {@link #lowerBound} was built. */
-    public static boolean belongsTo(ByteBuffer row, byte[] lowerBound) {
-        return row.remaining() == lowerBound.length + Long.BYTES
-                && row.slice(row.position(), lowerBound.length).equals(ByteBuffer.wrap(lowerBound));
-    }
-
     private static byte[] escaped(byte[] userKey, int suffix) {
         int zeros = 0;
         for (byte b : userKey) {

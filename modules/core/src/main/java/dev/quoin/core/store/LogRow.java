@@ -113,11 +113,6 @@ public record LogRow(
                 .array();
     }
 
-    /** Returns true if a row value carries a {@link DeletedPut} version. */
-    public static boolean hasDeletedPut(ByteBuffer rowValue) {
-        return (rowValue.get(rowValue.position()) & DELETED_PUT) != 0;
-    }
-
     /** Reads a row. */
     public static LogRow read(ByteBuffer rowKey, ByteBuffer rowValue) {
         byte[] key = new byte[rowKey.remaining() - Long.BYTES];

@@ -291,11 +291,6 @@ public final class StoreTxn extends StoreView {
         }
     }
 
-    /** Returns how many keys the current request has changed so far. */
-    public int changes() {
-        return changes;
-    }
-
     /**
      * Compacts the history up to a revision. The compactor removes the old versions later.
      *

@@ -63,11 +63,6 @@ public record WatchLimits(
         positive(feedBytes, "feedBytes");
     }
 
-    /** Returns the default limits for a maximum request size. */
-    public static WatchLimits forRequestsUpTo(int maxRequestBytes) {
-        return of(maxRequestBytes, WatchOptions.DEFAULT.heapBytes());
-    }
-
     /** Returns the limits for a maximum request size and a heap budget for events. */
     public static WatchLimits of(int maxRequestBytes, long heapBytes) {
         // Keep responses small relative to the heap budget, because every slow watcher may hold its own response in

@@ -33,7 +33,7 @@ final class WatchFixture {
     static final long CLUSTER = 11;
     static final long MEMBER = 22;
     static final long TERM = 3;
-    static final WatchLimits LIMITS = WatchLimits.forRequestsUpTo(3 << 19);
+    static final WatchLimits LIMITS = WatchLimits.of(3 << 19, WatchOptions.DEFAULT.heapBytes());
 
     final Store store;
     final WatchHub hub;

@@ -3,7 +3,6 @@ package dev.quoin.server.config;
 import dev.quoin.api.config.ConfigException;
 import java.net.URI;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -82,15 +81,6 @@ public record InitialCluster(Map<String, List<URI>> members, String token) {
         if (hasDuplicates()) {
             throw new ConfigException("initial cluster " + this + " has duplicate url");
         }
-    }
-
-    /** Returns the sorted URLs of all members except the named one. */
-    public List<URI> urlsOfOthers(String name) {
-        return members.entrySet().stream()
-                .filter(member -> !member.getKey().equals(name))
-                .flatMap(member -> member.getValue().stream())
-                .sorted(Comparator.comparing(URI::toString))
-                .toList();
     }
 
     private static void missing(List<URI> from, List<URI> in, Function<URI, String> message) {

@@ -80,12 +80,6 @@ public final class Logging {
         return outputs;
     }
 
-    /** Returns true if log lines go to standard error. */
-    public static boolean toStandardError(ConfigValues values) {
-        List<String> outputs = values.list("log-outputs");
-        return outputs.isEmpty() || outputs.contains("default") || outputs.contains("stderr");
-    }
-
     private static Level level(String name) {
         return switch (name) {
             case "debug" -> Level.DEBUG;

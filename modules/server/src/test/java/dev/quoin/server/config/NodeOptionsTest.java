@@ -138,9 +138,10 @@ class NodeOptionsTest {
         NodeOptions options =
                 options("--initial-cluster=default=http://localhost:2380,b=http://localhost:3,a=http://localhost:4");
         options.checkBootstrap();
-        assertThat(options.joining().cluster().urlsOfOthers("default"))
-                .extracting(URI::toString)
-                .containsExactly("http://localhost:3", "http://localhost:4");
+        assertThat(options.joining().cluster().members())
+                .containsOnlyKeys("default", "a", "b")
+                .containsEntry("a", List.of(URI.create("http://localhost:4")))
+                .containsEntry("b", List.of(URI.create("http://localhost:3")));
         // A joining member is identified by the URLs with which it was added.
         options("--initial-cluster-state=existing --initial-cluster=default=http://localhost:9")
                 .checkBootstrap();

@@ -3,6 +3,7 @@ package dev.quoin.tests.fuzz;
 import static dev.quoin.tests.fuzz.Oracle.requireEqual;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.Message;
 import dev.quoin.protocol.method.EtcdMethods;
 import dev.quoin.transport.http.json.JsonException;
@@ -10,6 +11,7 @@ import dev.quoin.transport.http.json.RequestJson;
 import dev.quoin.transport.http.json.ResponseJson;
 import dev.quoin.transport.http.json.ValueSplitter;
 import io.netty.buffer.Unpooled;
+import java.io.StringReader;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -39,14 +41,22 @@ final class JsonTarget implements Target {
         byte[] json = Inputs.rest(input);
         Message request;
         try {
-            request = RequestJson.read(new String(json, UTF_8), prototype);
+            request = read(new String(json, UTF_8), prototype);
         } catch (JsonException e) {
             return;
         }
         String written = ResponseJson.write(request);
-        requireEqual(request, RequestJson.read(written, prototype), "the request after a round trip");
+        requireEqual(request, read(written, prototype), "the request after a round trip");
         List<String> values = new ArrayList<>();
         new ValueSplitter(Integer.MAX_VALUE).add(Unpooled.copiedBuffer(written + written, UTF_8), values::add);
         requireEqual(2, values.size(), "the number of values in a stream");
+    }
+
+    private static Message read(String json, Message prototype) throws JsonException {
+        try {
+            return prototype.getParserForType().parseFrom(RequestJson.encode(new StringReader(json), prototype));
+        } catch (InvalidProtocolBufferException e) {
+            throw new JsonException(String.valueOf(e.getMessage()));
+        }
     }
 }

@@ -37,10 +37,6 @@ record SegmentHeader(int version, int previousCrc, MemberIdentity identity, long
         return new SegmentHeader(version, previousCrc, identity, sequence, firstIndex, crcOf(unchecked.encode()));
     }
 
-    boolean isSealed() {
-        return version == SEALED_VERSION;
-    }
-
     byte[] encode() {
         ByteBuffer bytes = ByteBuffer.allocate(BYTES).order(ByteOrder.LITTLE_ENDIAN);
         bytes.putLong(MAGIC).putInt(version).putInt(previousCrc);

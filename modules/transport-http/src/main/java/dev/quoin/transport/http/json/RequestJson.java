@@ -5,12 +5,10 @@ import com.google.gson.stream.JsonReader;
 import com.google.gson.stream.JsonToken;
 import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor;
-import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.Message;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.Reader;
-import java.io.StringReader;
 
 /**
  * Parses JSON requests. Like etcd's gateway, this parser rejects unquoted names and quoted booleans, although
@@ -31,20 +29,12 @@ public final class RequestJson {
     }
 
     /**
-     * Parses the first JSON value as a message and ignores the rest. Blank input yields an empty message.
+     * Returns the canonical protobuf encoding of the first JSON value, and ignores the rest. Blank input yields an
+     * empty message. Stops reading at the first error.
      *
      * @param prototype determines the message type
      * @throws JsonException if the value is not an object that matches the type
      */
-    public static Message read(String json, Message prototype) throws JsonException {
-        try {
-            return prototype.getParserForType().parseFrom(encode(new StringReader(json), prototype));
-        } catch (InvalidProtocolBufferException e) {
-            throw new JsonException(String.valueOf(e.getMessage()));
-        }
-    }
-
-    /** Like {@link #read}, but returns the message's canonical protobuf encoding. Stops reading at the first error. */
     public static byte[] encode(Reader json, Message prototype) throws JsonException {
         RequestJson request = new RequestJson(json);
         try {
