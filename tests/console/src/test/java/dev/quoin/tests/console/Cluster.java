@@ -9,24 +9,21 @@ import dev.quoin.tests.harness.ApiClient;
 import dev.quoin.tests.harness.Node;
 import dev.quoin.tests.harness.NodeSpec;
 import dev.quoin.tests.harness.Ports;
+import dev.quoin.tests.harness.ProcessCluster;
 import dev.quoin.tests.harness.ServerProgram;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.stream.Collectors;
 import java.util.stream.Gatherers;
-import java.util.stream.IntStream;
 
 /** A cluster of three members, m0, m1 and m2, with the console enabled. */
 final class Cluster implements AutoCloseable {
     private static final int COUNT = 3;
     private static final Duration START = Duration.ofMinutes(2);
 
-    private final List<NodeSpec> specs;
-    private final List<Node> nodes = new ArrayList<>();
+    private final ProcessCluster members;
     private final String scheme;
     private Function<Ports, ApiClient> clients = ports -> new ApiClient(ports, START);
     /** The connection to the first member. It is reused, because members throttle TLS handshakes. */
@@ -34,24 +31,13 @@ final class Cluster implements AutoCloseable {
 
     private Cluster(Path directory, String scheme, Consumer<NodeSpec> settings) {
         this.scheme = scheme;
-        List<Ports> ports =
-                IntStream.range(0, COUNT).mapToObj(i -> Ports.free()).toList();
-        String cluster = IntStream.range(0, COUNT)
-                .mapToObj(i -> "m" + i + "=" + ports.get(i).peerUrl())
-                .collect(Collectors.joining(","));
-        specs = IntStream.range(0, COUNT)
-                .mapToObj(i -> NodeSpec.on(ports.get(i), ServerProgram.underTest(), directory.resolve("m" + i))
-                        .flag("--name", "m" + i)
-                        .flag("--initial-cluster", cluster)
-                        .flag("--listen-client-urls", url(ports.get(i)))
-                        .flag("--advertise-client-urls", url(ports.get(i)))
-                        .flag("--metrics-key-prefixes", "10")
-                        .flag("--bcrypt-cost", "4")
-                        .flag("--console", "true"))
-                .toList();
-        specs.forEach(settings);
-        specs.forEach(spec -> nodes.add(spec.launch()));
-        nodes.forEach(node -> node.awaitReady(START));
+        members = new ProcessCluster(ServerProgram.underTest(), scheme, "http")
+                .addMembers(COUNT, directory, "m")
+                .flag("--metrics-key-prefixes", "10")
+                .flag("--bcrypt-cost", "4")
+                .flag("--console", "true");
+        members.specs().forEach(settings);
+        members.launch().awaitReady(START);
     }
 
     static Cluster start(Path directory) {
@@ -67,10 +53,6 @@ final class Cluster implements AutoCloseable {
         return new Cluster(directory, "https", settings);
     }
 
-    private String url(Ports ports) {
-        return scheme + "://" + ports.clientEndpoint();
-    }
-
     /** Sets the factory for API clients. */
     void reachBy(Function<Ports, ApiClient> newClients) {
         clients = newClients;
@@ -78,23 +60,21 @@ final class Cluster implements AutoCloseable {
     }
 
     ApiClient client(int member) {
-        return clients.apply(specs.get(member).ports());
+        return clients.apply(node(member).ports());
     }
 
     /** Returns a member's client URL. */
     String url(int member) {
-        return url(specs.get(member).ports());
+        return scheme + "://" + node(member).ports().clientEndpoint();
     }
 
     Node node(int member) {
-        return nodes.get(member);
+        return members.node(member);
     }
 
     /** Restarts killed members. */
-    void restart(int... members) {
-        IntStream.of(members)
-                .forEach(member -> nodes.set(member, specs.get(member).launch()));
-        IntStream.of(members).forEach(member -> nodes.get(member).awaitReady(START));
+    void restart(int... killed) {
+        members.restart(START, killed);
     }
 
     /** Makes one call to the first member. */
@@ -141,6 +121,6 @@ final class Cluster implements AutoCloseable {
     @Override
     public void close() {
         disconnect();
-        nodes.forEach(Node::close);
+        members.close();
     }
 }

@@ -14,13 +14,9 @@ import dev.quoin.protocol.rpc.RangeResponse;
 import dev.quoin.tests.harness.ApiClient;
 import dev.quoin.tests.harness.Node;
 import dev.quoin.tests.harness.NodeSpec;
-import dev.quoin.tests.harness.Ports;
-import dev.quoin.tests.harness.ServerProgram;
+import dev.quoin.tests.harness.ProcessCluster;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.stream.Collectors;
-import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -34,7 +30,7 @@ class ForceNewClusterIT {
 
     @Test
     void lastMemberFormsNewClusterWithAllData() {
-        List<NodeSpec> specs = specs();
+        List<NodeSpec> specs = ProcessCluster.of(directory, MEMBERS).specs();
         long clusterId = fill(specs);
         NodeSpec survivor = specs.getFirst();
         try (Node alone = survivor.flag("--force-new-cluster", "true").start();
@@ -47,18 +43,6 @@ class ForceNewClusterIT {
                 ApiClient client = again.client()) {
             assertGoesOn(client, clusterId, PUTS + 1);
         }
-    }
-
-    private List<NodeSpec> specs() {
-        List<Ports> ports = Stream.generate(Ports::free).limit(MEMBERS).toList();
-        String cluster = IntStream.range(0, MEMBERS)
-                .mapToObj(i -> "m" + i + "=" + ports.get(i).peerUrl())
-                .collect(Collectors.joining(","));
-        return IntStream.range(0, MEMBERS)
-                .mapToObj(i -> NodeSpec.on(ports.get(i), ServerProgram.underTest(), directory.resolve("m" + i))
-                        .flag("--name", "m" + i)
-                        .flag("--initial-cluster", cluster))
-                .toList();
     }
 
     /** Writes keys, kills all members and returns the cluster ID. */

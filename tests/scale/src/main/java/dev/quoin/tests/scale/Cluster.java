@@ -12,6 +12,7 @@ import dev.quoin.tests.harness.Node;
 import dev.quoin.tests.harness.NodeSpec;
 import dev.quoin.tests.harness.Poll;
 import dev.quoin.tests.harness.Ports;
+import dev.quoin.tests.harness.ProcessCluster;
 import dev.quoin.tests.harness.ServerProgram;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -21,7 +22,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /** Three members on the loopback interface, identified by their index. Not thread-safe. */
@@ -29,7 +29,7 @@ public final class Cluster implements AutoCloseable {
     public static final int SIZE = 3;
     private static final Duration TIMEOUT = Duration.ofMinutes(3);
 
-    private final List<Node> members = new ArrayList<>();
+    private final ProcessCluster members;
     private final Function<Ports, ApiClient> connector;
 
     /** Launches members of the {@linkplain ServerProgram#underTest server under test} without waiting for them. */
@@ -51,23 +51,12 @@ public final class Cluster implements AutoCloseable {
             Consumer<NodeSpec> settings,
             Function<Ports, ApiClient> connector) {
         this.connector = connector;
-        String host = scheme + "://127.0.0.1:";
-        List<Ports> ports = IntStream.range(0, SIZE).mapToObj(_ -> Ports.free()).toList();
-        String peers = IntStream.range(0, SIZE)
-                .mapToObj(i -> name(i) + "=" + host + ports.get(i).peer())
-                .collect(Collectors.joining(","));
+        members = new ProcessCluster(program, scheme, scheme);
         for (int i = 0; i < SIZE; i++) {
-            Ports own = ports.get(i);
-            NodeSpec spec = NodeSpec.on(own, program, directory.resolve(name(i)))
-                    .flag("--name", name(i))
-                    .flag("--initial-cluster", peers)
-                    .flag("--listen-client-urls", host + own.client())
-                    .flag("--advertise-client-urls", host + own.client())
-                    .flag("--listen-peer-urls", host + own.peer())
-                    .flag("--initial-advertise-peer-urls", host + own.peer());
-            settings.accept(spec);
-            members.add(spec.launch());
+            members.add(name(i), directory.resolve(name(i)));
         }
+        members.specs().forEach(settings);
+        members.launch();
     }
 
     public static String name(int member) {
@@ -75,15 +64,15 @@ public final class Cluster implements AutoCloseable {
     }
 
     public void awaitReady() {
-        members.forEach(member -> member.awaitReady(TIMEOUT));
+        members.awaitReady(TIMEOUT);
     }
 
     public Node member(int member) {
-        return members.get(member);
+        return members.node(member);
     }
 
     public List<Ports> ports() {
-        return members.stream().map(Node::ports).toList();
+        return members.nodes().stream().map(Node::ports).toList();
     }
 
     /** Creates a client, which the caller must close. */
@@ -93,8 +82,7 @@ public final class Cluster implements AutoCloseable {
 
     /** Starts a member that has exited, and waits until it serves clients. */
     public void restart(int member) {
-        members.set(member, member(member).spec().launch());
-        member(member).awaitReady(TIMEOUT);
+        members.restart(TIMEOUT, member);
     }
 
     public StatusResponse status(int member) {
@@ -166,6 +154,6 @@ public final class Cluster implements AutoCloseable {
 
     @Override
     public void close() {
-        members.forEach(Node::close);
+        members.close();
     }
 }

@@ -18,7 +18,7 @@ import dev.quoin.tests.harness.ApiClient;
 import dev.quoin.tests.harness.Node;
 import dev.quoin.tests.harness.NodeSpec;
 import dev.quoin.tests.harness.Peer;
-import dev.quoin.tests.harness.Ports;
+import dev.quoin.tests.harness.ProcessCluster;
 import dev.quoin.tests.harness.ServerProgram;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -33,7 +33,6 @@ import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -194,23 +193,21 @@ class MetricsIT {
     }
 
     private List<NodeSpec> specs(ServerProgram program, String name) {
-        List<Ports> ports = IntStream.range(0, 3).mapToObj(i -> Ports.free()).toList();
-        String cluster = IntStream.range(0, 3)
-                .mapToObj(i -> "m" + i + "=" + ports.get(i).peerUrl())
-                .collect(Collectors.joining(","));
-        return IntStream.range(0, 3)
-                .mapToObj(i -> NodeSpec.on(ports.get(i), program, folder.resolve(name + i))
-                        .flag("--name", "m" + i)
-                        .flag("--initial-cluster", cluster)
+        return new ProcessCluster(program, "http", "http")
+                        .addMembers(3, folder, name)
                         .flag("--metrics", "extensive")
-                        .flag("--snapshot-count", "10"))
-                .map(spec -> program.isQuoin()
-                        ? spec.flag("--metrics-key-prefixes", "5")
-                                .flag("--audit-log", "-")
-                                .flag(
-                                        "--backup-url",
-                                        folder.resolve("archive").toUri().toString())
-                        : spec)
-                .toList();
+                        .flag("--snapshot-count", "10")
+                        .specs()
+                        .stream()
+                        .map(spec -> program.isQuoin()
+                                ? spec.flag("--metrics-key-prefixes", "5")
+                                        .flag("--audit-log", "-")
+                                        .flag(
+                                                "--backup-url",
+                                                folder.resolve("archive")
+                                                        .toUri()
+                                                        .toString())
+                                : spec)
+                        .toList();
     }
 }

@@ -9,8 +9,8 @@ import dev.quoin.protocol.rpc.PutRequest;
 import dev.quoin.protocol.rpc.PutResponse;
 import dev.quoin.tests.harness.ApiClient;
 import dev.quoin.tests.harness.Node;
-import dev.quoin.tests.harness.NodeSpec;
 import dev.quoin.tests.harness.Ports;
+import dev.quoin.tests.harness.ProcessCluster;
 import dev.quoin.tests.harness.ServerProgram;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -19,7 +19,6 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -45,18 +44,10 @@ class CapturesIT {
         assumeTrue(TerminalSession.isPossible(), "no script(1) to make a terminal");
         ServerProgram program = ServerProgram.underTest();
         tool = program.executable().resolveSibling("quoinctl").toString();
-        List<Ports> ports = Stream.generate(Ports::free).limit(3).toList();
-        String cluster = Stream.of(0, 1, 2)
-                .map(i -> "m" + i + "=" + ports.get(i).peerUrl())
-                .collect(Collectors.joining(","));
-        for (int i = 0; i < ports.size(); i++) {
-            MEMBERS.add(NodeSpec.on(ports.get(i), program, folder.resolve("m" + i))
-                    .flag("--name", "m" + i)
-                    .flag("--initial-cluster", cluster)
-                    .launch());
-        }
+        MEMBERS.addAll(ProcessCluster.of(folder, 3).launch().nodes());
         MEMBERS.forEach(Node::awaitReady);
-        endpoints = "--endpoints=" + ports.stream().map(Ports::clientEndpoint).collect(Collectors.joining(","));
+        endpoints = "--endpoints="
+                + MEMBERS.stream().map(Node::ports).map(Ports::clientEndpoint).collect(Collectors.joining(","));
     }
 
     @AfterAll

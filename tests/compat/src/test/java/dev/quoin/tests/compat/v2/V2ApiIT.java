@@ -10,6 +10,7 @@ import dev.quoin.tests.harness.CommandResult;
 import dev.quoin.tests.harness.Node;
 import dev.quoin.tests.harness.NodeSpec;
 import dev.quoin.tests.harness.Ports;
+import dev.quoin.tests.harness.ProcessCluster;
 import dev.quoin.tests.harness.ServerProgram;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;
@@ -18,8 +19,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -148,16 +147,10 @@ class V2ApiIT {
     }
 
     private void startThree() {
-        List<Ports> ports = IntStream.range(0, 3).mapToObj(i -> Ports.free()).toList();
-        String cluster = IntStream.range(0, 3)
-                .mapToObj(i -> "m" + i + "=" + ports.get(i).peerUrl())
-                .collect(Collectors.joining(","));
-        for (int i = 0; i < 3; i++) {
-            nodes.add(spec(ports.get(i), "m" + i)
-                    .flag("--name", "m" + i)
-                    .flag("--initial-cluster", cluster)
-                    .launch());
-        }
+        nodes.addAll(ProcessCluster.of(folder, 3)
+                .flag("--transport", "grpc,http,v2")
+                .launch()
+                .nodes());
         nodes.forEach(Node::awaitReady);
     }
 

@@ -6,10 +6,9 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import dev.quoin.testkit.auth.Authority;
 import dev.quoin.tests.harness.Command;
 import dev.quoin.tests.harness.CommandResult;
-import dev.quoin.tests.harness.Node;
 import dev.quoin.tests.harness.NodeSpec;
 import dev.quoin.tests.harness.Peer;
-import dev.quoin.tests.harness.Ports;
+import dev.quoin.tests.harness.ProcessCluster;
 import dev.quoin.tests.harness.ServerProgram;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -19,12 +18,9 @@ import java.security.KeyPair;
 import java.security.KeyPairGenerator;
 import java.security.spec.ECGenParameterSpec;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -43,7 +39,7 @@ class KeyKindsIT {
     Path directory;
 
     private final Authority authority = Authority.named("ca");
-    private final List<Node> nodes = new ArrayList<>();
+    private final ProcessCluster members = new ProcessCluster(ServerProgram.underTest(), "https", "https");
 
     private static KeyPair keys(String kind) throws GeneralSecurityException {
         if (kind.startsWith("P-")) {
@@ -57,38 +53,26 @@ class KeyKindsIT {
     @BeforeEach
     void start() throws Exception {
         Files.writeString(directory.resolve("ca.crt"), authority.pem());
-        List<Ports> ports = KINDS.stream().map(kind -> Ports.free()).toList();
-        String cluster = IntStream.range(0, KINDS.size())
-                .mapToObj(i -> "m" + i + "=" + SecureMembers.secure(ports.get(i).peerUrl()))
-                .collect(Collectors.joining(","));
         for (int i = 0; i < KINDS.size(); i++) {
-            nodes.add(spec("m" + i, KINDS.get(i), ports.get(i), cluster).launch());
+            add("m" + i, KINDS.get(i));
         }
-        nodes.forEach(node -> node.awaitReady(START));
+        members.launch().awaitReady(START);
     }
 
     @AfterEach
     void close() {
-        nodes.forEach(Node::close);
+        members.close();
     }
 
-    private NodeSpec spec(String name, String kind, Ports ports, String cluster)
-            throws IOException, GeneralSecurityException {
+    private void add(String name, String kind) throws IOException, GeneralSecurityException {
         authority.certificate(name).hosts("127.0.0.1").with(keys(kind)).issue().write(directory, name);
-        NodeSpec spec = NodeSpec.on(ports, ServerProgram.underTest(), directory.resolve("data-" + name))
-                .flag("--name", name)
-                .flag("--initial-cluster", cluster)
-                .flag("--listen-client-urls", SecureMembers.secure(ports.clientUrl()))
-                .flag("--advertise-client-urls", SecureMembers.secure(ports.clientUrl()))
-                .flag("--listen-peer-urls", SecureMembers.secure(ports.peerUrl()))
-                .flag("--initial-advertise-peer-urls", SecureMembers.secure(ports.peerUrl()));
+        NodeSpec spec = members.add(name, directory.resolve("data-" + name));
         for (String side : List.of("--", "--peer-")) {
             spec.flag(side + "cert-file", directory.resolve(name + ".crt").toString())
                     .flag(side + "key-file", directory.resolve(name + ".key").toString())
                     .flag(side + "trusted-ca-file", directory.resolve("ca.crt").toString())
                     .flag(side + "client-cert-auth", "true");
         }
-        return spec;
     }
 
     @Test
@@ -111,7 +95,8 @@ class KeyKindsIT {
         return new Command(List.of(
                         Peer.require().etcdctl().toString(),
                         "--endpoints="
-                                + SecureMembers.secure(nodes.get(member).ports().clientUrl()),
+                                + SecureMembers.secure(
+                                        members.node(member).ports().clientUrl()),
                         "--cacert=" + directory.resolve("ca.crt"),
                         "--cert=" + directory.resolve("client.crt"),
                         "--key=" + directory.resolve("client.key"),

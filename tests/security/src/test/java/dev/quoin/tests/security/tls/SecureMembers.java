@@ -3,8 +3,7 @@ package dev.quoin.tests.security.tls;
 import dev.quoin.testkit.auth.Authority;
 import dev.quoin.testkit.auth.IssuedCertificate;
 import dev.quoin.tests.harness.Node;
-import dev.quoin.tests.harness.NodeSpec;
-import dev.quoin.tests.harness.Ports;
+import dev.quoin.tests.harness.ProcessCluster;
 import dev.quoin.tests.harness.ServerProgram;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -12,10 +11,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 
 /**
  * Three members that require certificates on both ports. All read the same files: {@code ca.crt}, {@code member.crt},
@@ -29,33 +25,12 @@ final class SecureMembers implements AutoCloseable {
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
     private final Path directory;
-    private final List<NodeSpec> specs;
-    private final List<Node> nodes = new ArrayList<>();
+    private final ProcessCluster members;
 
     SecureMembers(Path directory) {
         this.directory = directory;
-        List<Ports> ports =
-                IntStream.range(0, COUNT).mapToObj(i -> Ports.free()).toList();
-        String cluster = IntStream.range(0, COUNT)
-                .mapToObj(i -> "m" + i + "=" + secure(ports.get(i).peerUrl()))
-                .collect(Collectors.joining(","));
-        specs = IntStream.range(0, COUNT)
-                .mapToObj(i -> spec("m" + i, ports.get(i), cluster))
-                .toList();
-    }
-
-    static String secure(String url) {
-        return url.replace("http://", "https://");
-    }
-
-    private NodeSpec spec(String name, Ports ports, String cluster) {
-        return NodeSpec.on(ports, ServerProgram.underTest(), directory.resolve("data-" + name))
-                .flag("--name", name)
-                .flag("--initial-cluster", cluster)
-                .flag("--listen-client-urls", secure(ports.clientUrl()))
-                .flag("--advertise-client-urls", secure(ports.clientUrl()))
-                .flag("--listen-peer-urls", secure(ports.peerUrl()))
-                .flag("--initial-advertise-peer-urls", secure(ports.peerUrl()))
+        members = new ProcessCluster(ServerProgram.underTest(), "https", "https")
+                .addMembers(COUNT, directory, "data-m")
                 .flag("--cert-file", file("member.crt"))
                 .flag("--key-file", file("member.key"))
                 .flag("--trusted-ca-file", file("ca.crt"))
@@ -68,6 +43,10 @@ final class SecureMembers implements AutoCloseable {
                 .flag("--peer-client-cert-auth", "true")
                 .flag("--peer-crl-file", file("revoked.crl"))
                 .flag("--peer-cert-allowed-cn", PEER_NAME);
+    }
+
+    static String secure(String url) {
+        return url.replace("http://", "https://");
     }
 
     private String file(String name) {
@@ -95,22 +74,21 @@ final class SecureMembers implements AutoCloseable {
     }
 
     SecureMembers start() {
-        specs.forEach(spec -> nodes.add(spec.launch()));
-        nodes.forEach(node -> node.awaitReady(START));
+        members.launch().awaitReady(START);
         return this;
     }
 
     Node node(int number) {
-        return nodes.get(number);
+        return members.node(number);
     }
 
     List<Node> all() {
-        return nodes;
+        return members.nodes();
     }
 
     /** Waits until every member has loaded this version of the certificates on its client and peer listeners. */
     void awaitReloaded(int version) {
-        for (Node node : nodes) {
+        for (Node node : all()) {
             for (String side : List.of("client", "peer")) {
                 node.log()
                         .awaitLine(
@@ -125,6 +103,6 @@ final class SecureMembers implements AutoCloseable {
 
     @Override
     public void close() {
-        nodes.forEach(Node::close);
+        members.close();
     }
 }
