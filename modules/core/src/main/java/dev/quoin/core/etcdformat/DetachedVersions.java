@@ -21,6 +21,7 @@ import java.util.Objects;
  */
 final class DetachedVersions implements AutoCloseable {
     private static final int MAX_KEY_BYTES = 4 << 10;
+    private static final int PAGE_BYTES = 4 << 10;
 
     private final StoreView view;
     private final int minBytes;
@@ -89,6 +90,14 @@ final class DetachedVersions implements AutoCloseable {
             }
         }
         isLeafOpen = row.detachedAt() < 0;
+    }
+
+    /**
+     * Returns true if padding and split leaves add more than 25% to the bucket. After a restore, etcd's quota counts
+     * them. A threshold of less than a page asks for padding, and has no limit.
+     */
+    boolean wastesSpace(long detachedBytes, long bucketBytes) {
+        return minBytes >= PAGE_BYTES && (pages + splits) * PAGE_BYTES - detachedBytes > bucketBytes / 4;
     }
 
     /** Returns the totals after all rows were linked. Detaches nothing if a leaf would have no parent or no sibling. */

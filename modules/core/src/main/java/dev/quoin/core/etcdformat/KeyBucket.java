@@ -19,8 +19,8 @@ final class KeyBucket implements BucketSource {
     private static final int ROW_BYTES = 256;
 
     private final StoreView view;
-    private final SequentialIndex sorted;
-    private final DetachedVersions large;
+    private SequentialIndex sorted;
+    private DetachedVersions large;
     private @Nullable VersionScan versions;
     private @Nullable KeyRows log;
     /** Null until the bucket has been measured. */
@@ -38,6 +38,13 @@ final class KeyBucket implements BucketSource {
      */
     KeyBucket(StoreView view, int ownLeafBytes) {
         this.view = view;
+        begin(ownLeafBytes);
+    }
+
+    private void begin(int ownLeafBytes) {
+        rows = 0;
+        bytes = 0;
+        largeBytes = 0;
         versions = new VersionScan(view);
         // The file may be written to the same volume, and must still fit.
         sorted = new SequentialIndex(view.scratch(), 2 * view.storeBytes());
@@ -56,7 +63,13 @@ final class KeyBucket implements BucketSource {
         if (log != null && measureLog(log)) {
             log.close();
             log = null;
-            detached = large.finish();
+            if (large.wastesSpace(largeBytes, bytes)) {
+                // Scan again, and sort the large versions too.
+                close();
+                begin(0);
+            } else {
+                detached = large.finish();
+            }
         }
         return versions == null && log == null;
     }

@@ -10,6 +10,7 @@ import dev.quoin.core.store.KeyHash;
 import dev.quoin.core.store.Keys;
 import dev.quoin.core.store.KvRecord;
 import dev.quoin.core.store.Store;
+import dev.quoin.core.store.StoreTxn;
 import dev.quoin.core.store.StoreView;
 import dev.quoin.core.store.Tables;
 import dev.quoin.core.tuning.Tuning;
@@ -107,6 +108,25 @@ class SortedReadTest {
         reads.lookups = 0;
         fileRows(store);
         assertThat(reads.lookups).isLessThan(10);
+    }
+
+    @Test
+    void limitsPaddingIfLargeAndSmallVersionsAlternate() throws Exception {
+        Store plain = Store.open(RandomStore.backend());
+        for (int i = 0; i < 600; i++) {
+            StoreTxn txn = plain.begin();
+            txn.put(Keys.ofLong(i), new byte[8300], 0, i % 2 == 0 ? 8300 : 100, 0);
+            txn.endRequest();
+            plain.commit(txn, i + 1);
+        }
+        CountedReads reads = new CountedReads();
+        Store store = sorting(reads.of(plain.backend()), 1_000_000, Tuning.DEFAULT.ownLeafBytes())
+                .sortIn(disk(Space.AMPLE, 1), SCRATCH);
+        try (Backup backup = Backup.of(store)) {
+            assertThat(backup.size()).isLessThan(300 * 8400 * 5 / 4);
+        }
+        assertThat(fileRows(store)).isEqualTo(fileRows(plain));
+        assertThat(reads.lookups).isLessThan(100);
     }
 
     private static SimDisk disk(Space space, int seed) throws IOException {
