@@ -9,6 +9,7 @@ import dev.quoin.api.peer.ClusterException;
 import dev.quoin.api.storage.StorageBackend;
 import dev.quoin.api.storage.StorageException;
 import dev.quoin.cli.command.Flag;
+import dev.quoin.cli.print.Progress;
 import dev.quoin.core.backup.restore.LogTail;
 import dev.quoin.core.snapshot.StoreCopy;
 import dev.quoin.server.data.DataDirectory;
@@ -24,22 +25,28 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A stopped member's state, including the writes that are only in its log. Those are replayed into a temporary copy, so
- * that the data directory stays unchanged. If that is impossible, the store alone is still worth saving.
+ * that the data directory stays unchanged. If the log cannot be read, the store alone is still worth saving.
  */
 final class ReplayedStore implements AutoCloseable {
     private final ToolContext with;
     private final ToolArguments given;
     private StorageBackend state;
+    private boolean isReplaying;
     private @Nullable ScratchStore scratch;
 
-    ReplayedStore(ToolContext with, ToolArguments given, MemberFile member, StorageBackend store) {
+    ReplayedStore(ToolContext with, ToolArguments given, MemberFile member, StorageBackend store, Path output)
+            throws IOException {
         this.with = with;
         this.given = given;
         this.state = store;
         try {
-            replay(member);
+            replay(member, output);
         } catch (IOException | ClusterException | ConfigException | StorageException e) {
             close();
+            if (isReplaying) {
+                throw new IOException(
+                        "cannot replay the log into a temporary store; see --scratch-dir: " + e.getMessage(), e);
+            }
             warn(String.valueOf(e.getMessage()));
         }
     }
@@ -47,7 +54,7 @@ final class ReplayedStore implements AutoCloseable {
     static Flag[] flags() {
         return new Flag[] {
             Flag.string("wal-dir", "", "directory of the write-ahead log, if not in the data directory"),
-            ScratchStore.DIRECTORY
+            Flag.string("scratch-dir", "", "directory for the temporary store, if not that of the snapshot")
         };
     }
 
@@ -55,7 +62,7 @@ final class ReplayedStore implements AutoCloseable {
         return state;
     }
 
-    private void replay(MemberFile member) throws IOException {
+    private void replay(MemberFile member, Path output) throws IOException {
         ConsensusProvider engine = with.plugins().choose(Kind.CONSENSUS, ConsensusProvider.class, member.consensus());
         if (!engine.capabilities().contains(ConsensusCapability.LOG_VIEW)) {
             throw new IOException("the log of " + member.consensus()
@@ -78,9 +85,13 @@ final class ReplayedStore implements AutoCloseable {
                 with.messages()
                         .println("replaying " + tail.commands()
                                 + " log entries into a temporary copy of the store; see --scratch-dir");
-                ScratchStore copy = new ScratchStore(with, given, member.backend(), sealing);
+                isReplaying = true;
+                ScratchStore copy =
+                        new ScratchStore(with, given, member.backend(), sealing, output.resolveSibling("."));
                 scratch = copy;
-                StoreCopy.copy(state, copy.backend(), bytes -> {});
+                try (Progress progress = Progress.bytes(with.messages(), "copying the store")) {
+                    StoreCopy.copy(state, copy.backend(), bytes -> progress.show(bytes, 0));
+                }
                 tail.applyTo(copy.backend(), new ThreadHost());
                 state = copy.backend();
             }

@@ -54,7 +54,7 @@ final class SaveCommand {
             try (DataDirectory directory = DataDirectory.openForTool(dataDir);
                     StorageBackend store = NewMember.openForReading(
                             directory, backend, MemberFlags.sealing(given), member.identity());
-                    ReplayedStore replayed = new ReplayedStore(with, given, member, store)) {
+                    ReplayedStore replayed = new ReplayedStore(with, given, member, store, file)) {
                 save(
                         replayed.state(),
                         file,

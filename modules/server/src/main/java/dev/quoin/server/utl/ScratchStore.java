@@ -23,21 +23,26 @@ final class ScratchStore implements AutoCloseable {
     static final InitialMembers FOUNDERS =
             new InitialMembers(Map.of("default", List.of("http://localhost:2380")), "scratch");
 
-    static final Flag DIRECTORY = Flag.string(
+    private static final Flag DIRECTORY = Flag.string(
             "scratch-dir", "", "directory for the temporary store, if not the system's temporary directory");
 
     private final NewDirectory directory;
     private final StorageBackend backend;
 
     ScratchStore(BackupInput input) throws IOException {
-        this(input.with(), input.given(), input.given().text("backend"), input.sealing());
+        this(
+                input.with(),
+                input.given(),
+                input.given().text("backend"),
+                input.sealing(),
+                Path.of(System.getProperty("java.io.tmpdir")));
     }
 
-    ScratchStore(ToolContext with, ToolArguments given, String backendName, Sealing sealing) throws IOException {
+    ScratchStore(ToolContext with, ToolArguments given, String backendName, Sealing sealing, Path defaultParent)
+            throws IOException {
         StorageBackendProvider provider =
                 with.plugins().choose(Kind.BACKEND, StorageBackendProvider.class, backendName);
-        Path parent =
-                Objects.requireNonNullElse(given.path("scratch-dir"), Path.of(System.getProperty("java.io.tmpdir")));
+        Path parent = Objects.requireNonNullElse(given.path("scratch-dir"), defaultParent);
         directory = NewDirectory.at("--scratch-dir", parent.resolve("quoin-" + UUID.randomUUID()));
         try {
             Files.setPosixFilePermissions(directory.path(), PosixFilePermissions.fromString("rwx------"));
