@@ -29,8 +29,7 @@ import org.slf4j.LoggerFactory;
  * <p>If {@link HashPolicy} prefers it, the members first compare the much cheaper scan checksum, and compute hashes
  * only if the checksums differ. A member without peers scans too, because that reveals damaged files.
  *
- * <p>A member with a large store also runs its initial check here, whatever its role, until a majority of the voters
- * confirms its data.
+ * <p>A member with a large store also runs its {@linkplain BackgroundCheck initial check} here, whatever its role.
  */
 public final class CorruptionCheck {
     private static final Logger LOG = LoggerFactory.getLogger(CorruptionCheck.class);
@@ -57,6 +56,7 @@ public final class CorruptionCheck {
     private final CheckResults results;
     private final CheckPause pause = new CheckPause();
     private final DivergentMembers divergent;
+    private final BackgroundCheck initial;
     private final HashKeeper hashes;
     private final long ownId;
     private final CorruptionOptions options;
@@ -74,7 +74,6 @@ public final class CorruptionCheck {
     /** The time at which the current round was {@linkplain HashRound#isDecided decided}, or null. */
     private @Nullable Long decidedAt;
 
-    private volatile boolean isInitialCheckDue;
     private boolean roundIsAtPresent;
     private boolean confirmationWanted;
     /** True if the last scan found a difference or missed a member, so that the next comparison needs hashes. */
@@ -93,6 +92,7 @@ public final class CorruptionCheck {
             PeerTransport peers,
             AlarmRaiser alarms,
             DivergentMembers divergent,
+            BackgroundCheck initial,
             HashKeeper hashes,
             CorruptionOptions options,
             HashPolicy policy,
@@ -105,6 +105,7 @@ public final class CorruptionCheck {
         this.peers = peers;
         this.results = new CheckResults(alarms, hashes.host());
         this.divergent = divergent;
+        this.initial = initial;
         this.hashes = hashes;
         this.options = options;
         this.policy = policy;
@@ -130,11 +131,7 @@ public final class CorruptionCheck {
      */
     public boolean takeOverInitialCheck() {
         int maxBytes = store.tuning().checkAfterStartBytes();
-        isInitialCheckDue = maxBytes > 0 && store.inUseBytes() > maxBytes;
-        if (isInitialCheckDue) {
-            LOG.info("starting initial corruption check in the background, because the store is large");
-        }
-        return isInitialCheckDue;
+        return maxBytes > 0 && store.inUseBytes() > maxBytes && initial.begin();
     }
 
     /** Starts the periodic check. */
@@ -165,7 +162,7 @@ public final class CorruptionCheck {
         if (!judges()) {
             forgetScan();
         }
-        boolean isUrgent = confirmationWanted || isInitialCheckDue || (!leader && divergent.hasReport());
+        boolean isUrgent = confirmationWanted || initial.isDue() || (!leader && divergent.hasReport());
         if (round != null) {
             proceed(round);
         } else if (pause.isOver(now(), isUrgent)) {
@@ -179,7 +176,7 @@ public final class CorruptionCheck {
 
     /** Returns true if this member acts on the differences of all members, and not only on its own. */
     private boolean judges() {
-        return isInitialCheckDue || consensus.status().leader();
+        return initial.isDue() || consensus.status().leader();
     }
 
     /** Begins a comparison for a repair, for the initial check, or of a report that this member's hash is wrong. */
@@ -271,7 +268,7 @@ public final class CorruptionCheck {
 
     private void begin(HashPoint point) {
         Map<Long, List<URI>> others = PeerDirectory.others(store, ownId);
-        if (!others.isEmpty() || point.isScan() || isInitialCheckDue) {
+        if (!others.isEmpty() || point.isScan() || initial.isDue()) {
             HashRound begun = new HashRound(point, now(), others);
             round = begun;
             own = HashReply.PENDING;
@@ -287,15 +284,19 @@ public final class CorruptionCheck {
         if (own.state() != State.KNOWN) {
             own = hashes.query(current.point());
         }
+        initial.skipWaiting(current);
         current.query(peers);
         boolean late = !hashes.isComputing() && now() - current.begunNanos() > TIMEOUT_NANOS + 2 * hashes.lastNanos();
         if (own.state() != State.KNOWN) {
             // A scan waits for the end of a compaction, which never comes if compactions overlap. A hash does not.
             if (own.state() == State.GONE
                     || late
-                    || (isScan && confirmationWanted && isCompacting() && !hashes.isComputing())) {
+                    || (isScan && (confirmationWanted || initial.isDue()) && isCompacting() && !hashes.isComputing())) {
                 end();
                 isHashDue |= isScan;
+                if (!isScan) {
+                    initial.inconclusive(true);
+                }
             }
             return;
         }
@@ -323,11 +324,10 @@ public final class CorruptionCheck {
             } else {
                 endHash(current, voters, outvoted);
             }
-            if (isInitialCheckDue && isConfirmed && (!isScan || suspects.isEmpty())) {
-                isInitialCheckDue = false;
-                LOG.atInfo()
-                        .addKeyValue("local-member-id", Long.toHexString(ownId))
-                        .log("initial corruption checking passed; no corruption");
+            if (initial.isDue() && isConfirmed && (!isScan || suspects.isEmpty())) {
+                initial.passed();
+            } else if (!isScan && !current.contradicts(own.hash(), voters)) {
+                initial.inconclusive(current.missedRunningMember());
             }
         }
     }
@@ -335,7 +335,7 @@ public final class CorruptionCheck {
     /** Only a leader's routine comparison without a difference waits until the timeout for a stalled member. */
     private boolean skipsSlowMembers(HashRound current) {
         boolean isRoutine = consensus.status().leader()
-                && !isInitialCheckDue
+                && !initial.isDue()
                 && Set.copyOf(current.hashes(ownId, own.hash()).values()).size() == 1;
         return decidedAt != null
                 && (confirmationWanted || (!isRoutine && now() - decidedAt > GRACE_NANOS + hashes.lastNanos()));
@@ -348,6 +348,8 @@ public final class CorruptionCheck {
 
         if (divergent.isEnabled() && outvoted != null && !outvoted.isEmpty()) {
             stopOutvoted(over, outvoted);
+        } else if (initial.isDue() && divergent.canStop() && outvoted != null && !outvoted.isEmpty()) {
+            stopIfOutvoted(over.point(), outvoted);
         } else if (judges()) {
             judge(over, over.verdict(ownId, own.hash(), voters));
         }
@@ -362,7 +364,7 @@ public final class CorruptionCheck {
         HashVerdict verdict = over.verdict(ownId, own.hash(), voters);
         if (verdict.corrupt().isEmpty()) {
             judge(over, verdict); // An etcd member is silent in a scan, and may not have reported its version yet.
-            isHashDue = over.missedRunningMember() || (isInitialCheckDue && !verdict.complete());
+            isHashDue = over.missedRunningMember() || (initial.isDue() && !verdict.complete());
         } else if (judges()) {
             results.checksumsDiffer(over.point());
             suspects = verdict.corrupt();
@@ -390,6 +392,18 @@ public final class CorruptionCheck {
             } else if (member == ownId) {
                 divergent.diverge(point);
             }
+        }
+    }
+
+    /** Raises no alarm, because one member's start must not stop the writes of all. */
+    private void stopIfOutvoted(HashPoint point, List<Long> outvoted) {
+        LOG.atError()
+                .addKeyValue(
+                        "member-ids", outvoted.stream().map(Long::toHexString).toList())
+                .log("initial corruption check found members whose hash differs from that of the majority");
+        if (outvoted.contains(ownId)) {
+            initial.failed();
+            divergent.diverge(point);
         }
     }
 

@@ -28,6 +28,7 @@ public final class DivergentMembers {
     private final Meters.Counter mismatches;
     private final CompletableFuture<String> diverged = new CompletableFuture<>();
     private final AtomicReference<@Nullable HashPoint> reported = new AtomicReference<>();
+    private volatile boolean canStop;
 
     /**
      * Registers the RPC handler and the metric.
@@ -48,7 +49,13 @@ public final class DivergentMembers {
 
     /** Runs a task with the reason when this member learns that its data is wrong. The task must not block. */
     public void whenDiverged(Consumer<String> task) {
+        canStop = true;
         diverged.thenAccept(task);
+    }
+
+    /** Returns false if {@link #diverge} has no effect, as in an embedded member. */
+    boolean canStop() {
+        return canStop;
     }
 
     boolean isEnabled() {

@@ -85,6 +85,20 @@ final class HashRound {
         }
     }
 
+    /** Treats a peer as silent, unless it has responded. */
+    synchronized void skip(long id) {
+        if (others.containsKey(id)) {
+            replies.putIfAbsent(id, HashReply.SILENT);
+        }
+    }
+
+    /** Returns true if another voter has returned a different hash. */
+    synchronized boolean contradicts(int ownHash, Set<Long> voters) {
+        return voters.stream()
+                .map(id -> replies.getOrDefault(id, HashReply.SILENT))
+                .anyMatch(reply -> reply.state() == State.KNOWN && reply.hash() != ownHash);
+    }
+
     /** Returns true if every peer has a final response. */
     synchronized boolean isOver() {
         return replies.size() == others.size();

@@ -17,6 +17,7 @@ import dev.quoin.core.backup.upload.ContinuousBackup;
 import dev.quoin.core.cluster.AlarmRaiser;
 import dev.quoin.core.cluster.MemberChanges;
 import dev.quoin.core.cluster.MemberContext;
+import dev.quoin.core.corruption.BackgroundCheck;
 import dev.quoin.core.corruption.CorruptionCheck;
 import dev.quoin.core.corruption.DivergentMembers;
 import dev.quoin.core.corruption.RestoreCheck;
@@ -144,6 +145,7 @@ final class ConsensusParts {
                         options.requests().heapBytes()));
 
         parts.add(() -> pending.failAll(EtcdError.STOPPED));
+        parts.add(peers.snapshots());
         consensus = parts.add(engine.apply(machine));
         proposer = new Proposer(
                 consensus,
@@ -199,6 +201,7 @@ final class ConsensusParts {
                 peers,
                 alarms,
                 divergent,
+                new BackgroundCheck(peers.snapshots(), environment.home(), ownId),
                 storage.hashes,
                 options.corruption(),
                 storage.hashPolicy,

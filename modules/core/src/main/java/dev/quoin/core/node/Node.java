@@ -158,14 +158,14 @@ public final class Node implements AutoCloseable {
     }
 
     /**
-     * Runs a task when a majority of the voters contradicts this member's hash, if automatic repair is enabled. The
-     * caller must then stop the member.
+     * Runs a task when a majority of the voters contradicts this member's hash, in the initial check or with automatic
+     * repair. The caller must then stop the member.
      *
      * @param task receives a one-line reason; must not block
      */
     public void whenDiverged(Consumer<String> task) {
         log.divergent.whenDiverged(reason -> {
-            if (!log.history.isUnconfirmed()) {
+            if (!config.options().cluster().repairs() || !log.history.isUnconfirmed()) {
                 task.accept(reason);
             }
         });

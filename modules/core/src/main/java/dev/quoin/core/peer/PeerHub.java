@@ -20,16 +20,21 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Shares the peer transport between the consensus engine and the core. The engine receives the consensus messages, and
  * the core receives the RPCs that it has registered. Thread-safe.
  */
 public final class PeerHub implements PeerTransport {
+    private static final Logger LOG = LoggerFactory.getLogger(PeerHub.class);
+
     private final PeerTransport transport;
     private final boolean joinsRestore;
     private final Map<String, RpcHandler> handlers = new ConcurrentHashMap<>();
     private final Map<Long, List<URI>> peerUrls = new ConcurrentHashMap<>();
+    private final SnapshotGate snapshots = new SnapshotGate();
     private final LegacyMembers early = new LegacyMembers();
     private final FallbackPeerRpcClient rpcClient = new FallbackPeerRpcClient();
     private volatile DirectoryIdGuard directoryIdGuard = DirectoryIdGuard.NONE;
@@ -53,6 +58,11 @@ public final class PeerHub implements PeerTransport {
     /** Returns true if this member must get its first data from a restored member. */
     public boolean joinsRestore() {
         return joinsRestore;
+    }
+
+    /** Returns the gate that all outgoing snapshots pass. */
+    public SnapshotGate snapshots() {
+        return snapshots;
     }
 
     /** Handles one peer RPC. Called by the transport's threads; must not block. */
@@ -151,6 +161,21 @@ public final class PeerHub implements PeerTransport {
 
     @Override
     public void sendSnapshot(long memberId, byte[] message, ReadableByteChannel source, Completion<Void> done) {
+        snapshots.pass(memberId, source, done, () -> sendOwnSnapshot(memberId, message, source, done));
+    }
+
+    @Override
+    public void sendSnapshot(
+            long memberId, PeerLanguage language, byte[] message, ReadableByteChannel source, Completion<Void> done) {
+        if (language == PeerLanguage.OWN) {
+            sendSnapshot(memberId, message, source, done);
+        } else {
+            snapshots.pass(
+                    memberId, source, done, () -> transport.sendSnapshot(memberId, language, message, source, done));
+        }
+    }
+
+    private void sendOwnSnapshot(long memberId, byte[] message, ReadableByteChannel source, Completion<Void> done) {
         if (early.includes(memberId)) {
             transport.sendSnapshot(memberId, message, source, done);
             return;
@@ -161,21 +186,31 @@ public final class PeerHub implements PeerTransport {
         Runnable send = () -> transport.sendSnapshot(memberId, sent, source, done);
         List<URI> urls = peerUrls.getOrDefault(memberId, List.of());
         if (source instanceof FileSnapshot files && !urls.isEmpty()) {
-            files.offer(
-                    (offer, response) -> transport.call(urls.getFirst(), FileTransfers.OFFER, offer, response), send);
+            files.offer((offer, response) -> offerFiles(urls, offer, response), send);
         } else {
             send.run();
         }
     }
 
-    @Override
-    public void sendSnapshot(
-            long memberId, PeerLanguage language, byte[] message, ReadableByteChannel source, Completion<Void> done) {
-        if (language == PeerLanguage.OWN) {
-            sendSnapshot(memberId, message, source, done);
-        } else {
-            transport.sendSnapshot(memberId, language, message, source, done);
-        }
+    private void offerFiles(List<URI> urls, byte[] offer, Completion<byte[]> response) {
+        transport.call(urls.getFirst(), FileTransfers.OFFER, offer, new Completion<>() {
+            @Override
+            public void done(byte[] accepted) {
+                response.done(accepted);
+            }
+
+            @Override
+            public void failed(ClusterException cause) {
+                if (urls.size() > 1) {
+                    offerFiles(urls.subList(1, urls.size()), offer, response);
+                } else {
+                    LOG.atInfo()
+                            .addKeyValue("error", cause.getMessage())
+                            .log("cannot offer the store's files; the snapshot will have rows");
+                    response.failed(cause);
+                }
+            }
+        });
     }
 
     /** Sends an RPC, using etcd's protocol if the peer runs etcd. */

@@ -30,6 +30,14 @@ public interface BackendHome {
         return null;
     }
 
+    /** Returns the last value of {@link #setDiverged}, also after a restart. */
+    default boolean isDiverged() {
+        return false;
+    }
+
+    /** Records whether the initial corruption check has failed. */
+    default void setDiverged(boolean isDiverged) {}
+
     /** An empty backend that is being filled. */
     interface Staged {
         StorageBackend backend();

@@ -33,6 +33,7 @@ public final class StoreHome implements BackendHome {
 
     private static final String COMPLETE = ".complete";
     private static final String SCRATCH = ".scratch";
+    private static final String DIVERGED = "diverged";
     private static final String NUMBER = "[1-9][0-9]{0,8}";
 
     private final Path dir;
@@ -177,6 +178,27 @@ public final class StoreHome implements BackendHome {
     @Override
     public Path scratchDirectory() {
         return dir;
+    }
+
+    @Override
+    public boolean isDiverged() {
+        return Files.exists(dir.resolve(DIVERGED));
+    }
+
+    @Override
+    public void setDiverged(boolean isDiverged) {
+        try {
+            if (isDiverged) {
+                Files.write(dir.resolve(DIVERGED), new byte[0]);
+                Fsync.directory(dir);
+            } else {
+                Files.deleteIfExists(dir.resolve(DIVERGED));
+            }
+        } catch (IOException e) {
+            LOG.atWarn()
+                    .addKeyValue("error", e.toString())
+                    .log("cannot record the result of the initial corruption check");
+        }
     }
 
     @Override

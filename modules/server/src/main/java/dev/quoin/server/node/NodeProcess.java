@@ -168,7 +168,11 @@ public final class NodeProcess {
             ServiceManager.ready();
         }
         awaitAny(removed, diverged, signal.received());
-        if (repair != null && diverged.isDone()) {
+        if (diverged.isDone()) {
+            if (repair == null) {
+                throw new ConfigException(
+                        Long.toHexString(node.memberId()) + " found data inconsistency with peers: " + diverged.join());
+            }
             repair.diverged(diverged.join());
             return Ending.REPAIR;
         }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quoin.core.admission.Verdict;
 import dev.quoin.core.corruption.CorruptionOptions;
+import dev.quoin.core.maintenance.StoreOptions;
 import dev.quoin.core.membership.ClusterOptions;
 import dev.quoin.core.membership.LeaderPriority;
 import dev.quoin.protocol.method.EtcdMethods;
@@ -13,11 +14,13 @@ import dev.quoin.protocol.rpc.AlarmResponse;
 import dev.quoin.protocol.rpc.CompactionRequest;
 import dev.quoin.protocol.rpc.MemberAddRequest;
 import dev.quoin.protocol.rpc.MemberRemoveRequest;
+import dev.quoin.protocol.rpc.MemberUpdateRequest;
 import dev.quoin.tests.metamorphic.RepairingCluster.Machine;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -52,11 +55,96 @@ class LargeStoreCheckTest {
     }
 
     @Test
-    void initialCheckRaisesAlarmForDivergedMember() {
+    void initialCheckStopsOnlyTheDivergedMember() {
         start(ClusterOptions.DEFAULT, NEVER);
         follower.alter("key", "value", 'X');
+        restartWithInitialCheck(cluster.machines);
+        cluster.run(Duration.ofSeconds(30));
+        leader = cluster.leader();
+        assertThat(alarms()).isEmpty();
+        assertThat(follower.ready).isFalse();
+        write();
+    }
+
+    @Test
+    void uncheckedLeaderDoesNotSpreadDivergedData() {
+        Machine lagging = startWithLaggingMember();
+        long soundId = follower.id();
+        follower.syncStore();
+        follower.kill();
+        // The longer log wins the election.
+        leader.put("other", "");
+        leader.alter("key", "value", 'X');
+        restartWithInitialCheck(List.of(leader, follower));
+        Runnable resume = leader.data.host.suspend("hash"::equals);
+        Runnable resumeFollower = follower.data.host.suspend("hash"::equals);
+        assertThat(cluster.leader()).isSameAs(leader);
+        cluster.run(Duration.ofSeconds(20));
+        lagging.restart();
+        cluster.run(Duration.ofSeconds(10));
+        resume.run();
+        resumeFollower.run();
+        cluster.run(Duration.ofMinutes(2));
+
+        assertThat(lagging.data.snapshots).isZero();
+        assertThat(follower.id()).isEqualTo(soundId);
+        assertThat(alarms()).containsExactly(0L);
+
+        leader.kill();
+        cluster.runUntil("the sound member sends its data", () -> lagging.ready);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void laggingMemberCatchesUpAfterRestartOfAll(boolean isOnlyPeer) {
+        Machine lagging = startWithLaggingMember();
+        restartWithInitialCheck(List.of(leader, follower));
+        // The checks are still running when the log has been trimmed again.
+        Runnable resume = leader.data.host.suspend("hash"::equals);
+        Runnable resumeFollower = follower.data.host.suspend("hash"::equals);
+        cluster.run(Duration.ofSeconds(20));
+        if (isOnlyPeer) {
+            follower.kill();
+        }
+        cluster.checks = INITIAL;
+        lagging.restart();
+        cluster.run(Duration.ofSeconds(10));
+        resume.run();
+        if (!isOnlyPeer) {
+            resumeFollower.run();
+        }
+        cluster.runUntil("the members serve", () -> lagging.ready && leader.ready);
+        assertThat(lagging.data.snapshots).isEqualTo(1);
+        write();
+    }
+
+    @Test
+    void offersFilesAtEachPeerUrl() {
+        Machine lagging = startWithLaggingMember();
+        leader.call(
+                        EtcdMethods.MEMBER_UPDATE,
+                        MemberUpdateRequest.newBuilder()
+                                .setID(lagging.id())
+                                .addPeerURLs("http://absent:2380")
+                                .addPeerURLs(lagging.url.toString())
+                                .build())
+                .response();
+        lagging.restart();
+        cluster.runUntil("the member serves", () -> lagging.ready);
+        assertThat(lagging.data.receivedFiles).isTrue();
+    }
+
+    @Test
+    void initialCheckEndsIfNoPeerReturnsAHash() {
+        start(ClusterOptions.DEFAULT, NEVER);
         restartWithInitialCheck();
-        requireAlarmWithin(Duration.ofSeconds(30));
+        // RPCs fail, but consensus messages still arrive.
+        cluster.machines.forEach(machine -> cluster.network.locate(machine.url, -1));
+        cluster.run(Duration.ofMinutes(3));
+        long scans = follower.data.reads.sweeps;
+        write();
+        cluster.run(Duration.ofMinutes(3));
+        assertThat(follower.data.reads.sweeps).isPositive().isEqualTo(scans);
     }
 
     @Test
@@ -194,11 +282,37 @@ class LargeStoreCheckTest {
         leader.put("other", "").response();
     }
 
+    /** Returns a stopped member that needs a snapshot. */
+    private Machine startWithLaggingMember() {
+        start(REPAIR, NEVER);
+        Machine lagging = cluster.followers().getLast();
+        lagging.syncStore();
+        lagging.kill();
+        cluster.knobs += ",core.files-above-bytes=1";
+        cluster.raftFlags = Map.of("snapshot-catchup-entries", "1", "snapshot-count", "5");
+        for (Machine machine : List.of(leader, follower)) {
+            machine.store = new StoreOptions(0, 5, 1 << 20, Duration.ofSeconds(1), Duration.ofSeconds(1));
+            machine.restart();
+        }
+        cluster.run(Duration.ofSeconds(20));
+        leader = cluster.leader();
+        follower = cluster.followers().getFirst();
+        for (int i = 0; i < 50; i++) {
+            write();
+        }
+        cluster.run(Duration.ofMinutes(1));
+        return lagging;
+    }
+
     private void restartWithInitialCheck() {
+        restartWithInitialCheck(List.of(follower));
+    }
+
+    private void restartWithInitialCheck(List<Machine> machines) {
         CorruptionOptions usual = cluster.checks;
         cluster.checks = INITIAL;
-        follower.syncStore();
-        follower.restart();
+        machines.stream().filter(machine -> machine.ready).forEach(Machine::syncStore);
+        machines.forEach(Machine::restart);
         cluster.checks = usual;
     }
 

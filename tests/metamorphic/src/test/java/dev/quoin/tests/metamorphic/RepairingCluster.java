@@ -70,6 +70,8 @@ final class RepairingCluster {
     /** The settings of members that start from now on. */
     String knobs = "";
 
+    Map<String, String> raftFlags = Map.of();
+
     CorruptionOptions checks = new CorruptionOptions(Duration.ofMinutes(1), Duration.ofSeconds(5));
 
     /** The time by which each hash or scan advances the clock of the member's core. */
@@ -131,9 +133,11 @@ final class RepairingCluster {
     final class Data implements BackendHome {
         final MemberIdentity identity;
         final SimHost host = new SimHost(simulation, "host" + hosts++);
-        private final MemoryBackendProvider backends = new MemoryBackendProvider();
+        private MemoryBackendProvider backends = new MemoryBackendProvider();
         final CountedReads reads = new CountedReads();
         private StorageBackend backend;
+        int snapshots;
+        boolean receivedFiles;
 
         Data(MemberIdentity identity) {
             this.identity = identity;
@@ -147,14 +151,44 @@ final class RepairingCluster {
 
         @Override
         public StorageBackend open() {
-            backend = backends.open(
-                    backends.configSpec().read(Map.of()), new StorageBackendContext(Path.of("store"), Tables.ALL));
+            backend = open(backends);
             return reads.of(backend);
+        }
+
+        private static StorageBackend open(MemoryBackendProvider provider) {
+            return provider.open(
+                    provider.configSpec().read(Map.of()), new StorageBackendContext(Path.of("store"), Tables.ALL));
         }
 
         @Override
         public Staged stage() {
-            throw new UnsupportedOperationException("the log is never compacted in these tests");
+            MemoryBackendProvider provider = new MemoryBackendProvider();
+            return new Staged() {
+                private StorageBackend staged = open(provider);
+
+                @Override
+                public void reopen() {
+                    staged = open(provider);
+                    receivedFiles = true;
+                }
+
+                @Override
+                public StorageBackend backend() {
+                    return staged;
+                }
+
+                @Override
+                public void promote() {
+                    backends = provider;
+                    backend = staged;
+                    snapshots++;
+                }
+
+                @Override
+                public void discard() {
+                    staged.close();
+                }
+            };
         }
     }
 
@@ -239,10 +273,10 @@ final class RepairingCluster {
                     config(),
                     new NodeEnvironment(tuned, data, peers, known),
                     machine -> raft.open(
-                            raft.configSpec().read(Map.of()),
+                            raft.configSpec().read(raftFlags),
                             new ConsensusContext(host, LOG, identity, bootstrap, machine, peers)));
             node.whenReady(() -> ready = true);
-            node.whenDiverged(reason -> later(host, () -> rejoin(State.EXISTING)));
+            node.whenDiverged(reason -> later(host, options.repairs() ? () -> rejoin(State.EXISTING) : this::kill));
             node.whenRemoved(() -> later(host, () -> rejoin(State.REMOVED)));
             if (checks.initial()) {
                 node.check(verdict -> initialVerdict = verdict);
