@@ -25,4 +25,9 @@ public final class HeapSize {
     public static long usable(long budget) {
         return budget - budget / 20;
     }
+
+    /** Returns the bytes by which the heap may grow beyond its budget. */
+    public static long growth() {
+        return Math.max(0, Runtime.getRuntime().maxMemory() - usable());
+    }
 }

@@ -44,7 +44,7 @@ public final class HeapLimit {
         long shared = HeapSize.usable(heapBytes) - BASE_BYTES - Math.min(IN_FLIGHT_BYTES, heapBytes / 8) - storeBytes;
         this.parent = heapBytes == Long.MAX_VALUE
                 ? HeapAccounts.unlimited()
-                : new HeapAccounts(Math.max(shared, budget + heapBytes / 8), meters);
+                : new HeapAccounts(Math.max(shared, budget + heapBytes / 8) + HeapSize.growth(), meters);
     }
 
     /** Returns the budget that these objects share with requests, responses and events. */

@@ -41,6 +41,10 @@ public final class ApiMethods implements ApiHandler {
             EtcdMethods.QUOTAS_LIST,
             EtcdMethods.WATCHERS_LIST);
 
+    /** These need a barrier even if auth seems to be disabled, because this member may lag and no later step checks. */
+    private static final Set<EtcdMethods> CHECKED_ONLY_HERE =
+            Set.of(EtcdMethods.KV_COMPACT, EtcdMethods.MEMBER_PROMOTE, EtcdMethods.MAINTENANCE_DOWNGRADE);
+
     /** The unary methods that ignore the caller's token, and therefore do not wait for its login. */
     private static final Set<EtcdMethods> PUBLIC =
             Set.of(EtcdMethods.AUTHENTICATE, EtcdMethods.HEALTH_CHECK, EtcdMethods.HEALTH_LIST);
@@ -110,8 +114,8 @@ public final class ApiMethods implements ApiHandler {
 
     private void permitted(EtcdMethods method, UnaryMethod handler, Call call, ByteBuffer request) {
         Caller caller = CallObservers.tagCaller(call, callers.of(call));
-        // A compaction is not authorized when it is applied, and this member may not know yet that auth is enabled.
-        if (authorizer.isEnabled() || method == EtcdMethods.KV_COMPACT) {
+
+        if (authorizer.isEnabled() || CHECKED_ONLY_HERE.contains(method)) {
             switch (MethodRules.of(method)) {
                 case ADMIN -> {
                     BiConsumer<Caller, ByteBuffer> handle = (who, checked) -> handler.handle(call, who, checked);

@@ -14,6 +14,7 @@ import dev.quoin.protocol.rpc.AuthUserAddRequest;
 import dev.quoin.protocol.rpc.AuthUserChangePasswordRequest;
 import dev.quoin.protocol.rpc.AuthUserGrantRoleRequest;
 import dev.quoin.protocol.rpc.CompactionRequest;
+import dev.quoin.protocol.rpc.MemberPromoteRequest;
 import dev.quoin.protocol.rpc.MemberUpdateRequest;
 import dev.quoin.protocol.rpc.RangeRequest;
 import java.util.AbstractMap;
@@ -65,6 +66,13 @@ class LaggingAuthTest {
                 .addPeerURLs("http://other:2380")
                 .build();
         assertThat(callBefore(this::enable, EtcdMethods.MEMBER_UPDATE, update, Map.of()))
+                .isEqualTo(EtcdError.USER_EMPTY.text());
+    }
+
+    @Test
+    void promotionNeedsCredentialsAfterMissedEnable() {
+        assertThat(callBefore(
+                        this::enable, EtcdMethods.MEMBER_PROMOTE, MemberPromoteRequest.getDefaultInstance(), Map.of()))
                 .isEqualTo(EtcdError.USER_EMPTY.text());
     }
 

@@ -124,8 +124,9 @@ public final class NodeProcess {
      * damage or lost its member ID. Returns true if it stopped because it was removed from its cluster.
      */
     private static boolean run(NodeOptions options, Settings settings, Providers providers, StopSignal signal) {
-        AutoRepair repair = options.features().repairs() ? new AutoRepair(options, signal.received()) : null;
         ForcedStart forced = new ForcedStart(options);
+        AutoRepair repair = options.features().repairs() ? new AutoRepair(forced.options(), signal.received()) : null;
+
         while (true) {
             try (NodeAssembly node =
                     NodeAssembly.start(forced.options(), settings, providers, new OwnProcess(), repair)) {

@@ -162,7 +162,7 @@ final class EngineThread implements EngineInbox, Leadership.Steps {
         return appliedPosition < appendedPosition
                 && now - keptUpAt > options.outageNanos()
                 && leadership.isOwn()
-                && !leadership.isAlone()
+                && leadership.membership().voters().size() > 1
                 && !feeder.transfer().isWaiting();
     }
 
