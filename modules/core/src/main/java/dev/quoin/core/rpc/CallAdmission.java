@@ -88,7 +88,8 @@ public final class CallAdmission {
     private static boolean isLocal(EtcdMethods method, ByteBuffer request) {
         return isForLearners(method, request)
                 || method == EtcdMethods.MAINTENANCE_DEFRAGMENT
-                || method == EtcdMethods.MEMBER_LIST || method == EtcdMethods.MAINTENANCE_ALARM;
+                || method == EtcdMethods.MEMBER_LIST
+                || method == EtcdMethods.MAINTENANCE_ALARM;
     }
 
     private static boolean isForLearners(EtcdMethods method, ByteBuffer request) {

@@ -135,7 +135,7 @@ final class Elections {
         } else if (!raft.promotable()) {
             raft.trace.warn("%x does not campaign: it is not a voter, or it is installing a snapshot", raft.id);
         } else if (hasUnappliedConfChange()) {
-            raft.trace.warn(
+            raft.trace.info(
                     "%x does not campaign in term %d: a committed membership change is not applied yet",
                     raft.id, raft.term);
         } else {
