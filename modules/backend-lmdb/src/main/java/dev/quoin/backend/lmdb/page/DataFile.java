@@ -49,6 +49,7 @@ public record DataFile(Meta newest, @Nullable Meta before) {
             Meta odd = readMeta(channel, 1);
             boolean unused = (even == null || even.txnId() == 0)
                     && (odd == null || odd.txnId() == 0)
+                    && channel.size() <= Pages.MIN_GROWTH
                     && hasOnlyMetaPages(channel);
             if (!unused) {
                 throw StorageErrors.corrupt(directory.resolve(PageChecksums.NAME), "missing or damaged");

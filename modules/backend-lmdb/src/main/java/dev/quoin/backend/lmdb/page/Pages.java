@@ -28,7 +28,9 @@ public final class Pages {
     private static final java.lang.invoke.VarHandle ARRAY_LONG =
             java.lang.invoke.MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.BIG_ENDIAN);
 
-    private static final long MIN_GROWTH = 256 << 10;
+    /** The smallest step by which the file grows, and so the length of a new file. */
+    static final long MIN_GROWTH = 256 << 10;
+
     private static final int BRANCH = 1;
     private static final int OVERFLOW = 4;
     private static final int FLAGS_AT = 10;
