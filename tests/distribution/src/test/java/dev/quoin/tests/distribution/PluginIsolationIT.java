@@ -138,9 +138,13 @@ class PluginIsolationIT {
         "environment, export A=b",
         "environment, A"
     })
-    void reportsInvalidLine(String file, String line) throws Exception {
+    void skipsInvalidLine(String file, String line) throws Exception {
+        bundle(PluginBuild.treemap(directory));
         Files.writeString(plugin.resolve(file), "# A comment.\n" + line);
-        assertRefused(plugin.resolve(file) + ":2: ");
+        Outcome outcome = Outcome.of(quoin("config"));
+        assertThat(outcome.messages())
+                .anyMatch(message -> message.contains(plugin.resolve(file) + ":2: ignoring this line: "));
+        assertThat(outcome.exitCode()).isZero();
     }
 
     private void assertRefused(String message) throws Exception {
