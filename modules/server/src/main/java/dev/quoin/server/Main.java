@@ -63,7 +63,7 @@ public final class Main {
             FlagTable table =
                     StartSettings.read(arguments, System.getenv(), plugins).table();
             out().print(Help.of(table, asEtcd() ? HelpWanted.ALL : settings.help()));
-            Map<String, String> defaults = DistributionDefaults.settings(plugins.defaults(), Map.of());
+            Map<String, String> defaults = DistributionDefaults.settings(plugins.defaults());
             if (!defaults.isEmpty()) {
                 out().println("\nThis distribution replaces these defaults:");
                 defaults.forEach((flag, value) -> out().println("  --" + flag + "=" + value));

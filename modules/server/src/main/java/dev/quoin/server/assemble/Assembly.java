@@ -3,6 +3,7 @@ package dev.quoin.server.assemble;
 import dev.quoin.api.config.ConfigException;
 import dev.quoin.cli.command.Command;
 import dev.quoin.cli.command.Flag;
+import dev.quoin.server.config.DistributionDefaults;
 import dev.quoin.server.config.UsageException;
 import dev.quoin.server.plugin.FoundProvider;
 import dev.quoin.server.plugin.PluginCatalog;
@@ -117,6 +118,10 @@ public final class Assembly {
             new TrialRun(dir).checkDefaults(recipe.defaults());
         }
         List<String> notes = Manifests.remove(dir.resolve("deploy"), Manifests.unusable(set, defaults));
+        DistributionDefaults.settings(plugins.defaults()).keySet().stream()
+                .filter(name -> !defaults.containsKey(name))
+                .forEach(name -> notes.add(
+                        "dropped the default setting " + name + ": to keep it, add it to a recipe's defaults"));
         List<Part> thirdParty = set.parts().stream()
                 .filter(part -> !plugins.isBundled(part.path()))
                 .toList();

@@ -26,18 +26,38 @@ public final class DistributionDefaults {
      * Set by {@code bin/make-cache} and by the checks, benchmarks and torture tests of {@code quoin-tools}, whose
      * members must not use a real member's directories, archive or log service.
      */
-    private static final String TRAINING = "_QUOIN_TRAINING";
+    public static final String TRAINING = "_QUOIN_TRAINING";
 
     private DistributionDefaults() {}
 
-    /** Returns the defaults for {@link Settings#withDefaults}. */
-    public static Map<String, String> settings(Map<String, String> all, Map<String, String> variables) {
+    /** Returns the defaults that {@link NodeKeys} does not take. */
+    public static Map<String, String> settings(Map<String, String> all) {
         Map<String, String> settings = new TreeMap<>(all);
         settings.keySet().removeAll(IN_SPEC);
+        return settings;
+    }
+
+    /** Returns the defaults for {@link Settings#withDefaults}. */
+    public static Map<String, String> settings(
+            Map<String, String> all, Map<String, String> variables, FlagTable table) {
+        Map<String, String> settings = settings(all);
         if (variables.containsKey(TRAINING)) {
-            settings.keySet().retainAll(Set.of("memory", "log"));
+            settings.keySet().removeIf(name -> !Set.of("memory", "log").contains(name) && !tunesPlugin(name, table));
         }
         return settings;
+    }
+
+    /**
+     * Texts and lists may name real data. Bare flags, such as {@code client-cert-auth}, and overrides of the node's
+     * flags depend on settings that a test member ignores.
+     */
+    private static boolean tunesPlugin(String name, FlagTable table) {
+        Flag flag = table.find(name);
+        return flag != null
+                && !flag.key().bare()
+                && NodeKeys.spec().key(flag.key().name()).isEmpty()
+                && flag.key().type() != ConfigType.TEXT
+                && flag.key().type() != ConfigType.LIST;
     }
 
     /**

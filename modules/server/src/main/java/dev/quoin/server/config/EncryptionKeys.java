@@ -9,6 +9,7 @@ import dev.quoin.seal.KeySealing;
 import dev.quoin.seal.KeySource;
 import dev.quoin.seal.MasterKeys;
 import java.nio.file.Path;
+import java.util.List;
 
 /**
  * The configuration keys for encryption at rest: the source of the master keys, and whether new files are encrypted.
@@ -17,6 +18,9 @@ public final class EncryptionKeys {
     private static final String FILE = "encryption-key-file";
     private static final String COMMAND = "encryption-key-command";
     private static final String ON = "encryption";
+
+    /** The mutually exclusive sources of the keys. */
+    static final List<String> SOURCES = List.of(FILE, COMMAND);
 
     private EncryptionKeys() {}
 

@@ -98,6 +98,10 @@ public final class Settings {
     public Settings withDefaults(Map<String, String> defaults) {
         Map<String, String> unset = new LinkedHashMap<>(defaults);
         unset.keySet().removeAll(texts.keySet());
+        if (EncryptionKeys.SOURCES.stream()
+                .anyMatch(flag -> !texts.getOrDefault(flag, "").isEmpty())) {
+            EncryptionKeys.SOURCES.forEach(unset::remove);
+        }
         Settings copy = with(unset);
         for (String flag : unset.keySet()) {
             copy.variables.put(flag, DistributionDefaults.ORIGIN);

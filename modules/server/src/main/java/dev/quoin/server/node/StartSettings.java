@@ -28,11 +28,16 @@ public final class StartSettings {
 
     /** Reads the settings from the arguments, the environment variables and the configuration file. */
     public static Settings read(List<String> arguments, Map<String, String> variables, PluginCatalog plugins) {
+        if (variables.containsKey(DistributionDefaults.TRAINING)) {
+            // A flag's type decides whether its default applies, and only its plugin knows the type.
+            DistributionDefaults.settings(plugins.defaults()).keySet().forEach(plugins::loadOwner);
+        }
         while (true) {
             Settings settings;
             try {
-                settings = Settings.read(arguments, variables, NodeKeys.spec(plugins.defaults()), owners(plugins))
-                        .withDefaults(DistributionDefaults.settings(plugins.defaults(), variables));
+                settings = Settings.read(arguments, variables, NodeKeys.spec(plugins.defaults()), owners(plugins));
+                settings = settings.withDefaults(
+                        DistributionDefaults.settings(plugins.defaults(), variables, settings.table()));
             } catch (UsageException | ConfigException e) {
                 if (loadOwner(unknownKey(e), plugins) || plugins.complete()) {
                     continue;

@@ -4,6 +4,7 @@ import dev.quoin.api.config.ConfigValues;
 import dev.quoin.cli.command.Flag;
 import dev.quoin.cli.command.Flags;
 import dev.quoin.cli.text.Raw;
+import dev.quoin.server.config.DistributionDefaults;
 import dev.quoin.server.config.EncryptionKeys;
 import dev.quoin.server.config.Settings;
 import dev.quoin.server.config.UsageException;
@@ -102,6 +103,9 @@ final class MemberSettings {
                         .map(key -> key.replace('-', '_').toUpperCase(Locale.ROOT))
                         .flatMap(name -> prefixes.stream().map(prefix -> prefix + name))
                         .toList());
+        if (variables.containsKey(DistributionDefaults.TRAINING)) {
+            kept.put(DistributionDefaults.TRAINING, "true");
+        }
         return kept;
     }
 

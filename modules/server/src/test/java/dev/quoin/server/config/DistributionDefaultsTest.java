@@ -2,6 +2,9 @@ package dev.quoin.server.config;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.quoin.api.Provider;
+import dev.quoin.api.config.ConfigSpec;
+import dev.quoin.api.config.ConfigType;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -31,8 +34,38 @@ class DistributionDefaultsTest {
         assertThat(read(Map.of("_QUOIN_TRAINING", "true")).text("backup-url")).isNull();
     }
 
+    private record Plugin(String name, String description, ConfigSpec configSpec) implements Provider {}
+
+    @Test
+    void trainingMembersKeepPluginTuning() {
+        ConfigSpec spec = ConfigSpec.builder()
+                .key("sync", ConfigType.FLAG, "true", "Sync.")
+                .key("cache", ConfigType.BYTES, "1", "Cache.")
+                .key("path", ConfigType.TEXT, "", "Path.")
+                .bare("secure", ConfigType.FLAG, "false", "Secure.")
+                .build();
+        FlagTable table = new FlagTable(NodeKeys.spec(), List.of(new Plugin("my", "A plugin.", spec)));
+        Map<String, String> all =
+                Map.of("my-sync", "false", "my-cache", "2", "my-path", "/data", "secure", "true", "max-txn-ops", "7");
+        assertThat(DistributionDefaults.settings(all, Map.of("_QUOIN_TRAINING", "true"), table))
+                .containsOnlyKeys("my-sync", "my-cache");
+    }
+
+    @Test
+    void givenKeySourceReplacesTheOther() {
+        for (List<String> pair : List.of(EncryptionKeys.SOURCES, EncryptionKeys.SOURCES.reversed())) {
+            String flag = "--" + pair.getFirst();
+            String other = pair.getLast();
+            Map<String, String> defaults = Map.of(other, "keys");
+            assertThat(read(Map.of(), flag + "=given").withDefaults(defaults).text(other))
+                    .isNull();
+            assertThat(read(Map.of(), flag + "=").withDefaults(defaults).text(other))
+                    .isEqualTo("keys");
+        }
+    }
+
     private static Settings read(Map<String, String> variables, String... flags) {
-        return Settings.read(List.of(flags), variables, NodeKeys.spec(), List.of())
-                .withDefaults(DistributionDefaults.settings(DEFAULTS, variables));
+        Settings settings = Settings.read(List.of(flags), variables, NodeKeys.spec(), List.of());
+        return settings.withDefaults(DistributionDefaults.settings(DEFAULTS, variables, settings.table()));
     }
 }

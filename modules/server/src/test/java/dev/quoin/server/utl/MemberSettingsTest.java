@@ -35,6 +35,18 @@ class MemberSettingsTest {
     }
 
     @Test
+    void restoreOfTestMemberIgnoresDistributionDefaults() {
+        PluginCatalog assembled = PluginCatalog.ofProgram(
+                MemberSettingsTest.class.getClassLoader(), List.of(), Map.of("encryption-key-file", "/keys"));
+        ToolContext context = new ToolContext(assembled, out, out);
+        ToolArguments given = read("backup", "restore");
+        MemberSettings.apply(context, given, Map.of("_QUOIN_TRAINING", "true"));
+        assertThat(given.text("encryption-key-file")).isEmpty();
+        MemberSettings.apply(context, given, Map.of());
+        assertThat(given.text("encryption-key-file")).isEqualTo("/keys");
+    }
+
+    @Test
     void backupRestoreTakesTheMemberFromVariables() {
         ToolArguments given = read("backup", "restore");
         MemberSettings.apply(with, given, VARIABLES);
