@@ -42,7 +42,9 @@ public final class CheckCommand implements Callable<Integer> {
     @Option(names = "--flag", paramLabel = "NAME=VALUE", description = "A flag of a plugin, without dashes.")
     Map<String, String> flags = new LinkedHashMap<>();
 
-    @Option(names = "--quick", description = "Leaves out the slow tests, which include those of durability.")
+    @Option(
+            names = "--quick",
+            description = "Leaves out the slow tests, which include those of durability (exit code 3).")
     boolean quick;
 
     @Option(names = "--small-heap", description = "Also tests a backend with more data than fits on the heap.")
@@ -89,6 +91,11 @@ public final class CheckCommand implements Callable<Integer> {
             List<Plugin> plugins = installation.load(report, log);
             if (!plugins.isEmpty()) {
                 refuseUnusedOptions(plugins);
+                require(
+                        installation.servesHttp()
+                                || plugins.stream()
+                                        .noneMatch(plugin -> plugin.kind().equals("backend")),
+                        "the storage kit needs a server whose default transports include http: pass the full server archive as --server");
             }
             for (Plugin plugin : plugins) {
                 List<Class<?>> kits = kits(plugin);

@@ -19,6 +19,14 @@ import java.util.stream.Stream;
 record Installation(Path server, Path plugins) {
     private static final String LIBRARY_PATH = "-Djava.library.path=";
 
+    /** The launcher's warning about an invalid line in a plugin's files. */
+    private static final String SKIPPED_LINE = ": ignoring this line: ";
+
+    /** Returns true if members serve HTTP by default. */
+    boolean servesHttp() throws IOException {
+        return settings(server.resolve("lib/defaults")).anyMatch(line -> line.matches("transport=(.*,)?http(,.*)?"));
+    }
+
     /** Lets the server load the directory. Returns its plugins, or nothing after reporting the server's error. */
     List<Plugin> load(Report report, Path log) throws IOException {
         Process process = isolated(List.of(server + "/bin/quoin", "plugins", "--json", "--plugin-dir=" + plugins))
@@ -26,7 +34,7 @@ record Installation(Path server, Path plugins) {
                 .start();
         String json = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
         String check = "the server loads " + plugins;
-        if (process.onExit().join().exitValue() != 0) {
+        if (process.onExit().join().exitValue() != 0 || Files.readString(log).contains(SKIPPED_LINE)) {
             report.failed(check, Files.readString(log));
             return List.of();
         }

@@ -44,7 +44,7 @@ public final class KitRunner implements TestExecutionListener {
                 && test.getChildren().isEmpty()
                 && test.getTags().contains(TestTag.create("full"));
         if (omitted) {
-            executionSkipped(TestIdentifier.from(test), "left out by --quick");
+            executionSkipped(TestIdentifier.from(test), "left out by --quick, so durability was not checked");
         }
         return FilterResult.includedIf(!omitted);
     }

@@ -27,6 +27,16 @@ class InstallationTest {
                 .contains("my/native:/vendor:");
     }
 
+    @Test
+    void detectsServerWithoutHttp() throws IOException {
+        Path defaults = Files.createDirectory(directory.resolve("lib")).resolve("defaults");
+        Installation installation = new Installation(directory, directory);
+        Files.writeString(defaults, "transport=grpc\n");
+        assertThat(installation.servesHttp()).isFalse();
+        Files.writeString(defaults, "transport=grpc,http\n");
+        assertThat(installation.servesHttp()).isTrue();
+    }
+
     private ProcessBuilder kitJvm(String options) throws IOException {
         Files.writeString(Files.createDirectory(directory.resolve("my")).resolve("jvm.options"), options);
         return new Installation(directory, directory)

@@ -77,6 +77,17 @@ class KitProcessTest {
         void isDurable() {}
     }
 
+    @SampleKit
+    static class PartlySlow extends Slow {
+        @Test
+        void works() {}
+    }
+
+    @Test
+    void doesNotSucceedIfSlowTestsAreLeftOut() throws IOException {
+        assertThat(run(PartlySlow.class, Duration.ofMinutes(5))).isEqualTo(3);
+    }
+
     @Test
     void reportsEachOutcomeWithItsReason() throws IOException {
         assertThat(run(Mixed.class, Duration.ofMinutes(5))).isEqualTo(1);
