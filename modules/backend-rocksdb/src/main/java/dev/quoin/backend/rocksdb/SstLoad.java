@@ -1,6 +1,7 @@
 package dev.quoin.backend.rocksdb;
 
 import dev.quoin.api.storage.BulkLoad;
+import dev.quoin.api.storage.StorageException;
 import dev.quoin.api.storage.Table;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -151,8 +152,16 @@ final class SstLoad implements BulkLoad {
             // Only a compaction moves values to blob files. If they stayed in the last level, that level would dwarf
             // the others, deletions would rarely reach it, and their space would not be freed.
             if (usesBlobs && blobBytes > valueBytes / 2) {
-                maintenance.reclaim(
-                        List.of(family), LiveDataEstimate.of(store.db(), family).left());
+                try {
+                    maintenance.reclaim(
+                            List.of(family),
+                            LiveDataEstimate.of(store.db(), family).left());
+                } catch (StorageException e) {
+                    // The data is complete without the compaction.
+                    if (e.kind() != StorageException.Kind.FULL) {
+                        throw e;
+                    }
+                }
             }
         }
     }
