@@ -5,6 +5,7 @@ import dev.quoin.api.host.DiskFile;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
+import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -16,6 +17,8 @@ import org.slf4j.LoggerFactory;
  */
 final class QuotaFile {
     private static final Logger LOG = LoggerFactory.getLogger(QuotaFile.class);
+    private static final byte VERSION = 1;
+    private static final int BYTES = 1 + Long.BYTES + Integer.BYTES;
 
     private final Disk disk;
     private final @Nullable Path path;
@@ -25,14 +28,26 @@ final class QuotaFile {
         this.disk = disk;
         this.path = path;
         if (path != null) {
-            ByteBuffer content = ByteBuffer.allocate(Long.BYTES);
+            ByteBuffer content = ByteBuffer.allocate(BYTES);
             try (DiskFile file = disk.openForRead(path)) {
                 file.read(content, 0);
-                recorded = content.getLong(0);
+                long quota = content.getLong(1);
+                if (content.flip().equals(encode(quota))) {
+                    recorded = quota;
+                } else {
+                    LOG.warn("ignoring {}: it is damaged or has an unknown version", path);
+                }
             } catch (IOException e) {
                 LOG.debug("ignoring {}: {}", path, e.toString());
             }
         }
+    }
+
+    private static ByteBuffer encode(long quota) {
+        ByteBuffer content = ByteBuffer.allocate(BYTES).put(VERSION).putLong(quota);
+        CRC32C checksum = new CRC32C();
+        checksum.update(content.duplicate().flip());
+        return content.putInt((int) checksum.getValue()).flip();
     }
 
     boolean isExceededBy(long used) {
@@ -46,7 +61,7 @@ final class QuotaFile {
         }
         recorded = quota;
         try (DiskFile file = disk.open(path)) {
-            file.write(ByteBuffer.allocate(Long.BYTES).putLong(0, quota), 0);
+            file.write(encode(quota), 0);
         } catch (IOException e) {
             LOG.debug("cannot write {}: {}", path, e.toString());
         }
