@@ -2,6 +2,8 @@ package dev.quoin.core.corruption;
 
 import dev.quoin.core.peer.SnapshotGate;
 import dev.quoin.core.snapshot.BackendHome;
+import java.util.List;
+import java.util.Set;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -20,6 +22,8 @@ public final class BackgroundCheck {
     private final String name;
     private volatile boolean isDue;
     private int misses;
+    /** True if a voter has contradicted this member during the check, and that is not settled. */
+    private boolean isDisputed;
 
     /** Creates a check that is not due. */
     public BackgroundCheck(SnapshotGate snapshots, BackendHome home, long ownId) {
@@ -28,26 +32,54 @@ public final class BackgroundCheck {
         this.name = Long.toHexString(ownId);
     }
 
-    /** Returns false if an earlier check failed, so that the member must also compare before it starts. */
-    boolean begin() {
+    void begin() {
         LOG.info("starting initial corruption check in the background, because the store is large");
         isDue = true;
         snapshots.hold();
-        return !home.isDiverged();
     }
 
     boolean isDue() {
         return isDue;
     }
 
-    /** Stops waiting for the members that are themselves waiting for this check. */
-    void skipWaiting(HashRound round) {
-        snapshots.waiting().forEach(round::skip);
+    /** Returns true if a snapshot waits for this check, and nothing suggests that the data is wrong. */
+    boolean isAwaited() {
+        return isDue && !isDisputed && !snapshots.waiting().isEmpty();
+    }
+
+    /** Skips the members that are themselves waiting for this check, and ends the check if no other voter responds. */
+    void skipWaiting(HashRound round, Set<Long> voters, boolean isHashing) {
+        if (isDue && isHashing) {
+            round.retrySilent();
+        }
+        List<Long> waiting = snapshots.waiting();
+        waiting.forEach(round::skip);
+        if (isAwaited()
+                && round.members().stream()
+                        .filter(voters::contains)
+                        .allMatch(id -> waiting.contains(id) || round.isUnreachable(id))) {
+            inconclusive(false);
+        }
+    }
+
+    void contradicted() {
+        isDisputed |= isDue;
+    }
+
+    /**
+     * Returns true if the check passed after a dispute, whose alarm this member must clear. It sent no snapshot
+     * meanwhile, so its majority does not consist of copies of its own data.
+     */
+    boolean isSettling() {
+        return isDisputed && !isDue;
+    }
+
+    void settled() {
+        isDisputed = false;
     }
 
     void passed() {
         LOG.atInfo().addKeyValue("local-member-id", name).log("initial corruption checking passed; no corruption");
-        home.setDiverged(false);
         end();
     }
 
@@ -61,6 +93,7 @@ public final class BackgroundCheck {
             LOG.atWarn()
                     .addKeyValue("local-member-id", name)
                     .log("initial corruption check ended without a result; too few voters returned a hash");
+            isDisputed = false;
             end();
         }
     }

@@ -61,6 +61,18 @@ final class CheckResults {
         }
     }
 
+    /** Returns true if a comparison without a majority has left its alarm. */
+    boolean hasClusterAlarm() {
+        return alarms.isOwn(AlarmType.CORRUPT, 0);
+    }
+
+    void clearClusterAlarm() {
+        LOG.info("a majority of the voters agrees and no running member differs; clearing the CORRUPT alarm");
+        alarms.clear(AlarmType.CORRUPT, 0, () -> {
+            // If the proposal fails, the next comparison repeats it.
+        });
+    }
+
     void raise(long member, HashPoint point) {
         if (alarms.isRaised(AlarmType.CORRUPT, member)) {
             return;

@@ -131,7 +131,10 @@ public final class CorruptionCheck {
      */
     public boolean takeOverInitialCheck() {
         int maxBytes = store.tuning().checkAfterStartBytes();
-        return maxBytes > 0 && store.inUseBytes() > maxBytes && initial.begin();
+        if (maxBytes > 0 && store.inUseBytes() > maxBytes) {
+            initial.begin();
+        }
+        return initial.isDue();
     }
 
     /** Starts the periodic check. */
@@ -159,13 +162,16 @@ public final class CorruptionCheck {
             confirmedAt = null;
             confirmationWanted = false;
         }
+        if (initial.isSettling() && !results.hasClusterAlarm()) {
+            initial.settled();
+        }
         if (!judges()) {
             forgetScan();
         }
-        boolean isUrgent = confirmationWanted || initial.isDue() || (!leader && divergent.hasReport());
+        boolean isUrgent = confirmationWanted || isStarting() || (!leader && divergent.hasReport());
         if (round != null) {
             proceed(round);
-        } else if (pause.isOver(now(), isUrgent)) {
+        } else if (pause.isOver(now(), isUrgent) || initial.isAwaited()) {
             if (isUrgent) {
                 beginUrgent();
             } else if (leader) {
@@ -176,7 +182,11 @@ public final class CorruptionCheck {
 
     /** Returns true if this member acts on the differences of all members, and not only on its own. */
     private boolean judges() {
-        return initial.isDue() || consensus.status().leader();
+        return isStarting() || consensus.status().leader();
+    }
+
+    private boolean isStarting() {
+        return initial.isDue() || initial.isSettling();
     }
 
     /** Begins a comparison for a repair, for the initial check, or of a report that this member's hash is wrong. */
@@ -284,7 +294,8 @@ public final class CorruptionCheck {
         if (own.state() != State.KNOWN) {
             own = hashes.query(current.point());
         }
-        initial.skipWaiting(current);
+        Set<Long> voters = consensus.status().membership().voters();
+        initial.skipWaiting(current, voters, own.state() != State.KNOWN);
         current.query(peers);
         boolean late = !hashes.isComputing() && now() - current.begunNanos() > TIMEOUT_NANOS + 2 * hashes.lastNanos();
         if (own.state() != State.KNOWN) {
@@ -302,7 +313,6 @@ public final class CorruptionCheck {
         }
         // Responses arrive on other threads, so test for the end before reading them.
         boolean isOver = late || current.isOver();
-        Set<Long> voters = consensus.status().membership().voters();
         boolean isDecided = current.isDecided(ownId, own.hash(), voters);
         List<Long> outvoted = HashVerdict.outvoted(current.hashes(ownId, own.hash()), voters);
         boolean isConfirmed = outvoted != null && !outvoted.contains(ownId);
@@ -311,7 +321,9 @@ public final class CorruptionCheck {
             if (isConfirmed && roundIsAtPresent) {
                 confirmedAt = now();
                 confirmationWanted = false;
-                pause.confirmed();
+                if (!initial.isSettling()) {
+                    pause.confirmed();
+                }
             }
         }
         if (!isConfirmed && (isDecided || isOver)) {
@@ -323,6 +335,14 @@ public final class CorruptionCheck {
                 endScan(current, voters);
             } else {
                 endHash(current, voters, outvoted);
+            }
+            if (current.contradicts(own.hash(), voters)) {
+                initial.contradicted();
+            } else if (initial.isSettling()
+                    && outvoted != null
+                    && outvoted.isEmpty()
+                    && !current.missedRunningMember()) {
+                results.clearClusterAlarm();
             }
             if (initial.isDue() && isConfirmed && (!isScan || suspects.isEmpty())) {
                 initial.passed();
@@ -348,7 +368,7 @@ public final class CorruptionCheck {
 
         if (divergent.isEnabled() && outvoted != null && !outvoted.isEmpty()) {
             stopOutvoted(over, outvoted);
-        } else if (initial.isDue() && divergent.canStop() && outvoted != null && !outvoted.isEmpty()) {
+        } else if (isStarting() && divergent.canStop() && outvoted != null && !outvoted.isEmpty()) {
             stopIfOutvoted(over.point(), outvoted);
         } else if (judges()) {
             judge(over, over.verdict(ownId, own.hash(), voters));

@@ -92,6 +92,17 @@ final class HashRound {
         }
     }
 
+    /** Makes the next query include the silent peers, which may have started meanwhile. */
+    synchronized void retrySilent() {
+        replies.values().removeIf(reply -> reply.state() == State.SILENT);
+    }
+
+    /** Returns true if the latest requests to a peer have all failed. */
+    synchronized boolean isUnreachable(long id) {
+        return failures.getOrDefault(id, 0) >= MAX_FAILURES
+                && replies.getOrDefault(id, HashReply.SILENT).state() == State.SILENT;
+    }
+
     /** Returns true if another voter has returned a different hash. */
     synchronized boolean contradicts(int ownHash, Set<Long> voters) {
         return voters.stream()

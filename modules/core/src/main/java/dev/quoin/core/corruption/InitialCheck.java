@@ -14,6 +14,7 @@ import dev.quoin.core.cluster.KnownMember;
 import dev.quoin.core.corruption.HashReply.State;
 import dev.quoin.core.peer.MembersRpc;
 import dev.quoin.core.peer.PeerDirectory;
+import dev.quoin.core.snapshot.BackendHome;
 import dev.quoin.core.store.Store;
 import java.util.HashSet;
 import java.util.List;
@@ -35,6 +36,9 @@ public final class InitialCheck {
     private static final Logger LOG = LoggerFactory.getLogger(InitialCheck.class);
     private static final int INBOX = 4;
     private static final long TICK = 200_000_000L;
+    private static final String REMEDY = " in an earlier check, and they do not confirm its hash now: remove the member"
+            + " and add it again without data; to use this data anyway, as with --force-new-cluster, delete"
+            + " member/store/diverged in the data directory";
 
     private final Host host;
     private final PeerTransport peers;
@@ -43,6 +47,7 @@ public final class InitialCheck {
     private final List<Long> removed;
     private final long timeoutNanos;
     private long waitingSince;
+    private boolean needsMajority;
 
     /** Reads the member list from {@code state}. The timeout does not include the hashing time. */
     public InitialCheck(Host host, PeerTransport peers, MemberIdentity self, ReadView state, long timeoutNanos) {
@@ -96,6 +101,20 @@ public final class InitialCheck {
         });
     }
 
+    /** Compares the hash of a store that failed an earlier check. A majority of the voters must confirm it. */
+    public void confirmHash(Store store, HashKeeper keeper, boolean repairs, BackendHome home, Consumer<Verdict> done) {
+        needsMajority = true;
+        compareHashes(store, keeper, repairs, verdict -> {
+            if (verdict instanceof Verdict.Join) {
+                home.setDiverged(false);
+            }
+            done.accept(
+                    verdict instanceof Verdict.Refuse refusal
+                            ? new Verdict.Refuse(refusal.cause(), refusal.reason() + REMEDY)
+                            : verdict);
+        });
+    }
+
     private @Nullable Evidence hashes(HashRound round, HashKeeper keeper, boolean repairs) {
         HashReply own = keeper.query(round.point());
         round.query(peers);
@@ -120,8 +139,9 @@ public final class InitialCheck {
         Set<Long> voters = new HashSet<>();
         members.stream().filter(member -> !member.isLearner()).forEach(member -> voters.add(member.id()));
         Map<Long, Integer> hashes = round.hashes(self.memberId(), own.hash());
-        boolean differs = Set.copyOf(hashes.values()).size() > 1;
-        return new Evidence.Hashes(self, repairs, differs, HashVerdict.outvoted(hashes, voters));
+        List<Long> outvoted = HashVerdict.outvoted(hashes, voters);
+        boolean differs = Set.copyOf(hashes.values()).size() > 1 || (needsMajority && outvoted == null);
+        return new Evidence.Hashes(self, repairs, differs, outvoted);
     }
 
     private static String warning(State state) {

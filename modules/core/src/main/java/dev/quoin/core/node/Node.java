@@ -127,10 +127,13 @@ public final class Node implements AutoCloseable {
         boolean repairs = config.options().cluster().repairs();
         // The peers of a restored member may have another history, and must not get it repaired.
         boolean protectsRestore = repairs && log.history.isUnconfirmed();
-        if (soFar instanceof Verdict.Join
+        boolean compares = soFar instanceof Verdict.Join
                 && config.options().corruption().initial()
                 && !protectsRestore
-                && !log.corruption.takeOverInitialCheck()) {
+                && !log.corruption.takeOverInitialCheck();
+        if (soFar instanceof Verdict.Join && environment.home().isDiverged()) {
+            check.confirmHash(storage.store, storage.hashes, repairs && !protectsRestore, environment.home(), done);
+        } else if (compares) {
             check.compareHashes(storage.store, storage.hashes, repairs, done);
         } else {
             done.accept(soFar);

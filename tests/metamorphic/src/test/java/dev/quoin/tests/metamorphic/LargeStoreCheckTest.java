@@ -66,6 +66,61 @@ class LargeStoreCheckTest {
         write();
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void markedMemberStartsOnlyIfPeersConfirmIt(boolean isCompacted) {
+        start(ClusterOptions.DEFAULT, NEVER);
+        follower.syncStore();
+        follower.kill();
+        follower.data.setDiverged(true);
+        if (isCompacted) {
+            write();
+            leader.call(
+                            EtcdMethods.KV_COMPACT,
+                            CompactionRequest.newBuilder().setRevision(3).build())
+                    .response();
+            cluster.run(Duration.ofSeconds(5));
+        }
+        restartWithInitialCheck();
+        cluster.runUntil("the check ends", () -> follower.initialVerdict != null);
+        assertThat(follower.initialVerdict).isInstanceOf(isCompacted ? Verdict.Refuse.class : Verdict.Join.class);
+        assertThat(follower.data.isDiverged()).isEqualTo(isCompacted);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void majorityWritesAgainOnceTheDivergedMemberExits(boolean isLeader) {
+        start(ClusterOptions.DEFAULT, NEVER);
+        Machine late = cluster.followers().getLast();
+        late.syncStore();
+        late.kill();
+        Machine diverged = isLeader ? leader : follower;
+        diverged.alter("key", "value", 'X');
+        restartWithInitialCheck(List.of(leader, follower));
+        cluster.run(Duration.ofSeconds(40));
+        assertThat(alarms()).containsExactly(0L);
+
+        restartWithInitialCheck(List.of(late));
+        cluster.run(Duration.ofMinutes(1));
+        leader = cluster.leader();
+        assertThat(diverged.ready).isFalse();
+        assertThat(alarms()).isEmpty();
+        write();
+    }
+
+    @Test
+    void snapshotDoesNotWaitForAScanThatNoVoterCanConfirm() {
+        Machine lagging = startWithLaggingMember();
+        restartWithInitialCheck(List.of(leader, follower));
+        leader.data.host.suspend("hash"::equals);
+        follower.data.host.suspend("hash"::equals);
+        cluster.run(Duration.ofSeconds(20));
+        follower.kill();
+        lagging.restart();
+        cluster.runUntil("the member serves", () -> lagging.ready);
+        assertThat(lagging.data.snapshots).isEqualTo(1);
+    }
+
     @Test
     void uncheckedLeaderDoesNotSpreadDivergedData() {
         Machine lagging = startWithLaggingMember();

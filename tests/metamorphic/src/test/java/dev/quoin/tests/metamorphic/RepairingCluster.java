@@ -138,6 +138,7 @@ final class RepairingCluster {
         private StorageBackend backend;
         int snapshots;
         boolean receivedFiles;
+        private boolean isDiverged;
 
         Data(MemberIdentity identity) {
             this.identity = identity;
@@ -153,6 +154,16 @@ final class RepairingCluster {
         public StorageBackend open() {
             backend = open(backends);
             return reads.of(backend);
+        }
+
+        @Override
+        public boolean isDiverged() {
+            return isDiverged;
+        }
+
+        @Override
+        public void setDiverged(boolean isDiverged) {
+            this.isDiverged = isDiverged;
         }
 
         private static StorageBackend open(MemoryBackendProvider provider) {
