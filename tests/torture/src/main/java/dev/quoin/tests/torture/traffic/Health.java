@@ -147,6 +147,9 @@ public final class Health implements Monitor {
                 }
             } catch (CallFailed e) {
                 lastError.set(e.getMessage());
+                if (e.is(EtcdError.AUTH_OLD_REVISION)) {
+                    users.pause();
+                }
             }
             journal.sleep(RETRY_INTERVAL);
         }

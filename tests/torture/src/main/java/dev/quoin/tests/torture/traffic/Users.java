@@ -35,6 +35,7 @@ final class Users {
     private static final String SECOND_PASSWORD = "second";
     private static final int KEYS = 10;
     private static final int RETAINED_USERS = 50;
+    private static final Duration PAUSE = Duration.ofSeconds(20);
 
     /** Long enough for a fault to begin between a login and its revocation, which the victim then misses. */
     private static final int MAX_LIFETIME_MILLIS = 6000;
@@ -48,6 +49,8 @@ final class Users {
     private final Queue<String> names = new ConcurrentLinkedQueue<>();
     private final Queue<Revoked> revoked = new ConcurrentLinkedQueue<>();
 
+    private volatile long pausedUntil;
+
     private record Revoked(String user, String token, EtcdMethods cause) {}
 
     /** A process that was running before a login, with a lower bound of the snapshots that it had received by then. */
@@ -59,8 +62,19 @@ final class Users {
         this.checker = new TokenChecker(journal);
     }
 
+    /**
+     * Starts no new user for a while. As in etcd, each change of a user or role fails the writes in flight, so constant
+     * changes starve the clients of a slow cluster.
+     */
+    void pause() {
+        pausedUntil = journal.now() + PAUSE.toNanos();
+    }
+
     /** Runs the life of one user. */
     void use(Session session) {
+        if (journal.now() < pausedUntil) {
+            return;
+        }
         String user = "user" + Requests.nextId();
         try {
             create(session, user);
