@@ -110,6 +110,18 @@ final class CommitPath {
         }
     }
 
+    /**
+     * Throws while RocksDB is recovering from a failed flush. Each flush that is requested meanwhile fails and occupies
+     * the background thread for a second. The recovery waits for that thread, so retries would starve it.
+     */
+    void requireWritable() throws RocksDBException {
+        if (store.db().getLongProperty("rocksdb.background-errors") > 0) {
+            try (WriteBatch nothing = new WriteBatch()) {
+                store.db().write(options, nothing);
+            }
+        }
+    }
+
     /** Called when the transaction ends, whether or not it committed. */
     void ended() {
         lifecycle.writerEnded();

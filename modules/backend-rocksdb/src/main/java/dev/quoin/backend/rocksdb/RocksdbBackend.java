@@ -91,6 +91,7 @@ final class RocksdbBackend implements StorageBackend {
             long bytes = commits.committed();
             try {
                 room.requireFor(maintenance.unflushed());
+                commits.requireWritable();
                 store.db().flush(flushOptions, store.families().all());
             } catch (RocksDBException e) {
                 throw store.error(e);
