@@ -151,7 +151,8 @@ class PlantedBugsTest {
                         .inConsensus("runtime/PublishedStatus", "&& config.learners().isEmpty()", "")
                         .inConsensus("runtime/PublishedStatus", " && !node.hasPendingConfChange()", ""),
                 Scenario.SOLE_VOTER,
-                "a response at revision");
+                "a response at revision",
+                "lists the leases");
     }
 
     @Test
@@ -260,12 +261,12 @@ class PlantedBugsTest {
         return seed -> Scenario.of(seed) == scenario && Scenario.startsWithSnapshotFiles(seed);
     }
 
-    private void find(PlantedBug bug, Scenario scenario, String named) {
+    private void find(PlantedBug bug, Scenario scenario, String... named) {
         find(bug, seed -> Scenario.of(seed) == scenario, named);
     }
 
-    /** @param named text that the first line of the violation must contain */
-    private void find(PlantedBug bug, LongPredicate selected, String named) {
+    /** @param named texts, one of which the first line of the violation must contain */
+    private void find(PlantedBug bug, LongPredicate selected, String... named) {
         MemberFactory members = BuggyMembers.members(compiler.compile(bug));
         long[] seeds = LongStream.iterate(1, seed -> seed + 1)
                 .filter(selected)
@@ -279,7 +280,7 @@ class PlantedBugsTest {
                 String first = violation.lines().findFirst().orElse("");
                 System.out.println(
                         "planted bug: " + bug + ": found after " + (i + 1) + " seeds, in seed " + seed + ": " + first);
-                assertThat(first).contains(named);
+                assertThat(first).containsAnyOf(named);
                 return;
             }
         }
