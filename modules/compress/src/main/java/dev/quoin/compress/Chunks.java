@@ -45,6 +45,7 @@ public final class Chunks {
         static final boolean IS_LOADED = load();
 
         private static boolean load() {
+            boolean pathIsGiven = System.getProperty(PATH_PROPERTY) != null;
             try {
                 preferInstalledCopy();
                 Native.load();
@@ -53,6 +54,11 @@ public final class Chunks {
                 System.getLogger(Chunks.class.getName())
                         .log(System.Logger.Level.WARNING, "compression is off, because zstd cannot be loaded: " + e);
                 return false;
+            } finally {
+                // A plugin's own zstd would otherwise load the same file, which the JVM allows only one class loader.
+                if (!pathIsGiven) {
+                    System.clearProperty(PATH_PROPERTY);
+                }
             }
         }
 

@@ -133,9 +133,10 @@ final class NewTree {
                     Files.copy(file, copy);
                     Set<PosixFilePermission> permissions = Files.getPosixFilePermissions(file);
                     // Downloads are beside the new tree, and their permissions come only from the umask.
-                    if (!bundled
-                            && !file.startsWith(to.getParent())
-                            && !permissions.contains(PosixFilePermission.OTHERS_READ)) {
+                    boolean isOperators = bundled
+                            ? file.startsWith(from.resolve("conf")) && !file.endsWith("quoin.yaml")
+                            : !file.startsWith(to.getParent());
+                    if (isOperators && !permissions.contains(PosixFilePermission.OTHERS_READ)) {
                         privateFiles.put(copy, permissions);
                     }
                 }
