@@ -81,17 +81,17 @@ public final class FallbackPeerRpcClient {
             @Override
             public void done(byte[] reply) {
                 responded(peer, method, reply);
-identify(transport, peer, method);
-done.done(reply);
-}
+                identify(transport, peer, method);
+                done.done(reply);
+            }
 
-@Override
-public void failed(ClusterException cause) {
-boolean unreachable = cause.reason() == Reason.IO || cause.reason() == Reason.UNSUPPORTED;
-if (!unreachable) {
-identify(transport, peer, method);
-}
-done.failed(unreachable ? first : cause);
+            @Override
+            public void failed(ClusterException cause) {
+                boolean unreachable = cause.reason() == Reason.IO || cause.reason() == Reason.UNSUPPORTED;
+                if (!unreachable) {
+                    identify(transport, peer, method);
+                }
+                done.failed(unreachable ? first : cause);
             }
         });
     }
@@ -100,24 +100,32 @@ done.failed(unreachable ? first : cause);
      * Asks a peer that has responded in etcd's protocol for its version. A Quoin member responds in that protocol too,
      * if it has started between the two attempts.
      */
-private void identify(PeerTransport transport, URI peer, String method) {
-if (method.equals(VersionRpc.METHOD)) { return; }
-EtcdPeerRpcs.query(transport, peer, VersionRpc.METHOD, new byte[0], new Completion<>() {
-@Override
-public void done(byte[] reply) { responded(peer, VersionRpc.METHOD, reply); }
+    private void identify(PeerTransport transport, URI peer, String method) {
+        if (method.equals(VersionRpc.METHOD)) {
+            return;
+        }
+        EtcdPeerRpcs.query(transport, peer, VersionRpc.METHOD, new byte[0], new Completion<>() {
+            @Override
+            public void done(byte[] reply) {
+                responded(peer, VersionRpc.METHOD, reply);
+            }
 
-@Override
-public void failed(ClusterException cause) {
-// The next RPC tries both protocols again.
-}
-});
-}
+            @Override
+            public void failed(ClusterException cause) {
+                // The next RPC tries both protocols again.
+            }
+        });
+    }
 
-private void responded(URI peer, String method, byte[] reply) {
-MemberVersion version = method.equals(VersionRpc.METHOD) ? MemberVersion.read(reply) : null;
-if (version == null) { return; }
-if (!version.etcd()) { etcdPeers.remove(peer); } else if (etcdPeers.size() < MAX_REMEMBERED) { etcdPeers.add(peer); }
-}
-
-
+    private void responded(URI peer, String method, byte[] reply) {
+        MemberVersion version = method.equals(VersionRpc.METHOD) ? MemberVersion.read(reply) : null;
+        if (version == null) {
+            return;
+        }
+        if (!version.etcd()) {
+            etcdPeers.remove(peer);
+        } else if (etcdPeers.size() < MAX_REMEMBERED) {
+            etcdPeers.add(peer);
+        }
+    }
 }

@@ -88,6 +88,8 @@ public final class CallAdmission {
     private static boolean isLocal(EtcdMethods method, ByteBuffer request) {
         return isForLearners(method, request)
                 || method == EtcdMethods.MAINTENANCE_DEFRAGMENT
+                || method == EtcdMethods.MAINTENANCE_HASH
+                || method == EtcdMethods.MAINTENANCE_HASH_KV
                 || method == EtcdMethods.MEMBER_LIST
                 || method == EtcdMethods.MAINTENANCE_ALARM;
     }

@@ -55,13 +55,13 @@ class EtcdPeerRpcsTest {
     private void servePages() {
         Pages pages = new EtcdPages(leader, (request, reply) -> reply.accept(Page.text("[]")));
         network.serve(PEER, path -> (request, reply) -> {
-if (path.equals("/version")) {
-reply.accept(Page.text("{\"etcdserver\":\"3.6.5\"}"));
-} else {
-requested.add(request);
-Objects.requireNonNull(pages.page(path)).serve(request, reply);
-}
-});
+            if (path.equals("/version")) {
+                reply.accept(Page.text("{\"etcdserver\":\"3.6.5\"}"));
+            } else {
+                requested.add(request);
+                Objects.requireNonNull(pages.page(path)).serve(request, reply);
+            }
+        });
     }
 
     private void servePage(int status, String cluster, String text) {
@@ -222,15 +222,14 @@ Objects.requireNonNull(pages.page(path)).serve(request, reply);
         assertThat(query("echo", new byte[0]).failure()).isEqualTo(Reason.IO);
     }
 
-
     /** A member that starts between the two attempts of an RPC responds to the second one, in etcd's protocol. */
     @Test
     void restartedQuoinMemberIsNotMistakenForEtcd() {
         for (int status : new int[] {200, 503}) {
             servePage(status, "c1", "{\"hash\":1,\"etcdserver\":\"3.7.1\",\"quoin\":{}}");
             query("compact-hash", new byte[16]);
-simulation.runFor(Duration.ofSeconds(1));
-assertThat(query("hash-mismatch", new byte[0]).failure()).isEqualTo(Reason.IO);
+            simulation.runFor(Duration.ofSeconds(1));
+            assertThat(query("hash-mismatch", new byte[0]).failure()).isEqualTo(Reason.IO);
         }
     }
 

@@ -2,6 +2,7 @@ package dev.quoin.tests.cluster;
 
 import com.google.protobuf.ByteString;
 import dev.quoin.tests.harness.Command;
+import io.grpc.StatusRuntimeException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -55,6 +56,15 @@ class SmallVolumeSnapshotIT {
 
             small.awaitReady(Eventually.TIMEOUT);
             members.requireEqualHashes(revision);
+            Eventually.until("the member accepts writes again", () -> acceptsWrite(small));
+        }
+    }
+
+    private static boolean acceptsWrite(Member member) {
+        try (MemberClient client = member.client()) {
+            return client.put("after", "snapshot") > 0;
+        } catch (StatusRuntimeException e) {
+            return false;
         }
     }
 
