@@ -1,10 +1,10 @@
 package dev.quoin.server.assemble;
 
 import dev.quoin.api.config.ConfigException;
+import dev.quoin.server.data.FileTrees;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
@@ -71,17 +71,9 @@ final class Staging implements AutoCloseable {
     @Override
     public void close() throws IOException {
         try {
-            delete(work);
+            FileTrees.delete(work);
         } finally {
             closed.complete(true);
-        }
-    }
-
-    static void delete(Path path) throws IOException {
-        try (Stream<Path> files = Files.walk(path)) {
-            for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
-                Files.delete(file);
-            }
         }
     }
 

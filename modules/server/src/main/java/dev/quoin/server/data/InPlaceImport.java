@@ -13,7 +13,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -205,9 +204,9 @@ public final class InPlaceImport {
     }
 
     private List<String> describeEtcdFiles() throws IOException {
-        List<String> lines = new ArrayList<>(List.of(UnfinishedMember.describe(database)));
+        List<String> lines = new ArrayList<>(List.of(FileTrees.describe(database)));
         for (Path file : etcdLog(wal)) {
-            lines.add(UnfinishedMember.describe(file));
+            lines.add(FileTrees.describe(file));
         }
         return lines;
     }
@@ -288,7 +287,7 @@ public final class InPlaceImport {
 
     private void removeDrafts() throws IOException {
         for (Path draft : List.of(newData, newLog)) {
-            UnfinishedMember.delete(draft);
+            FileTrees.deleteIfExists(draft);
             afterStep.run();
         }
     }
@@ -302,11 +301,6 @@ public final class InPlaceImport {
     }
 
     private static List<Path> children(Path directory) throws IOException {
-        if (!Files.isDirectory(directory)) {
-            return List.of();
-        }
-        try (Stream<Path> files = Files.list(directory)) {
-            return files.sorted().toList();
-        }
+        return Files.isDirectory(directory) ? FileTrees.children(directory) : List.of();
     }
 }

@@ -11,7 +11,6 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -153,15 +152,7 @@ public final class StoreHome implements BackendHome {
         for (String name : names()) {
             String number = name.endsWith(COMPLETE) ? name.substring(0, name.length() - COMPLETE.length()) : name;
             if (number.matches(NUMBER) && Integer.parseInt(number) != current || name.endsWith(SCRATCH)) {
-                remove(dir.resolve(name));
-            }
-        }
-    }
-
-    private static void remove(Path path) throws IOException {
-        try (Stream<Path> files = Files.walk(path)) {
-            for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
-                Files.deleteIfExists(file);
+                FileTrees.delete(dir.resolve(name));
             }
         }
     }
@@ -220,7 +211,7 @@ public final class StoreHome implements BackendHome {
         if (number != null) {
             try {
                 Files.deleteIfExists(dir.resolve(number + COMPLETE));
-                remove(store(number));
+                FileTrees.delete(store(number));
             } catch (IOException e) {
                 LOG.atWarn()
                         .addKeyValue("path", store(number))
@@ -251,7 +242,7 @@ public final class StoreHome implements BackendHome {
         StagedStore(int number) throws IOException {
             this.number = number;
             if (Files.exists(store(number))) {
-                remove(store(number));
+                FileTrees.delete(store(number));
             }
             this.backend = opener.apply(DurableDirectories.create(store(number)));
         }
@@ -290,7 +281,7 @@ public final class StoreHome implements BackendHome {
         public void discard() {
             backend.close();
             try {
-                remove(store(number));
+                FileTrees.delete(store(number));
             } catch (IOException e) {
                 throw new UncheckedIOException(e);
             }

@@ -6,12 +6,10 @@ import dev.quoin.backend.support.DirectoryLock;
 import java.io.IOException;
 import java.nio.file.DirectoryNotEmptyException;
 import java.nio.file.Files;
-import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BiFunction;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -81,7 +79,7 @@ public final class UnfinishedMember implements AutoCloseable {
     /** Removes the marker of a run that was interrupted after it had completed the member, if this user may. */
     static void removeMarker(Path dataDir) {
         try {
-            delete(dataDir.resolve(NAME));
+            FileTrees.deleteIfExists(dataDir.resolve(NAME));
         } catch (IOException e) {
             // The member is complete, and startup warns about the extra directory.
         }
@@ -89,7 +87,7 @@ public final class UnfinishedMember implements AutoCloseable {
 
     private boolean isEmpty(Path directory) throws IOException {
         List<Path> leftovers = publishedLog();
-        return children(directory).stream()
+        return FileTrees.children(directory).stream()
                 .allMatch(file -> file.endsWith(NAME)
                         || ForeignFiles.mayPrecedeMember(file)
                         || walDir.startsWith(file)
@@ -108,7 +106,7 @@ public final class UnfinishedMember implements AutoCloseable {
         }
         clear();
         // An interrupted run of an earlier release leaves its files beside the data directory.
-        delete(dataDir.resolveSibling("." + dataDir.getFileName() + NAME));
+        FileTrees.deleteIfExists(dataDir.resolveSibling("." + dataDir.getFileName() + NAME));
     }
 
     private void prepareLog() throws IOException {
@@ -119,10 +117,7 @@ public final class UnfinishedMember implements AutoCloseable {
     }
 
     private void create(Path directory) throws IOException {
-        int at = 0;
-        for (Path missing = directory; missing != null && !Files.exists(missing); missing = missing.getParent()) {
-            created.add(at++, missing);
-        }
+        created.addAll(0, FileTrees.missing(directory));
         DurableDirectories.create(directory);
     }
 
@@ -158,10 +153,10 @@ public final class UnfinishedMember implements AutoCloseable {
         if (!hasSeparateLog()) {
             return;
         }
-        List<Path> files = children(log());
+        List<Path> files = FileTrees.children(log());
         List<String> lines = new ArrayList<>();
         for (Path file : files) {
-            lines.add(describe(file));
+            lines.add(FileTrees.describe(file));
         }
         Fsync.file(Files.write(building.resolve(LOG_FILES), lines));
         Fsync.directory(building);
@@ -177,8 +172,8 @@ public final class UnfinishedMember implements AutoCloseable {
         Path list = building.resolve(LOG_FILES);
         if (Files.exists(list)) {
             List<String> lines = Files.readAllLines(list);
-            for (Path file : children(walDir)) {
-                if (lines.contains(describe(file))) {
+            for (Path file : FileTrees.children(walDir)) {
+                if (lines.contains(FileTrees.describe(file))) {
                     files.add(file);
                 }
             }
@@ -186,13 +181,9 @@ public final class UnfinishedMember implements AutoCloseable {
         return files;
     }
 
-    static String describe(Path file) throws IOException {
-        return file.getFileName() + " " + Files.size(file) + " " + Files.getLastModifiedTime(file);
-    }
-
     private void removeLogDraft() throws IOException {
         if (hasSeparateLog()) {
-            delete(walDir.equals(dataDir) ? log() : walDir.resolve(NAME));
+            FileTrees.deleteIfExists(walDir.equals(dataDir) ? log() : walDir.resolve(NAME));
         }
     }
 
@@ -200,36 +191,16 @@ public final class UnfinishedMember implements AutoCloseable {
     private void clear() throws IOException {
         List<Path> published = publishedLog();
         for (Path file : published) {
-            delete(file);
+            FileTrees.deleteIfExists(file);
         }
         if (!published.isEmpty()) {
             Fsync.directory(walDir);
         }
         removeLogDraft();
-        for (Path file : children(building)) {
+        for (Path file : FileTrees.children(building)) {
             if (!file.endsWith(DataDirectory.LOCK)) {
-                delete(file);
+                FileTrees.deleteIfExists(file);
             }
-        }
-    }
-
-    private static List<Path> children(Path directory) throws IOException {
-        if (!Files.exists(directory)) {
-            return List.of();
-        }
-        try (Stream<Path> files = Files.list(directory)) {
-            return files.toList();
-        }
-    }
-
-    static void delete(Path path) throws IOException {
-        if (Files.isDirectory(path, LinkOption.NOFOLLOW_LINKS)) {
-            for (Path file : children(path)) {
-                delete(file);
-            }
-        }
-        if (Files.exists(path, LinkOption.NOFOLLOW_LINKS)) {
-            Files.deleteIfExists(path);
         }
     }
 
@@ -249,7 +220,7 @@ public final class UnfinishedMember implements AutoCloseable {
                 }
             }
             if (complete || !interrupted) {
-                delete(building);
+                FileTrees.deleteIfExists(building);
             }
             if (!complete) {
                 removeCreated();

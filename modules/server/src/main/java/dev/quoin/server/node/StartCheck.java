@@ -14,6 +14,7 @@ import dev.quoin.server.config.Settings;
 import dev.quoin.server.data.DamagedFiles;
 import dev.quoin.server.data.DataDirectory;
 import dev.quoin.server.data.EtcdGuardFile;
+import dev.quoin.server.data.FileTrees;
 import dev.quoin.server.data.MemberFile;
 import dev.quoin.server.host.FileDisk;
 import dev.quoin.server.host.ThreadHost;
@@ -22,10 +23,7 @@ import dev.quoin.server.metrics.PrometheusMeters;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Comparator;
-import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /**
  * Runs the startup checks in the same order and with the same messages as a real start. It reads the configured files
@@ -88,11 +86,8 @@ final class StartCheck {
     }
 
     private static void remove(Path dir) {
-        try (Stream<Path> files = Files.walk(dir)) {
-            List<Path> innermostFirst = files.sorted(Comparator.reverseOrder()).toList();
-            for (Path file : innermostFirst) {
-                Files.delete(file);
-            }
+        try {
+            FileTrees.delete(dir);
         } catch (IOException e) {
             throw new ConfigException("cannot remove the temporary directory " + dir + ": " + e.getMessage());
         }

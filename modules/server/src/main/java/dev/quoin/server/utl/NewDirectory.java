@@ -4,18 +4,20 @@ import dev.quoin.api.config.ConfigException;
 import dev.quoin.api.internal.Fsync;
 import dev.quoin.server.data.DurableDirectories;
 import dev.quoin.server.data.FileOwner;
+import dev.quoin.server.data.FileTrees;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
-import java.util.Comparator;
 import java.util.List;
-import java.util.stream.Stream;
 
 /**
  * A directory that is built under a temporary name and then renamed atomically. If the target already exists as an
  * empty directory, it may be a mount point. In that case, the content is built in a hidden subdirectory of the target.
  * Leftovers of an interrupted run are removed by the next run.
+ *
+ * <p>Unlike {@link dev.quoin.server.data.UnfinishedMember}, this class leaves no marker after a signal, and creates a
+ * missing target only when it is complete.
  */
 final class NewDirectory implements AutoCloseable {
     private static final String SUFFIX = ".unfinished";
@@ -33,11 +35,8 @@ final class NewDirectory implements AutoCloseable {
     private NewDirectory(Path target, Path building) {
         this.target = target;
         this.building = building;
-        Path outermost = building;
-        for (Path above = building.getParent(); above != null && !Files.exists(above); above = above.getParent()) {
-            outermost = above;
-        }
-        this.created = outermost;
+        List<Path> missing = FileTrees.missing(building);
+        this.created = missing.isEmpty() ? building : missing.getLast();
     }
 
     /**
@@ -74,14 +73,8 @@ final class NewDirectory implements AutoCloseable {
     }
 
     private static void requireEmpty(String flag, Path dir, Path building) throws IOException {
-        if (!Files.exists(dir)) {
-            return;
-        }
-        try (Stream<Path> files = Files.list(dir)) {
-            boolean empty =
-                    files.allMatch(file -> file.toAbsolutePath().normalize().equals(building)
-                            || file.getFileName().toString().equals(FILE_SYSTEMS_OWN));
-            if (!empty) {
+        for (Path file : FileTrees.children(dir)) {
+            if (!file.toAbsolutePath().normalize().equals(building) && !file.endsWith(FILE_SYSTEMS_OWN)) {
                 throw notEmpty(flag, dir);
             }
         }
@@ -96,18 +89,12 @@ final class NewDirectory implements AutoCloseable {
     void finish() throws IOException {
         FileOwner.inherit(created);
         if (building.startsWith(target)) {
-            try (Stream<Path> files = Files.list(building)) {
-                for (Path file : files.toList()) {
-                    Files.move(file, target.resolve(file.getFileName()), StandardCopyOption.ATOMIC_MOVE);
-                }
+            for (Path file : FileTrees.children(building)) {
+                Files.move(file, target.resolve(file.getFileName()), StandardCopyOption.ATOMIC_MOVE);
             }
             Fsync.directory(target);
         } else {
-            Files.move(building, target, StandardCopyOption.ATOMIC_MOVE);
-            Path above = target.getParent();
-            if (above != null) {
-                Fsync.directory(above);
-            }
+            Fsync.rename(building, target);
         }
         finished = true;
     }
@@ -116,11 +103,8 @@ final class NewDirectory implements AutoCloseable {
         if (finished || !Files.exists(building)) {
             return;
         }
-        try (Stream<Path> files = Files.walk(building)) {
-            List<Path> all = files.sorted(Comparator.reverseOrder()).toList();
-            for (Path file : all) {
-                Files.deleteIfExists(file);
-            }
+        try {
+            FileTrees.delete(building);
         } catch (IOException e) {
             throw new ConfigException(
                     "cannot remove " + building + ", which an interrupted run left: " + DurableDirectories.reason(e));
