@@ -11,7 +11,15 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** Tests Go-compatible parsing and formatting. */
 class TextTest {
     @ParameterizedTest
-    @CsvSource({"0s, 0", "1ns, 1", "1.5ms, 1500000", "2s, 2000000000", "1m0.5s, 60500000000", "1h0m0s, 3600000000000"})
+    @CsvSource({
+        "0s, 0",
+        "1ns, 1",
+        "1.5\u00c2\u00b5s, 1500",
+        "1.5ms, 1500000",
+        "2s, 2000000000",
+        "1m0.5s, 60500000000",
+        "1h0m0s, 3600000000000"
+    })
     void durationsRoundTrip(String text, long nanos) {
         assertThat(GoDuration.format(Duration.ofNanos(nanos))).isEqualTo(text);
         assertThat(GoDuration.parse(text)).isEqualTo(Duration.ofNanos(nanos));
