@@ -1,7 +1,6 @@
 package dev.quoin.core.peer;
 
 import com.google.protobuf.InvalidProtocolBufferException;
-import com.google.protobuf.UnknownFieldSet;
 import dev.quoin.api.peer.ClusterException;
 import dev.quoin.api.peer.Completion;
 import dev.quoin.api.peer.PeerTransport;
@@ -11,6 +10,7 @@ import dev.quoin.core.cluster.KnownCluster;
 import dev.quoin.core.cluster.KnownMember;
 import dev.quoin.core.store.Store;
 import dev.quoin.core.store.StoreView;
+import dev.quoin.core.wire.PrivateFields;
 import dev.quoin.protocol.rpc.MemberListResponse;
 import dev.quoin.protocol.rpc.ResponseHeader;
 import java.net.URI;
@@ -24,15 +24,6 @@ public final class MembersRpc {
     /** The name of the RPC. */
     public static final String METHOD = "members";
 
-    /** The number of a private response field, which is present if the sender's history began with a restore. */
-    private static final int RESTORED_HISTORY_FIELD = 1000;
-
-    private static final UnknownFieldSet RESTORED_HISTORY = UnknownFieldSet.newBuilder()
-            .addField(
-                    RESTORED_HISTORY_FIELD,
-                    UnknownFieldSet.Field.newBuilder().addVarint(1).build())
-            .build();
-
     /** The refusal of a request from another cluster. It has no status code of its own, so its text is the format. */
     private static final Pattern OTHER_CLUSTER =
             Pattern.compile("cluster ID mismatch: this is ([1-9a-f][0-9a-f]{0,15})");
@@ -44,13 +35,13 @@ public final class MembersRpc {
         hub.respond(METHOD, (request, respond) -> {
             try (StoreView view = store.openView()) {
                 ClusterHistory history = ClusterHistory.of(view.backend());
-                boolean restored = history != null && history.restored();
-                respond.done(MemberListResponse.newBuilder()
-                        .setUnknownFields(restored ? RESTORED_HISTORY : UnknownFieldSet.getDefaultInstance())
+                MemberListResponse.Builder list = MemberListResponse.newBuilder()
                         .setHeader(header)
-                        .addAllMembers(ClusterTable.members(view.backend()))
-                        .build()
-                        .toByteArray());
+                        .addAllMembers(ClusterTable.members(view.backend()));
+                if (history != null && history.restored()) {
+                    list = PrivateFields.varint(list, 1);
+                }
+                respond.done(list.build().toByteArray());
             }
         });
     }
@@ -67,7 +58,7 @@ public final class MembersRpc {
                             list.getHeader().getClusterId(),
                             list.getMembersList().stream().map(KnownMember::of).toList(),
                             isRestored(list),
-                            list.getUnknownFields().hasField(RESTORED_HISTORY_FIELD)));
+                            PrivateFields.isIn(list)));
                 } catch (InvalidProtocolBufferException e) {
                     result.completeExceptionally(e);
                 }

@@ -19,6 +19,7 @@ import java.util.List;
  *   <li>{@code AlarmRequest}, varint: present if a member raised the alarm automatically
  *   <li>{@code Member} in an addition, varint: the maximum number of learners in the cluster
  *   <li>{@code Member} in an update or a removal, string: the automatic repair that proposed the change
+ *   <li>{@code MemberListResponse} to a peer, varint: present if the sender's history began with a restore
  *   <li>{@code MemberPromoteRequest}, string: the client's token, for a leader that runs etcd
  *   <li>{@code RequestHeader}, bytes: the trace mark of a traced request
  *   <li>{@code StatusResponse}, fixed64: the member's data directory ID, if the client has asked for it
