@@ -21,6 +21,7 @@ import dev.quoin.transport.grpc.peer.accept.PeerGate;
 import dev.quoin.transport.grpc.peer.accept.PeerProtocol;
 import dev.quoin.transport.grpc.peer.accept.Reception;
 import dev.quoin.transport.grpc.peer.dial.Dialler;
+import dev.quoin.transport.grpc.peer.dial.GrpcSnapshotSender;
 import dev.quoin.transport.grpc.peer.dial.LinkContext;
 import dev.quoin.transport.grpc.peer.dial.PeerRpcs;
 import dev.quoin.transport.grpc.peer.dial.RemotePeer;
@@ -295,7 +296,7 @@ public final class GrpcPeerTransport implements PeerTransport, SharesPort {
             SnapshotSender.refuse(source, done, Reason.IO, Long.toHexString(memberId) + " is not a member");
             return;
         }
-        execute(new SnapshotSender(started, peer, loop, message, source, done), source, done);
+        execute(new GrpcSnapshotSender(started, peer, loop, message, source, done), source, done);
     }
 
     private void execute(Runnable sender, ReadableByteChannel source, Completion<Void> done) {

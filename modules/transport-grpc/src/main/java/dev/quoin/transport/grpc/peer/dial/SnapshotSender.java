@@ -4,63 +4,49 @@ import dev.quoin.api.peer.ClusterException;
 import dev.quoin.api.peer.ClusterException.Reason;
 import dev.quoin.api.peer.Completion;
 import dev.quoin.net.tls.TlsFailure;
-import dev.quoin.transport.grpc.peer.stream.Grpc;
-import dev.quoin.transport.grpc.peer.stream.Hello;
 import io.netty.channel.Channel;
-import io.netty.channel.ChannelHandlerContext;
-import io.netty.channel.EventLoop;
-import io.netty.handler.codec.http2.DefaultHttp2DataFrame;
-import io.netty.handler.codec.http2.Http2Headers;
+import io.netty.util.concurrent.Future;
 import java.io.IOException;
 import java.net.URI;
-import java.nio.ByteBuffer;
 import java.nio.channels.ReadableByteChannel;
+import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Sends one snapshot on a dedicated connection and thread, with backpressure from the receiver. */
-public final class SnapshotSender implements Runnable {
+/**
+ * Sends one snapshot on a dedicated connection and thread, with backpressure from the receiver. A subclass provides the
+ * protocol.
+ */
+public abstract class SnapshotSender implements Runnable {
     private static final Logger LOG = LoggerFactory.getLogger(SnapshotSender.class);
-    private static final int PART_BYTES = 128 << 10;
+    protected static final int PART_BYTES = 128 << 10;
     private static final int PARTS_UNDER_WAY = 8;
     /** A receiver that accepts no data for this long is considered dead. */
     private static final long STALL_SECONDS = 30;
     /** The response timeout. The receiver makes the whole snapshot durable before it responds. */
     private static final long RESPONSE_TIMEOUT_SECONDS = 600;
 
-    private final LinkContext shared;
-    private final RemotePeer peer;
-    private final EventLoop loop;
-    private final byte[] message;
     private final ReadableByteChannel source;
     private final Completion<Void> done;
     private final Semaphore permits = new Semaphore(PARTS_UNDER_WAY);
-    private final CompletableFuture<Channel> accepted = new CompletableFuture<>();
-    private final CompletableFuture<Grpc.Ending> ended = new CompletableFuture<>();
+    private final CompletableFuture<Response> response = new CompletableFuture<>();
 
-    public SnapshotSender(
-            LinkContext shared,
-            RemotePeer peer,
-            EventLoop loop,
-            byte[] message,
-            ReadableByteChannel source,
-            Completion<Void> done) {
-        this.shared = shared;
-        this.peer = peer;
-        this.loop = loop;
-        this.message = message;
+    private record Response(boolean stored, String message) {}
+
+    protected SnapshotSender(ReadableByteChannel source, Completion<Void> done) {
         this.source = source;
         this.done = done;
     }
 
     @Override
     @SuppressWarnings("NullAway") // A Completion<Void> takes null.
-    public void run() {
+    public final void run() {
         try (ReadableByteChannel open = source) {
             send(open);
             done.done(null);
@@ -89,79 +75,48 @@ public final class SnapshotSender implements Runnable {
         done.failed(new ClusterException(reason, why));
     }
 
-    private void send(ReadableByteChannel open)
-            throws IOException, InterruptedException, ExecutionException, TimeoutException {
-        URI url = peer.urls().getFirst();
-        long limit = shared.settings().dialTimeout().toMillis();
-        var dialled = shared.dialler().dial(url, loop);
-        if (!dialled.await(2 * limit)) {
+    /** Connects, writes the snapshot, waits for the response, and closes the connection. */
+    protected abstract void send(ReadableByteChannel open)
+            throws IOException, InterruptedException, ExecutionException, TimeoutException;
+
+    protected static Channel awaitConnection(Future<Channel> dialled, URI url, Duration dialTimeout)
+            throws IOException, InterruptedException, ExecutionException {
+        if (!dialled.await(2 * dialTimeout.toMillis())) {
             throw new IOException("cannot reach " + url + " in time");
         }
-        Channel connection = dialled.get();
-        try {
-            Hello hello =
-                    Hello.of(shared.identity().clusterId(), shared.identity().memberId(), peer.id());
-            loop.execute(() -> new Stream(url)
-                    .open(connection, Grpc.SNAPSHOT, hello, shared.settings().dialTimeout()));
-            Channel stream = accepted.get(2 * limit, TimeUnit.MILLISECONDS);
-            part(stream, ByteBuffer.wrap(message));
-            copy(open, stream);
-            stream.writeAndFlush(new DefaultHttp2DataFrame(true));
-            Grpc.Ending ending = ended.get(RESPONSE_TIMEOUT_SECONDS, TimeUnit.SECONDS);
-            if (ending.code() != 0) {
-                throw new IOException(ending.message());
-            }
-        } finally {
-            connection.close();
-        }
+        return dialled.get();
     }
 
-    private void copy(ReadableByteChannel open, Channel stream)
+    /** Waits until the receiver has caught up, and only then allocates and writes a part. */
+    protected final void write(Channel channel, Supplier<Object> part)
             throws IOException, InterruptedException, TimeoutException {
-        ByteBuffer buffer = ByteBuffer.allocate(PART_BYTES);
-        while (open.read(buffer.clear()) >= 0) {
-            part(stream, buffer.flip());
-        }
-    }
-
-    private void part(Channel stream, ByteBuffer part) throws IOException, InterruptedException, TimeoutException {
         if (!permits.tryAcquire(STALL_SECONDS, TimeUnit.SECONDS)) {
             throw new TimeoutException();
         }
-        // A permit is also released when the stream ends, so check for that case.
-        if (ended.isDone()) {
-            throw new IOException(
-                    "the other member ended the snapshot: " + ended.join().message());
-        }
-        stream.writeAndFlush(new DefaultHttp2DataFrame(Grpc.frame(stream.alloc(), part)))
-                .addListener(written -> permits.release());
+        // A permit is also released when the transfer ends, so check for that case.
+        requireInProgress();
+        channel.writeAndFlush(part.get()).addListener(written -> permits.release());
     }
 
-    private final class Stream extends ClientStream {
-        Stream(URI url) {
-            super(url, 0);
+    protected final void requireInProgress() throws IOException {
+        if (response.isDone()) {
+            throw new IOException(
+                    "the other member ended the snapshot: " + response.join().message());
         }
+    }
 
-        @Override
-        void accepted(Channel stream, Http2Headers response) {
-            accepted.complete(stream);
-        }
-
-        @Override
-        protected void message(ChannelHandlerContext context, byte[] unexpected) {
-            // The stream's final status is the only response.
-        }
-
-        @Override
-        void ended(Grpc.Ending ending) {
-            accepted.completeExceptionally(new IOException(ending.message()));
-            ended.complete(ending);
+    /** Ends the transfer, and wakes the sending thread. Runs on the event loop. Only the first call has an effect. */
+    protected final void complete(boolean stored, String message) {
+        if (response.complete(new Response(stored, message))) {
             permits.release();
         }
+    }
 
-        @Override
-        void broke(String why) {
-            ended(new Grpc.Ending(Grpc.Ending.INTERNAL, why, ""));
+    protected final void awaitResponse()
+            throws IOException, InterruptedException, ExecutionException, TimeoutException {
+        Response result = response.get(RESPONSE_TIMEOUT_SECONDS, TimeUnit.SECONDS);
+        if (!result.stored()) {
+            throw new IOException(result.message());
         }
     }
 }

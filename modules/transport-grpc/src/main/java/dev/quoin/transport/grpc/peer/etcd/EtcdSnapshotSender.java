@@ -1,12 +1,10 @@
 package dev.quoin.transport.grpc.peer.etcd;
 
-import dev.quoin.api.peer.ClusterException;
-import dev.quoin.api.peer.ClusterException.Reason;
 import dev.quoin.api.peer.Completion;
 import dev.quoin.net.tls.TlsFailure;
 import dev.quoin.transport.grpc.peer.dial.Dialler;
 import dev.quoin.transport.grpc.peer.dial.LinkContext;
-import io.netty.buffer.ByteBuf;
+import dev.quoin.transport.grpc.peer.dial.SnapshotSender;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
@@ -28,24 +26,12 @@ import java.net.URI;
 import java.nio.ByteBuffer;
 import java.nio.channels.ReadableByteChannel;
 import java.nio.charset.StandardCharsets;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.Semaphore;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
-/**
- * Sends one snapshot to an etcd member in a single request: the length-prefixed message, then the database file. Runs
- * on a dedicated thread, with backpressure from the receiver.
- */
-public final class EtcdSnapshotSender implements Runnable {
-    private static final int PART_BYTES = 128 << 10;
-    private static final int PARTS_UNDER_WAY = 8;
+/** Sends one snapshot to an etcd member in a single request: the length-prefixed message, then the database file. */
+public final class EtcdSnapshotSender extends SnapshotSender {
     private static final int MAX_RESPONSE = 64 << 10;
-    /** A receiver that accepts no data for this long is considered dead. */
-    private static final long STALL_SECONDS = 30;
-    /** The response timeout. The receiver makes the whole snapshot durable before it responds. */
-    private static final long RESPONSE_TIMEOUT_SECONDS = 600;
 
     private static final int NO_CONTENT = 204;
 
@@ -53,10 +39,6 @@ public final class EtcdSnapshotSender implements Runnable {
     private final EtcdPeer peer;
     private final EventLoop loop;
     private final byte[] message;
-    private final ReadableByteChannel source;
-    private final Completion<Void> done;
-    private final Semaphore permits = new Semaphore(PARTS_UNDER_WAY);
-    private final CompletableFuture<String> response = new CompletableFuture<>();
 
     public EtcdSnapshotSender(
             LinkContext shared,
@@ -65,36 +47,15 @@ public final class EtcdSnapshotSender implements Runnable {
             byte[] message,
             ReadableByteChannel source,
             Completion<Void> done) {
+        super(source, done);
         this.shared = shared;
         this.peer = peer;
         this.loop = loop;
         this.message = message;
-        this.source = source;
-        this.done = done;
     }
 
     @Override
-    @SuppressWarnings("NullAway") // A Completion<Void> takes null.
-    public void run() {
-        try (ReadableByteChannel open = source) {
-            send(open);
-            done.done(null);
-        } catch (IOException | RuntimeException e) {
-            failed(Reason.IO, TlsFailure.text(e));
-        } catch (TimeoutException e) {
-            failed(Reason.TIMEOUT, "the snapshot receiver has stalled");
-        } catch (ExecutionException e) {
-            failed(Reason.IO, TlsFailure.text(e.getCause()));
-        } catch (InterruptedException e) {
-            failed(Reason.STOPPED, "the transport is closed");
-        }
-    }
-
-    private void failed(Reason reason, String why) {
-        done.failed(new ClusterException(reason, why));
-    }
-
-    private void send(ReadableByteChannel open)
+    protected void send(ReadableByteChannel open)
             throws IOException, InterruptedException, ExecutionException, TimeoutException {
         // The first read may scan the whole store. Do it before dialing, because etcd closes a connection that is
         // silent for 5 s.
@@ -102,23 +63,17 @@ public final class EtcdSnapshotSender implements Runnable {
         open.read(buffer);
         URI url = peer.url();
         var dialled = shared.dialler().dial(url, loop, EtcdClient.HTTP, this::prepare);
-        if (!dialled.await(2 * shared.settings().dialTimeout().toMillis())) {
-            throw new IOException("cannot reach " + url + " in time");
-        }
-        Channel connection = dialled.get();
+        Channel connection = awaitConnection(dialled, url, shared.settings().dialTimeout());
         try {
             connection.writeAndFlush(head(url));
-            part(
+            write(
                     connection,
-                    Unpooled.buffer(Long.BYTES + message.length)
+                    () -> new DefaultHttpContent(Unpooled.buffer(Long.BYTES + message.length)
                             .writeLong(message.length)
-                            .writeBytes(message));
+                            .writeBytes(message)));
             copy(open, buffer, connection);
             connection.writeAndFlush(LastHttpContent.EMPTY_LAST_CONTENT);
-            String refusal = response.get(RESPONSE_TIMEOUT_SECONDS, TimeUnit.SECONDS);
-            if (!refusal.isEmpty()) {
-                throw new IOException(refusal);
-            }
+            awaitResponse();
         } finally {
             connection.close();
         }
@@ -143,26 +98,15 @@ public final class EtcdSnapshotSender implements Runnable {
     private void copy(ReadableByteChannel open, ByteBuffer buffer, Channel connection)
             throws IOException, InterruptedException, TimeoutException {
         do {
-            part(connection, connection.alloc().buffer(buffer.position()).writeBytes(buffer.flip()));
+            if (buffer.flip().hasRemaining()) {
+                write(
+                        connection,
+                        () -> new DefaultHttpContent(
+                                connection.alloc().buffer(buffer.remaining()).writeBytes(buffer)));
+            } else {
+                requireInProgress();
+            }
         } while (open.read(buffer.clear()) >= 0);
-    }
-
-    private void part(Channel connection, ByteBuf part) throws IOException, InterruptedException, TimeoutException {
-        if (!permits.tryAcquire(STALL_SECONDS, TimeUnit.SECONDS)) {
-            part.release();
-            throw new TimeoutException();
-        }
-        // A permit is also released when the request ends, so check for that case.
-        if (response.isDone()) {
-            part.release();
-            throw new IOException("the other member ended the snapshot: " + response.join());
-        }
-        if (part.isReadable()) {
-            connection.writeAndFlush(new DefaultHttpContent(part)).addListener(written -> permits.release());
-        } else {
-            part.release();
-            permits.release();
-        }
     }
 
     /** Receives the response, which may arrive before the request is complete. */
@@ -170,30 +114,19 @@ public final class EtcdSnapshotSender implements Runnable {
         @Override
         protected void channelRead0(ChannelHandlerContext context, FullHttpResponse response) {
             boolean taken = response.status().code() == NO_CONTENT;
-            end(
-                    taken
-                            ? ""
-                            : response.status() + " "
-                                    + response.content()
-                                            .toString(StandardCharsets.UTF_8)
-                                            .strip());
+            String body = response.content().toString(StandardCharsets.UTF_8).strip();
+            complete(taken, taken ? "" : response.status() + " " + body);
         }
 
         @Override
         public void channelInactive(ChannelHandlerContext context) {
-            end("the connection was lost");
+            complete(false, "the connection was lost");
         }
 
         @Override
         public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
-            end(TlsFailure.text(cause));
+            complete(false, TlsFailure.text(cause));
             context.close();
-        }
-
-        private void end(String refusal) {
-            if (response.complete(refusal)) {
-                permits.release();
-            }
         }
     }
 }
