@@ -91,12 +91,4 @@ public final class ResponseChunks {
         seal();
         return full;
     }
-
-    /** Finishes the response and copies it into one array. */
-    public byte[] toByteArray() {
-        List<ByteBuffer> parts = finish();
-        ByteBuffer whole = ByteBuffer.allocate(Math.toIntExact(size));
-        parts.forEach(whole::put);
-        return whole.array();
-    }
 }

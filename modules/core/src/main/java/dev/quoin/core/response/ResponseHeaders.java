@@ -31,14 +31,6 @@ public final class ResponseHeaders {
         return term;
     }
 
-    public long clusterId() {
-        return clusterId;
-    }
-
-    public long memberId() {
-        return memberId;
-    }
-
     /** Encodes a header. */
     public WireBuffer encode(long revision) {
         return new WireBuffer(MAX_SIZE)

@@ -16,7 +16,6 @@ public final class KeepAlive {
     private final Client client;
     private final LeaseKeepAliveRequest request;
     private long end;
-    private volatile boolean stopped;
 
     public KeepAlive(Client client, long lease) {
         this.client = client;
@@ -45,7 +44,7 @@ public final class KeepAlive {
         }
     }
 
-    /** Renews the lease until it no longer exists, no response arrives for a full TTL, or {@link #stop} is called. */
+    /** Renews the lease until it no longer exists, no response arrives for a full TTL, or the thread is interrupted. */
     public void run(Consumer<LeaseKeepAliveResponse> onResponse) throws RpcException {
         // The initial deadline applies until the first response provides the TTL.
         Deadline first = Deadline.in(client.config().dialTimeout().plusSeconds(1));
@@ -63,13 +62,8 @@ public final class KeepAlive {
         }
     }
 
-    /** Asks {@link #run} to return, without waiting for it. */
-    public void stop() {
-        stopped = true;
-    }
-
     private boolean isOver() {
-        return stopped || System.nanoTime() - end >= 0;
+        return System.nanoTime() - end >= 0;
     }
 
     /** Renews the lease on one stream. Returns false if the stream failed, or true if renewal is finished. */
@@ -88,19 +82,12 @@ public final class KeepAlive {
                 long ttlNanos = TimeUnit.SECONDS.toNanos(response.getTTL());
                 end = System.nanoTime() + ttlNanos;
                 onResponse.accept(response);
-                waitOut(ttlNanos / 3);
+                TimeUnit.NANOSECONDS.sleep(ttlNanos / 3);
                 stream.send(request);
             }
         } catch (RpcException e) {
             return false;
         }
         return true;
-    }
-
-    private void waitOut(long nanos) throws InterruptedException {
-        long until = System.nanoTime() + nanos;
-        while (!stopped && System.nanoTime() - until < 0) {
-            TimeUnit.NANOSECONDS.sleep(Math.min(PAUSE.toNanos(), Math.max(1, until - System.nanoTime())));
-        }
     }
 }

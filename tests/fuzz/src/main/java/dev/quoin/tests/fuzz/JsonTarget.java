@@ -10,8 +10,10 @@ import dev.quoin.transport.http.json.JsonException;
 import dev.quoin.transport.http.json.RequestJson;
 import dev.quoin.transport.http.json.ResponseJson;
 import dev.quoin.transport.http.json.ValueSplitter;
+import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import java.io.StringReader;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -24,7 +26,7 @@ final class JsonTarget implements Target {
     public List<byte[]> seeds() {
         List<byte[]> seeds = new ArrayList<>();
         for (EtcdMethods method : EtcdMethods.values()) {
-            seeds.add(seed(method, ResponseJson.write(Samples.filled(method.request()))));
+            seeds.add(seed(method, write(Samples.filled(method.request()))));
         }
         seeds.add(seed(EtcdMethods.MEMBER_UPDATE, "{\"ID\":10e-1,\"peerURLs\":[\"\\u0041\\\"\"],\"a\":[null,{}]}"));
         seeds.add(seed(EtcdMethods.KV_RANGE, "{\"limit\":\"-1.0E+2\",\"sortOrder\":7,\"key\":\"-_\\n8\"}"));
@@ -45,7 +47,7 @@ final class JsonTarget implements Target {
         } catch (JsonException e) {
             return;
         }
-        String written = ResponseJson.write(request);
+        String written = write(request);
         requireEqual(request, read(written, prototype), "the request after a round trip");
         List<String> values = new ArrayList<>();
         new ValueSplitter(Integer.MAX_VALUE).add(Unpooled.copiedBuffer(written + written, UTF_8), values::add);
@@ -58,5 +60,12 @@ final class JsonTarget implements Target {
         } catch (InvalidProtocolBufferException e) {
             throw new JsonException(String.valueOf(e.getMessage()));
         }
+    }
+
+    private static String write(Message message) {
+        ByteBuf json = Unpooled.buffer();
+        new ResponseJson(message.getDescriptorForType(), message.getSerializedSize())
+                .convert(ByteBuffer.wrap(message.toByteArray()), json, Integer.MAX_VALUE);
+        return json.toString(UTF_8);
     }
 }

@@ -57,11 +57,6 @@ public final class Environment implements AutoCloseable {
         }
     }
 
-    /** Returns the maximum file size, in bytes. */
-    public long maxSize() {
-        return maxSize;
-    }
-
     Path file() {
         return file;
     }

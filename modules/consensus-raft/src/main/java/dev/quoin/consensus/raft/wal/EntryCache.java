@@ -19,11 +19,6 @@ final class EntryCache {
         this.maxBytes = maxBytes;
     }
 
-    /** Returns the lowest cached index, or the next expected index if the cache is empty. */
-    long firstIndex() {
-        return first;
-    }
-
     boolean holds(long index) {
         return index >= first && index < end;
     }

@@ -40,10 +40,6 @@ final class ProposalQueue {
         return true;
     }
 
-    boolean isEmpty() {
-        return waiting.isEmpty();
-    }
-
     @Nullable
     Proposal peek() {
         return waiting.peek();

@@ -44,11 +44,6 @@ final class Queue {
         return key;
     }
 
-    /** Returns the create revision of this session's key. */
-    long revision() {
-        return revision;
-    }
-
     /** Adds this session's key to the end of the queue, unless it already exists. */
     ResponseHeader enter(ByteString value, Deadline limit) throws RpcException {
         RequestOp put = RequestOp.newBuilder()

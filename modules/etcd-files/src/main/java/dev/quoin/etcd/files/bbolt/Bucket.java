@@ -10,18 +10,16 @@ import org.jspecify.annotations.Nullable;
 public final class Bucket {
     private final PageFile file;
     private final long root;
-    private final long sequence;
     private final @Nullable Page inline;
 
-    private Bucket(PageFile file, long root, long sequence, @Nullable Page inline) {
+    private Bucket(PageFile file, long root, @Nullable Page inline) {
         this.file = file;
         this.root = root;
-        this.sequence = sequence;
         this.inline = inline;
     }
 
     static Bucket root(PageFile file) {
-        return new Bucket(file, file.meta().root(), file.meta().sequence(), null);
+        return new Bucket(file, file.meta().root(), null);
     }
 
     /**
@@ -36,18 +34,12 @@ public final class Bucket {
         }
         ByteBuffer header = value.slice().order(ByteOrder.LITTLE_ENDIAN);
         long root = header.getLong(0);
-        long sequence = header.getLong(8);
         if (root == 0) {
             ByteBuffer page = header.slice(Format.BUCKET_HEADER, header.limit() - Format.BUCKET_HEADER);
-            return new Bucket(file, 0, sequence, PageReader.inline(file.path(), holder, page));
+            return new Bucket(file, 0, PageReader.inline(file.path(), holder, page));
         }
         file.requireInside(root, "the root of a bucket on page " + holder);
-        return new Bucket(file, root, sequence, null);
-    }
-
-    /** Returns the bucket's sequence number. */
-    public long sequence() {
-        return sequence;
+        return new Bucket(file, root, null);
     }
 
     /** Returns a cursor positioned before the first row. */

@@ -87,10 +87,6 @@ final class SendScheduler {
         waiting.add(stream);
     }
 
-    boolean isEmpty() {
-        return waiting.isEmpty();
-    }
-
     /** Writes as much as the windows and the channel allow. */
     void pump() {
         while (connectionWindow > 0 && channel.isWritable()) {

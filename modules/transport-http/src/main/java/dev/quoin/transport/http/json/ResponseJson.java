@@ -4,10 +4,8 @@ import com.google.gson.stream.JsonWriter;
 import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Descriptors.EnumValueDescriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor;
-import com.google.protobuf.Message;
 import com.google.protobuf.WireFormat;
 import io.netty.buffer.ByteBuf;
-import io.netty.buffer.Unpooled;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.StringWriter;
@@ -99,14 +97,6 @@ public final class ResponseJson {
     /** Returns the length of the JSON that was counted but not written. */
     public long omitted() {
         return omitted;
-    }
-
-    /** Returns a message as one line of JSON. */
-    public static String write(Message message) {
-        ByteBuf json = Unpooled.buffer();
-        new ResponseJson(message.getDescriptorForType(), message.getSerializedSize())
-                .convert(ByteBuffer.wrap(message.toByteArray()), json, Integer.MAX_VALUE);
-        return json.toString(StandardCharsets.UTF_8);
     }
 
     /** Returns a text as a JSON string literal. */

@@ -3,7 +3,6 @@ package dev.quoin.transport.http.wire;
 import dev.quoin.net.protocol.Connection;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
-import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelOutboundInvoker;
@@ -203,12 +202,6 @@ public final class Exchange {
     /** Closes the connection after this response. */
     public void closeAfterResponse() {
         owner.closeAfterResponse();
-    }
-
-    /** Returns true if the connection can accept more output. */
-    public boolean isWritable() {
-        Channel channel = owner.channel();
-        return channel.isActive() && channel.isWritable();
     }
 
     private void head(HttpResponse response, @Nullable String contentType) {

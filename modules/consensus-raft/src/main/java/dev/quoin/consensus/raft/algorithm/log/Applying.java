@@ -35,11 +35,6 @@ public final class Applying {
         return deliveredIndex;
     }
 
-    /** Returns the size limit on entries delivered but not yet applied. */
-    public long maxBytes() {
-        return maxBytes;
-    }
-
     /**
      * Returns true if entries are ready to be applied.
      *

@@ -167,8 +167,4 @@ public final class LogWriter {
     public void compact(long upTo, ConfState members) {
         log.compact(upTo, members);
     }
-
-    public void close() {
-        log.close();
-    }
 }

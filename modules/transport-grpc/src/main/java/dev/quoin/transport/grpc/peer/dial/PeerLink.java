@@ -96,10 +96,6 @@ final class PeerLink {
         return true;
     }
 
-    boolean isOpen() {
-        return stream != null;
-    }
-
     private void drain() {
         scheduled.set(false);
         Channel open = stream;

@@ -335,10 +335,6 @@ public final class EtcdPeer implements AlternativeProtocol, Outlet.Owner, Inlet.
         appendsIn.close();
     }
 
-    long id() {
-        return id;
-    }
-
     public void close() {
         closed = true;
         inUse = false;
