@@ -5,6 +5,8 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Stream;
 
 /**
  * The configuration of a node, expressed as etcd flags, which both Quoin and etcd accept. The default is a
@@ -23,10 +25,7 @@ public final class NodeSpec {
         this.ports = ports;
         flag("--name", "node");
         flag("--data-dir", dataDir.toString());
-        flag("--listen-client-urls", ports.clientUrl());
-        flag("--advertise-client-urls", ports.clientUrl());
-        flag("--listen-peer-urls", ports.peerUrl());
-        flag("--initial-advertise-peer-urls", ports.peerUrl());
+        urls(ports.clientUrl(), ports.peerUrl());
         flag("--initial-cluster", "node=" + ports.peerUrl());
         flag("--initial-cluster-token", "tests");
         if (program.sharedLog()) {
@@ -49,6 +48,14 @@ public final class NodeSpec {
     public NodeSpec flag(String name, String value) {
         flags.put(name, value);
         return this;
+    }
+
+    /** Sets the URLs that the node listens on and advertises. */
+    public NodeSpec urls(String client, String peer) {
+        return flag("--listen-client-urls", client)
+                .flag("--advertise-client-urls", client)
+                .flag("--listen-peer-urls", peer)
+                .flag("--initial-advertise-peer-urls", peer);
     }
 
     /** Removes a flag, for a node that gets the setting from another source. */
@@ -90,6 +97,30 @@ public final class NodeSpec {
 
     public Path dataDir() {
         return Path.of(flags.getOrDefault("--data-dir", ""));
+    }
+
+    public String name() {
+        return value("--name");
+    }
+
+    public String advertisedPeerUrl() {
+        return value("--initial-advertise-peer-urls");
+    }
+
+    /** Returns the flags that make {@code quoinutl} or {@code etcdutl} restore this node's data directory. */
+    public List<String> restoreFlags() {
+        return Stream.of(
+                        "--name",
+                        "--data-dir",
+                        "--initial-cluster",
+                        "--initial-cluster-token",
+                        "--initial-advertise-peer-urls")
+                .map(flag -> flag + "=" + value(flag))
+                .toList();
+    }
+
+    private String value(String flag) {
+        return Objects.requireNonNull(flags.get(flag), flag + " is not set");
     }
 
     /** Returns the command without starting it, for tests that expect startup to fail. */

@@ -8,9 +8,9 @@ import dev.quoin.tests.harness.BackgroundCommand;
 import dev.quoin.tests.harness.Command;
 import dev.quoin.tests.harness.CommandResult;
 import dev.quoin.tests.harness.Node;
-import dev.quoin.tests.harness.NodeSpec;
 import dev.quoin.tests.harness.Peer;
 import dev.quoin.tests.harness.Ports;
+import dev.quoin.tests.harness.ProcessCluster;
 import dev.quoin.tests.harness.ServerProgram;
 import java.io.IOException;
 import java.io.InputStream;
@@ -20,8 +20,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Map;
-import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /** A cluster of etcd and Quoin members, in which each member can be migrated to the other program. */
@@ -30,9 +28,7 @@ final class MixedCluster implements AutoCloseable {
     private final ServerProgram etcd;
     private final ServerProgram newest = Peer.findNewest().orElseThrow().server();
     private final ServerProgram quoin = ServerProgram.underTest();
-    private final Map<String, Ports> portsByName = new TreeMap<>();
-    private final Map<String, Node> nodes = new TreeMap<>();
-    private final Map<String, Path> data = new TreeMap<>();
+    private ProcessCluster processes = new ProcessCluster(quoin, "http", "http");
     private boolean encrypted;
     private boolean sharedClientUrl;
     private int directories;
@@ -44,9 +40,10 @@ final class MixedCluster implements AutoCloseable {
         this.etcd = etcd;
     }
 
-    /** Enables peer TLS. */
+    /** Enables peer TLS. Call this before {@link #bootstrap}. */
     void encrypt() {
         encrypted = true;
+        processes = new ProcessCluster(quoin, "http", "https");
     }
 
     /** Makes all members advertise the client URL of the first one, as {@code 0.0.0.0} does on its machine. */
@@ -60,13 +57,12 @@ final class MixedCluster implements AutoCloseable {
      */
     void bootstrap(String... names) {
         for (String name : names) {
-            portsByName.put(name, Ports.free());
+            processes.add(name, directory());
         }
         for (String name : names) {
-            data.put(name, directory());
-            nodes.put(name, spec(name, program(name), "new").launch());
+            launch(name, program(name), data(name), "new");
         }
-        nodes.values().forEach(Node::awaitReady);
+        processes.nodes().forEach(Node::awaitReady);
         Arrays.stream(names)
                 .filter(name -> !isQuoin(name))
                 .findFirst()
@@ -85,30 +81,27 @@ final class MixedCluster implements AutoCloseable {
         return isQuoin(name) ? quoin : name.startsWith("n") ? newest : etcd;
     }
 
-    private String peerUrl(Ports place) {
-        return encrypted ? place.peerUrl().replace("http:", "https:") : place.peerUrl();
+    private Path data(String name) {
+        return processes.spec(name).dataDir();
     }
 
-    private NodeSpec spec(String name, ServerProgram program, String state) {
-        String cluster = portsByName.entrySet().stream()
-                .map(place -> place.getKey() + "=" + peerUrl(place.getValue()))
-                .collect(Collectors.joining(","));
-        String own = peerUrl(portsByName.get(name));
-        Ports advertised = sharedClientUrl ? portsByName.values().iterator().next() : portsByName.get(name);
-        return NodeSpec.on(portsByName.get(name), program, data.get(name))
+    private Ports ports(String name) {
+        return processes.spec(name).ports();
+    }
+
+    private Node launch(String name, ServerProgram program, Path dataDir, String state) {
+        Ports advertised = sharedClientUrl ? processes.specs().getFirst().ports() : ports(name);
+        return processes.launch(processes
+                .reconfigure(name, program, dataDir)
                 .flag("--advertise-client-urls", advertised.clientUrl())
-                .flag("--name", name)
-                .flag("--listen-peer-urls", own)
-                .flag("--initial-advertise-peer-urls", own)
                 .flag("--peer-auto-tls", Boolean.toString(encrypted))
                 .flag("--snapshot-count", "1000")
-                .flag("--initial-cluster", cluster)
-                .flag("--initial-cluster-state", state);
+                .flag("--initial-cluster-state", state));
     }
 
     /** Adds a learner, starts it, and promotes it once it has caught up. */
     void join(String name) {
-        String asked = endpoints();
+        String asked = endpoints(names());
         String id = addLearner(name);
         until(
                 name + " is promoted",
@@ -116,33 +109,30 @@ final class MixedCluster implements AutoCloseable {
                                 .run("", TIMEOUT)
                                 .exitCode()
                         == 0);
-        nodes.get(name).awaitReady();
+        node(name).awaitReady();
     }
 
     /** Adds a learner and launches it. Returns its ID. */
     String addLearner(String name) {
-        Ports place = Ports.free();
-        List<String> adding = words(endpoints(), "member", "add", name, "--learner", "--peer-urls=" + peerUrl(place));
+        String peerUrl = processes.add(name, directory()).advertisedPeerUrl();
+        List<String> adding = words(endpoints(names()), "member", "add", name, "--learner", "--peer-urls=" + peerUrl);
         List<CommandResult> added = new ArrayList<>();
         // etcd rejects membership changes until it has been connected to its peers for a few seconds.
         until(name + " is added", () -> {
             added.add(new Command(adding).run("", TIMEOUT));
             return added.getLast().exitCode() == 0;
         });
-        portsByName.put(name, place);
-        data.put(name, directory());
-        nodes.put(name, spec(name, program(name), "existing").launch());
+        launch(name, program(name), data(name), "existing");
         return added.getLast().text().replaceAll("(?s)^Member\\s+([0-9a-f]+).*", "$1");
     }
 
     /** Removes a member and waits for it to exit. */
     void remove(String name) {
         String id = Long.toHexString(members().status(name).getHeader().getMemberId());
-        Node leaving = nodes.remove(name);
-        List<String> removing = words(endpoints(), "member", "remove", id);
+        Node leaving = processes.remove(name);
+        List<String> removing = words(endpoints(names()), "member", "remove", id);
         until(name + " is removed", () -> new Command(removing).run("", TIMEOUT).exitCode() == 0);
         leaving.awaitEnd();
-        portsByName.remove(name);
     }
 
     /** Migrates a member to the other program, following docs/migration.md. */
@@ -152,8 +142,8 @@ final class MixedCluster implements AutoCloseable {
 
     /** Migrates a member to the other program. Runs {@code meanwhile} while the member is stopped. */
     void migrate(String name, boolean toQuoin, Runnable meanwhile) {
-        nodes.get(name).terminate();
-        Path from = data.get(name);
+        node(name).terminate();
+        Path from = data(name);
         Path to = directory();
         tool(
                 toQuoin
@@ -166,16 +156,15 @@ final class MixedCluster implements AutoCloseable {
                                 to.toString(),
                                 "--etcd-version",
                                 version));
-        data.put(name, to);
         meanwhile.run();
-        nodes.put(name, spec(name, toQuoin ? quoin : etcd, "existing").start());
+        launch(name, toQuoin ? quoin : etcd, to, "existing").awaitReady();
     }
 
     /** Restarts a member. */
     void restart(String name) {
-        Node before = nodes.get(name);
+        Node before = node(name);
         before.terminate();
-        nodes.put(name, spec(name, before.spec().program(), "existing").start());
+        launch(name, before.spec().program(), data(name), "existing").awaitReady();
     }
 
     private void tool(List<String> arguments) {
@@ -185,10 +174,8 @@ final class MixedCluster implements AutoCloseable {
         new Command(words).run("", TIMEOUT).expectSuccess();
     }
 
-    private String endpoints() {
-        return nodes.keySet().stream()
-                .map(name -> portsByName.get(name).clientEndpoint())
-                .collect(Collectors.joining(","));
+    private String endpoints(List<String> names) {
+        return names.stream().map(name -> ports(name).clientEndpoint()).collect(Collectors.joining(","));
     }
 
     private List<String> words(String endpoints, String... arguments) {
@@ -200,7 +187,7 @@ final class MixedCluster implements AutoCloseable {
 
     /** Runs a quoinctl command with all members as its endpoints, and returns its output. */
     String quoinctl(String... arguments) {
-        return new Command(words(endpoints(), arguments))
+        return new Command(words(endpoints(names()), arguments))
                 .run("", TIMEOUT)
                 .expectSuccess()
                 .text();
@@ -208,33 +195,29 @@ final class MixedCluster implements AutoCloseable {
 
     /** Runs a command with the given members as its endpoints. */
     CommandResult quoinctlThrough(List<String> names, String... arguments) {
-        String endpoints = names.stream()
-                .map(name -> portsByName.get(name).clientEndpoint())
-                .collect(Collectors.joining(","));
-        return new Command(words(endpoints, arguments)).run("", TIMEOUT);
+        return new Command(words(endpoints(names), arguments)).run("", TIMEOUT);
     }
 
     /** Kills a member that was removed from the cluster. */
     void forget(String name) {
-        nodes.remove(name).close();
-        portsByName.remove(name);
+        processes.remove(name).close();
     }
 
     Node node(String name) {
-        return nodes.get(name);
+        return processes.node(name);
     }
 
     /** Starts a background command with only one member as its endpoint. */
     BackgroundCommand quoinctlAt(String name, String... arguments) {
-        return new Command(words(portsByName.get(name).clientEndpoint(), arguments)).background();
+        return new Command(words(ports(name).clientEndpoint(), arguments)).background();
     }
 
     List<String> names() {
-        return List.copyOf(nodes.keySet());
+        return List.copyOf(processes.nodesByName().keySet());
     }
 
     Members members() {
-        return new Members(nodes);
+        return new Members(processes.nodesByName());
     }
 
     /** Waits until two members report the same cluster version. */
@@ -245,7 +228,7 @@ final class MixedCluster implements AutoCloseable {
     }
 
     private String clusterVersion(String name) {
-        URI page = URI.create(portsByName.get(name).clientUrl() + "/version");
+        URI page = URI.create(ports(name).clientUrl() + "/version");
         try (InputStream body = page.toURL().openStream()) {
             return new String(body.readAllBytes(), UTF_8).replaceAll("(?s).*\"etcdcluster\":\"([^\"]*)\".*", "$1");
         } catch (IOException e) {
@@ -255,11 +238,11 @@ final class MixedCluster implements AutoCloseable {
 
     /** Returns true if the member's log contains the text. */
     boolean hasLogged(String name, String text) {
-        return nodes.get(name).log().soFar().stream().anyMatch(line -> line.contains(text));
+        return node(name).log().soFar().stream().anyMatch(line -> line.contains(text));
     }
 
     @Override
     public void close() {
-        nodes.values().forEach(Node::close);
+        processes.close();
     }
 }

@@ -10,6 +10,7 @@ import dev.quoin.tests.harness.Node;
 import dev.quoin.tests.harness.NodeSpec;
 import dev.quoin.tests.harness.Peer;
 import dev.quoin.tests.harness.Ports;
+import dev.quoin.tests.harness.ProcessCluster;
 import dev.quoin.tests.harness.ServerProgram;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -17,8 +18,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
-import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -36,10 +35,8 @@ class RestoredClusterIT {
     Path folder;
 
     private final ServerProgram quoin = ServerProgram.underTest();
-    private final Map<String, Ports> ports = new TreeMap<>();
-    private final Map<String, Path> data = new TreeMap<>();
-    private final Map<String, Node> nodes = new TreeMap<>();
-    private final Members members = new Members(nodes);
+    private final ProcessCluster processes = new ProcessCluster(quoin, "http", "http");
+    private final Members members = new Members(processes.nodesByName());
     private Peer peer;
     private int directories;
 
@@ -48,17 +45,17 @@ class RestoredClusterIT {
         assumeTrue(Peer.find().isPresent(), Peer.missing());
         peer = Peer.require();
         assumeTrue(Files.isExecutable(peer.bin().resolve("etcdutl")), "no etcdutl beside etcd in " + peer.bin());
-        ALL.forEach(name -> ports.put(name, Ports.free()));
+        ALL.forEach(name -> processes.add(name, folder.resolve(name)));
     }
 
     @AfterEach
     void close() {
-        nodes.values().forEach(Node::close);
+        processes.close();
     }
 
     @Test
     void importedMemberJoinsClusterRestoredFromItsOwnBackup() {
-        backUp(ports.get("m1"));
+        backUp(processes.spec("m1").ports());
         ALL.forEach(name -> restore(name, ALL, TOKEN));
         start(peer.server(), ALL);
         importMember("m1");
@@ -82,11 +79,11 @@ class RestoredClusterIT {
         backUp(Ports.free());
         ALL.forEach(name -> restore(name, ALL, TOKEN));
         start(peer.server(), ALL);
-        nodes.values().forEach(Node::kill);
-        nodes.clear();
-        nodes.put(
-                "m1",
-                spec("m1", peer.server()).flag("--force-new-cluster", "true").start());
+        processes.nodes().forEach(Node::kill);
+        ALL.forEach(processes::stop);
+        processes
+                .launch(spec("m1", peer.server()).flag("--force-new-cluster", "true"))
+                .awaitReady();
         importMember("m1");
         start(quoin, List.of("m1"));
         members.putThroughAll("alone");
@@ -107,10 +104,10 @@ class RestoredClusterIT {
         quoinctl("compaction", Long.toString(revision)).expectSuccess();
         assertReplicates();
 
-        stop("m1");
+        processes.stop("m1");
         Path exported = newDirectory();
-        quoinutl("export", "--data-dir=" + data.get("m1"), "--to-etcd=" + exported, "--etcd-version=" + peer.version());
-        data.put("m1", exported);
+        quoinutl("export", "--data-dir=" + data("m1"), "--to-etcd=" + exported, "--etcd-version=" + peer.version());
+        processes.reconfigure("m1", peer.server(), exported);
         start(peer.server(), List.of("m1"));
         assertReplicates();
     }
@@ -133,7 +130,7 @@ class RestoredClusterIT {
         backUp(Ports.free());
         ALL.forEach(name -> restore(name, ALL, TOKEN));
         start(peer.server(), ALL);
-        stop("m3");
+        processes.stop("m3");
         restore("m3", List.of("m3"), TOKEN);
         start(peer.server(), List.of("m3"));
         CommandResult result = quoinctl("migrate-cluster", "--check");
@@ -157,49 +154,39 @@ class RestoredClusterIT {
     }
 
     private void restore(String name, List<String> cluster, String token, String... flags) {
-        data.put(name, newDirectory());
+        NodeSpec restored = processes.reconfigure(name, peer.server(), newDirectory());
         List<String> arguments = new ArrayList<>(List.of(
                 "snapshot",
                 "restore",
                 backup(),
-                "--data-dir=" + data.get(name),
+                "--data-dir=" + data(name),
                 "--name=" + name,
-                "--initial-cluster=" + initialCluster(cluster),
+                "--initial-cluster="
+                        + ProcessCluster.initialCluster(cluster.stream().map(processes::spec)),
                 "--initial-cluster-token=" + token,
-                "--initial-advertise-peer-urls=" + ports.get(name).peerUrl()));
+                "--initial-advertise-peer-urls=" + restored.advertisedPeerUrl()));
         arguments.addAll(List.of(flags));
         run(peer.bin().resolve("etcdutl"), arguments).expectSuccess();
     }
 
     private void importMember(String name) {
-        stop(name);
+        processes.stop(name);
         Path to = newDirectory();
-        quoinutl("import", "--from-etcd=" + data.get(name), "--data-dir=" + to);
-        data.put(name, to);
-    }
-
-    private void stop(String name) {
-        Node running = nodes.remove(name);
-        if (running != null) {
-            running.terminate();
-        }
+        quoinutl("import", "--from-etcd=" + data(name), "--data-dir=" + to);
+        processes.reconfigure(name, quoin, to);
     }
 
     private void start(ServerProgram program, List<String> names) {
-        names.forEach(name -> nodes.put(name, spec(name, program).launch()));
-        names.forEach(name -> nodes.get(name).awaitReady());
+        names.forEach(name -> processes.launch(spec(name, program)));
+        names.forEach(name -> processes.node(name).awaitReady());
     }
 
     private NodeSpec spec(String name, ServerProgram program) {
-        return NodeSpec.on(ports.get(name), program, data.get(name))
-                .flag("--name", name)
-                .flag("--initial-cluster", initialCluster(ALL));
+        return processes.reconfigure(name, program, data(name));
     }
 
-    private String initialCluster(List<String> names) {
-        return names.stream()
-                .map(name -> name + "=" + ports.get(name).peerUrl())
-                .collect(Collectors.joining(","));
+    private Path data(String name) {
+        return processes.spec(name).dataDir();
     }
 
     private void assertReplicates() {
@@ -216,8 +203,8 @@ class RestoredClusterIT {
     }
 
     private CommandResult quoinctl(String... arguments) {
-        List<String> words =
-                new ArrayList<>(List.of("--endpoints=" + ports.get("m1").clientEndpoint()));
+        List<String> words = new ArrayList<>(
+                List.of("--endpoints=" + processes.spec("m1").ports().clientEndpoint()));
         words.addAll(List.of(arguments));
         words.add("--command-timeout=30s");
         return run(quoin.executable().resolveSibling("quoinctl"), words);

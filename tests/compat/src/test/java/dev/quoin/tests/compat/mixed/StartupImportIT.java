@@ -17,7 +17,7 @@ import dev.quoin.tests.harness.CommandResult;
 import dev.quoin.tests.harness.Node;
 import dev.quoin.tests.harness.NodeSpec;
 import dev.quoin.tests.harness.Peer;
-import dev.quoin.tests.harness.Ports;
+import dev.quoin.tests.harness.ProcessCluster;
 import dev.quoin.tests.harness.ServerProgram;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -25,12 +25,9 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
-import java.util.Map;
-import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -44,20 +41,20 @@ class StartupImportIT {
     Path folder;
 
     private final ServerProgram quoin = ServerProgram.underTest();
-    private final Map<String, Ports> ports = new TreeMap<>(Map.of("m1", Ports.free()));
-    private final Map<String, Node> nodes = new TreeMap<>();
-    private final Members members = new Members(nodes);
+    private final ProcessCluster processes = new ProcessCluster(quoin, "http", "http");
+    private final Members members = new Members(processes.nodesByName());
     private Peer peer;
 
     @BeforeEach
-    void findPeer() {
+    void setUp() {
         assumeTrue(Peer.find().isPresent(), Peer.missing());
         peer = Peer.require();
+        processes.add("m1", folder.resolve("m1"));
     }
 
     @AfterEach
     void close() {
-        nodes.values().forEach(Node::close);
+        processes.close();
     }
 
     @Test
@@ -67,17 +64,17 @@ class StartupImportIT {
         members.fill(200);
         assertRefused(importing("m1"), "expected a stopped etcd");
         int hash = hash();
-        nodes.get("m1").kill();
+        processes.node("m1").kill();
         assertRefused(spec("m1", quoin), "--import-etcd-data");
 
         assertThat(start(importing("m1"))).anyMatch(line -> line.contains(IMPORTED));
         assertThat(hash()).isEqualTo(hash);
         members.putThroughAll("quoin");
         hash = hash();
-        nodes.get("m1").kill();
+        processes.node("m1").kill();
         assertRefused(etcd("m1"), "member/snap/db");
         assertThat(start(importing("m1"))).noneMatch(line -> line.contains(IMPORTED));
-        nodes.get("m1").terminate();
+        processes.node("m1").terminate();
 
         Path exported = folder.resolve("exported");
         run(
@@ -92,7 +89,7 @@ class StartupImportIT {
         assertThat(hash()).isEqualTo(hash);
         members.putThroughAll("etcd again");
         hash = hash();
-        nodes.get("m1").terminate();
+        processes.node("m1").terminate();
         start(importing("m1"));
         assertThat(hash()).isEqualTo(hash);
     }
@@ -106,10 +103,15 @@ class StartupImportIT {
         members.fill(200);
         int hash = hash();
         String snapshot = folder.resolve("backup.db").toString();
-        run(peer.etcdctl(), "--endpoints=" + ports.get("m1").clientEndpoint(), "snapshot", "save", snapshot);
-        nodes.get("m1").kill();
+        run(
+                peer.etcdctl(),
+                "--endpoints=" + processes.spec("m1").ports().clientEndpoint(),
+                "snapshot",
+                "save",
+                snapshot);
+        processes.node("m1").kill();
         String wal = folder.resolve("wal").toString();
-        String url = ports.get("m1").peerUrl();
+        String url = processes.spec("m1").ports().peerUrl();
         run(
                 etcdutl,
                 "snapshot",
@@ -142,10 +144,10 @@ class StartupImportIT {
 
     @Test
     void oneOfThreeMembersMigratesUnderWrites() {
-        ports.put("m2", Ports.free());
-        ports.put("m3", Ports.free());
-        ports.keySet().forEach(name -> nodes.put(name, etcd(name).launch()));
-        nodes.values().forEach(Node::awaitReady);
+        processes.add("m2", folder.resolve("m2"));
+        processes.add("m3", folder.resolve("m3"));
+        List.of("m1", "m2", "m3").forEach(name -> processes.launch(etcd(name)));
+        processes.nodes().forEach(Node::awaitReady);
         members.lead("m2");
         AtomicInteger written = new AtomicInteger();
         AtomicBoolean stop = new AtomicBoolean();
@@ -153,7 +155,7 @@ class StartupImportIT {
             CompletableFuture<Void> writer = CompletableFuture.runAsync(() -> write(client, written, stop));
             try {
                 until("etcd has writes", () -> written.get() > 100);
-                nodes.get("m1").kill();
+                processes.node("m1").kill();
                 start(importing("m1"));
                 int before = written.get();
                 until("Quoin has writes", () -> written.get() > before + 100);
@@ -188,18 +190,13 @@ class StartupImportIT {
     }
 
     private NodeSpec spec(String name, ServerProgram program) {
-        String cluster = ports.entrySet().stream()
-                .map(member -> member.getKey() + "=" + member.getValue().peerUrl())
-                .collect(Collectors.joining(","));
-        return NodeSpec.on(ports.get(name), program, folder.resolve(name))
-                .flag("--name", name)
-                .flag("--initial-cluster", cluster);
+        return processes.reconfigure(name, program, folder.resolve(name));
     }
 
     /** Starts m1, and returns its log. */
     private List<String> start(NodeSpec spec) {
-        nodes.put("m1", spec.start());
-        return nodes.get("m1").log().soFar();
+        processes.launch(spec).awaitReady();
+        return processes.node("m1").log().soFar();
     }
 
     private static void assertRefused(NodeSpec spec, String message) {

@@ -16,16 +16,16 @@ import dev.quoin.tests.harness.CommandResult;
 import dev.quoin.tests.harness.Node;
 import dev.quoin.tests.harness.NodeSpec;
 import dev.quoin.tests.harness.Ports;
+import dev.quoin.tests.harness.ProcessCluster;
 import dev.quoin.tests.harness.ServerProgram;
 import io.grpc.StatusRuntimeException;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -37,33 +37,25 @@ class RoundTripIT {
     @TempDir
     Path folder;
 
-    private final List<Ports> ports =
-            Stream.generate(Ports::free).limit(MEMBERS).toList();
-    private final List<Node> nodes = new ArrayList<>();
+    private ProcessCluster cluster;
+
+    @BeforeEach
+    void addMembers() {
+        cluster = ProcessCluster.of(folder, MEMBERS);
+    }
 
     @AfterEach
     void end() {
-        nodes.forEach(Node::close);
+        cluster.close();
     }
 
     private NodeSpec spec(int member, String directory) {
-        String cluster = IntStream.range(0, MEMBERS)
-                .mapToObj(i -> "m" + i + "=" + ports.get(i).peerUrl())
-                .collect(Collectors.joining(","));
-        return NodeSpec.on(ports.get(member), ServerProgram.underTest(), folder.resolve(directory + member))
-                .flag("--name", "m" + member)
-                .flag("--initial-cluster", cluster);
+        return cluster.reconfigure("m" + member, ServerProgram.underTest(), folder.resolve(directory + member));
     }
 
     private void launch(String directory) {
-        IntStream.range(0, MEMBERS)
-                .forEach(member -> nodes.add(spec(member, directory).launch()));
-        nodes.forEach(Node::awaitReady);
-    }
-
-    private void stop() {
-        nodes.forEach(Node::terminate);
-        nodes.clear();
+        IntStream.range(0, MEMBERS).forEach(member -> cluster.launch(spec(member, directory)));
+        cluster.nodes().forEach(Node::awaitReady);
     }
 
     /** Exports a member and imports it into another directory. */
@@ -93,7 +85,7 @@ class RoundTripIT {
                 .setValue(ByteString.copyFromUtf8("value"))
                 .build();
         long end = System.nanoTime() + TIMEOUT.toNanos();
-        try (ApiClient client = new ApiClient(ports.get(member))) {
+        try (ApiClient client = new ApiClient(cluster.node(member).ports())) {
             while (true) {
                 try {
                     client.call(EtcdMethods.KV_PUT, request, PutResponse.class);
@@ -109,7 +101,7 @@ class RoundTripIT {
 
     /** Returns all keys with a linearizable read, which proves that the member can reach the leader. */
     private List<String> keys(int member) {
-        try (ApiClient client = new ApiClient(ports.get(member))) {
+        try (ApiClient client = new ApiClient(cluster.node(member).ports())) {
             ByteString everything = ByteString.copyFrom(new byte[1]);
             RangeRequest request = RangeRequest.newBuilder()
                     .setKey(everything)
@@ -125,7 +117,7 @@ class RoundTripIT {
     void exportsAndImportsStoppedCluster() {
         launch("first");
         put(0, "before");
-        stop();
+        cluster.nodes().forEach(Node::terminate);
         for (int member = 0; member < MEMBERS; member++) {
             move(member, "first", "second");
         }
@@ -183,12 +175,10 @@ class RoundTripIT {
         launch("first");
         put(0, "before");
         for (int member = 0; member < MEMBERS; member++) {
-            nodes.get(member).kill();
+            cluster.node(member).kill();
             put((member + 1) % MEMBERS, "without-" + member);
             move(member, "first", "second");
-            Node moved = spec(member, "second").launch();
-            nodes.set(member, moved);
-            moved.awaitReady();
+            cluster.launch(spec(member, "second")).awaitReady();
             put(member, "with-" + member);
         }
         assertThat(keys(0))
