@@ -209,20 +209,10 @@ class BackupIT {
 
     /** Restores the latest point on all three members, with their old names and addresses. */
     private void checkLoss(BackupArchive archive, Members members) {
-        String cluster = members.all().stream()
-                .map(member -> member.name() + "=" + member.gate().url())
-                .collect(Collectors.joining(","));
         for (Member member : members.all()) {
-            archive.run(
-                            "quoinutl",
-                            "backup",
-                            "restore",
-                            "--name=" + member.name(),
-                            "--data-dir=" + member.spec().dataDir(),
-                            "--initial-cluster=" + cluster,
-                            "--initial-cluster-token=tests",
-                            "--initial-advertise-peer-urls=" + member.gate().url())
-                    .expectSuccess();
+            List<String> words = new ArrayList<>(List.of("backup", "restore"));
+            words.addAll(member.spec().restoreFlags());
+            archive.run("quoinutl", words.toArray(String[]::new)).expectSuccess();
         }
         members.each(spec -> spec.without("--consensus")
                 .without("--log")

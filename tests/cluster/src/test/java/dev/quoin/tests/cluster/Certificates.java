@@ -16,7 +16,6 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.stream.Collectors;
 
 /** Sets up mutual TLS for members and clients, and creates the users named in the client certificates. */
 final class Certificates {
@@ -38,9 +37,7 @@ final class Certificates {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
-        String cluster = members.all().stream()
-                .map(member -> member.name() + "=" + secure(member.gate().url()))
-                .collect(Collectors.joining(","));
+        String cluster = secure(members.initialCluster());
         SslContext root = client("root");
         SslContext user = client(USER);
         for (Member member : members.all()) {
@@ -48,10 +45,8 @@ final class Certificates {
             String clientUrl = secure(member.spec().ports().clientUrl());
             member.spec()
                     .flag("--initial-cluster", cluster)
-                    .flag("--initial-advertise-peer-urls", secure(member.gate().url()))
-                    .flag("--listen-peer-urls", secure(member.spec().ports().peerUrl()))
-                    .flag("--listen-client-urls", clientUrl)
-                    .flag("--advertise-client-urls", clientUrl);
+                    .urls(clientUrl, secure(member.spec().ports().peerUrl()))
+                    .flag("--initial-advertise-peer-urls", secure(member.gate().url()));
             for (String side : new String[] {"--", "--peer-"}) {
                 member.spec()
                         .flag(

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.quoin.protocol.rpc.StatusResponse;
 import dev.quoin.tests.harness.NodeSpec;
 import dev.quoin.tests.harness.Ports;
+import dev.quoin.tests.harness.ProcessCluster;
 import dev.quoin.tests.harness.ServerProgram;
 import io.grpc.StatusRuntimeException;
 import java.nio.file.Path;
@@ -16,6 +17,7 @@ import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** A cluster on the loopback interface, with a {@link PeerGate} in front of each member. */
 final class Members implements AutoCloseable {
@@ -37,9 +39,7 @@ final class Members implements AutoCloseable {
     static Members initialMembers(Path directory, List<ServerProgram> programs) {
         Members all = new Members(directory);
         programs.forEach(program -> all.members.add(all.make(program)));
-        String cluster = all.members.stream()
-                .map(member -> member.name() + "=" + member.gate().url())
-                .collect(Collectors.joining(","));
+        String cluster = all.initialCluster();
         all.each(spec -> spec.flag("--initial-cluster", cluster).flag("--initial-cluster-state", "new"));
         return all;
     }
@@ -100,6 +100,12 @@ final class Members implements AutoCloseable {
 
     List<Member> others(Member one) {
         return up().stream().filter(member -> member != one).toList();
+    }
+
+    /** Returns the value of {@code --initial-cluster} that lists the current members and then the joining ones. */
+    String initialCluster(Member... joining) {
+        return ProcessCluster.initialCluster(
+                Stream.concat(members.stream(), Stream.of(joining)).map(Member::spec));
     }
 
     String endpoints() {

@@ -12,7 +12,6 @@ import dev.quoin.protocol.rpc.MoveLeaderResponse;
 import io.grpc.StatusRuntimeException;
 import java.util.Optional;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
 
 /**
  * Changes the cluster membership. The cluster rejects a change with "unhealthy cluster" if a member has not been
@@ -42,13 +41,7 @@ final class Membership {
                                 MemberAddResponse.class));
         added.spec()
                 .flag("--initial-cluster-state", "existing")
-                .flag(
-                        "--initial-cluster",
-                        members.all().stream()
-                                        .map(member -> member.name() + "="
-                                                + member.gate().url())
-                                        .collect(Collectors.joining(","))
-                                + "," + added.name() + "=" + added.gate().url());
+                .flag("--initial-cluster", members.initialCluster(added));
         return added;
     }
 

@@ -12,7 +12,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -58,7 +57,7 @@ class MixedRestoreIT {
                 members.each(spec -> spec.flag("--consensus", "shared-log")
                         .flag("--log", "folder")
                         .flag("--folder-path", home.resolve("log").toString()));
-                members.all().forEach(member -> restore(snapshot, member, members, "--consensus=shared-log"));
+                members.all().forEach(member -> restore(snapshot, member, "--consensus=shared-log"));
                 members.all().forEach(Member::start);
                 requireOneCluster(members);
             }
@@ -82,7 +81,7 @@ class MixedRestoreIT {
         String other = snapshot(etcd, "other");
         try (Members members = Members.initialMembers(directory, List.of(etcd, etcd, CURRENT))) {
             Member quoin = members.get(2);
-            members.all().forEach(member -> restore(member == quoin ? other : snapshot, member, members));
+            members.all().forEach(member -> restore(member == quoin ? other : snapshot, member));
             members.all().forEach(Member::launch);
             members.all().subList(0, 2).forEach(Member::awaitReady);
             requireRefusal(quoin);
@@ -109,7 +108,7 @@ class MixedRestoreIT {
             restored.kill();
             restored.wipe();
             restored.spec().program(CURRENT);
-            restore(snapshot, restored, members);
+            restore(snapshot, restored);
             restored.launch();
             requireRefusal(restored);
         }
@@ -132,7 +131,7 @@ class MixedRestoreIT {
         }
         try (Members members = Members.initialMembers(directory, List.of(CURRENT, etcd, etcd))) {
             Member quoin = members.get(0);
-            members.all().forEach(member -> restore(member == quoin ? earlier : later, member, members));
+            members.all().forEach(member -> restore(member == quoin ? earlier : later, member));
             members.all().subList(0, 2).forEach(Member::launch);
             requireRefusal(quoin);
 
@@ -154,7 +153,7 @@ class MixedRestoreIT {
                 client.put("key", "value");
             }
             Member restored = members.get(2);
-            restore(save(members.get(0).node(), "key"), restored, members);
+            restore(save(members.get(0).node(), "key"), restored);
             restored.launch();
             requireRefusal(restored);
         }
@@ -163,7 +162,7 @@ class MixedRestoreIT {
     private void follows(ServerProgram other) {
         String snapshot = snapshot(other, "key");
         try (Members members = Members.initialMembers(directory, List.of(other, other, CURRENT))) {
-            members.all().forEach(member -> restore(snapshot, member, members));
+            members.all().forEach(member -> restore(snapshot, member));
             List<Member> majority = members.all().subList(0, 2);
             majority.forEach(Member::launch);
             majority.forEach(Member::awaitReady);
@@ -176,7 +175,7 @@ class MixedRestoreIT {
     private void leads(ServerProgram other) {
         String snapshot = snapshot(other, "key");
         try (Members members = Members.initialMembers(directory, List.of(CURRENT, other, other))) {
-            members.all().forEach(member -> restore(snapshot, member, members));
+            members.all().forEach(member -> restore(snapshot, member));
             List<Member> majority = members.all().subList(0, 2);
             majority.forEach(Member::launch);
             majority.forEach(Member::awaitReady);
@@ -227,19 +226,9 @@ class MixedRestoreIT {
         return file;
     }
 
-    private static void restore(String snapshot, Member member, Members members, String... flags) {
-        String cluster = members.all().stream()
-                .map(each -> each.name() + "=" + each.gate().url())
-                .collect(Collectors.joining(","));
-        List<String> words = new ArrayList<>(List.of(
-                "snapshot",
-                "restore",
-                snapshot,
-                "--name=" + member.name(),
-                "--data-dir=" + member.spec().dataDir(),
-                "--initial-cluster=" + cluster,
-                "--initial-cluster-token=tests",
-                "--initial-advertise-peer-urls=" + member.gate().url()));
+    private static void restore(String snapshot, Member member, String... flags) {
+        List<String> words = new ArrayList<>(List.of("snapshot", "restore", snapshot));
+        words.addAll(member.spec().restoreFlags());
         words.addAll(List.of(flags));
         run(member.spec().program(), "utl", words);
     }

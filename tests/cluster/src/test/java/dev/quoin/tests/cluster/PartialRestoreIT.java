@@ -10,7 +10,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -31,7 +30,7 @@ class PartialRestoreIT {
                 members.each(spec -> spec.flag("--auto-repair", "true"));
             }
             List<Member> withData = members.all().subList(0, restored);
-            withData.forEach(member -> restore(snapshot, member, members));
+            withData.forEach(member -> restore(snapshot, member));
             withData.forEach(Member::launch);
             if (restored > 1) {
                 withData.forEach(Member::awaitReady);
@@ -58,7 +57,7 @@ class PartialRestoreIT {
             members.each(PartialRestoreIT::useRaft);
             Member odd = members.get(0);
             List<Member> others = members.all().subList(1, 3);
-            members.all().forEach(member -> restore(member == odd ? other : snapshot, member, members));
+            members.all().forEach(member -> restore(member == odd ? other : snapshot, member));
             members.all().forEach(Member::launch);
             others.forEach(Member::awaitReady);
 
@@ -80,7 +79,7 @@ class PartialRestoreIT {
             List<Member> others = members.all().subList(1, 3);
             others.forEach(Member::launch);
             others.forEach(Member::awaitReady);
-            restore(snapshot, restored, members);
+            restore(snapshot, restored);
             restored.spec().flag("--auto-repair", "true");
             restored.launch();
             requireRefusal(restored);
@@ -89,7 +88,7 @@ class PartialRestoreIT {
             others.forEach(Member::kill);
             others.forEach(Member::wipe);
             restored.kill();
-            restore(snapshot, members.get(1), members);
+            restore(snapshot, members.get(1));
             members.all().forEach(Member::launch);
             members.all().forEach(Member::awaitReady);
             try (MemberClient client = restored.client()) {
@@ -110,7 +109,7 @@ class PartialRestoreIT {
             members.all().forEach(Member::stop);
             List<Member> restored = members.all().subList(0, 2);
             restored.forEach(Member::wipe);
-            restored.forEach(member -> restore(snapshot, member, members));
+            restored.forEach(member -> restore(snapshot, member));
             restored.forEach(Member::launch);
             restored.forEach(Member::awaitReady);
             skipped.launch();
@@ -125,7 +124,7 @@ class PartialRestoreIT {
             Member twice = restored.getFirst();
             twice.kill();
             twice.wipe();
-            restore(snapshot, twice, members);
+            restore(snapshot, twice);
             twice.launch();
             Eventually.until("the remedy", () -> twice.timesLogged("remove the member and add it again") > 0);
         }
@@ -143,7 +142,7 @@ class PartialRestoreIT {
         try (Members members = Members.initialMembers(directory, 3)) {
             members.each(PartialRestoreIT::useRaft);
             Member restored = members.get(0);
-            restore("backup", "--backup-url=" + archive.url(), restored, members);
+            restore("backup", "--backup-url=" + archive.url(), restored);
             restored.launch();
             Eventually.until("a campaign", () -> restored.timesLogged("began an election") > 0);
             members.get(1).launch();
@@ -165,7 +164,7 @@ class PartialRestoreIT {
             Member late = members.get(2);
             founder.launch();
             Eventually.until("a campaign", () -> founder.timesLogged("began an election") > 0);
-            restore(snapshot, restored, members);
+            restore(snapshot, restored);
             restored.spec().flag("--election-timeout", "50000").flag("--initial-election-tick-advance", "false");
             restored.launch();
             requireRefusal(restored);
@@ -192,7 +191,7 @@ class PartialRestoreIT {
             members.each(PartialRestoreIT::useRaft).each(spec -> spec.flag("--auto-repair", "true"));
             Member restored = members.get(0);
             List<Member> empty = members.all().subList(1, 3);
-            restore(snapshot, restored, members);
+            restore(snapshot, restored);
             restored.spec().flag("--election-timeout", "50000").flag("--initial-election-tick-advance", "false");
             restored.launch();
             Eventually.until("the start", () -> restored.timesLogged("failed to reach peer") > 0);
@@ -225,8 +224,8 @@ class PartialRestoreIT {
                     .flag("--log", "folder")
                     .flag("--folder-path", directory.resolve("log").toString()));
             Member odd = members.get(1);
-            restore("snapshot", snapshot, members.get(0), members, "--consensus=shared-log");
-            restore("snapshot", other, odd, members, "--consensus=shared-log");
+            restore("snapshot", snapshot, members.get(0), "--consensus=shared-log");
+            restore("snapshot", other, odd, "--consensus=shared-log");
             members.get(0).start();
             odd.launch();
             Eventually.until(
@@ -236,7 +235,7 @@ class PartialRestoreIT {
 
             odd.kill();
             odd.wipe();
-            restore("snapshot", snapshot, odd, members, "--consensus=shared-log");
+            restore("snapshot", snapshot, odd, "--consensus=shared-log");
             odd.start();
             members.all().forEach(PartialRestoreIT::requireKey);
         }
@@ -273,23 +272,13 @@ class PartialRestoreIT {
         return file;
     }
 
-    private static void restore(String snapshot, Member member, Members members) {
-        restore("snapshot", snapshot, member, members);
+    private static void restore(String snapshot, Member member) {
+        restore("snapshot", snapshot, member);
     }
 
-    private static void restore(String tool, String source, Member member, Members members, String... flags) {
-        String cluster = members.all().stream()
-                .map(each -> each.name() + "=" + each.gate().url())
-                .collect(Collectors.joining(","));
-        List<String> words = new ArrayList<>(List.of(
-                tool,
-                "restore",
-                source,
-                "--name=" + member.name(),
-                "--data-dir=" + member.spec().dataDir(),
-                "--initial-cluster=" + cluster,
-                "--initial-cluster-token=tests",
-                "--initial-advertise-peer-urls=" + member.gate().url()));
+    private static void restore(String tool, String source, Member member, String... flags) {
+        List<String> words = new ArrayList<>(List.of(tool, "restore", source));
+        words.addAll(member.spec().restoreFlags());
         words.addAll(List.of(flags));
         run("quoinutl", words.toArray(String[]::new));
     }

@@ -4,6 +4,7 @@ import dev.quoin.protocol.method.EtcdMethods;
 import dev.quoin.protocol.rpc.StatusRequest;
 import dev.quoin.protocol.rpc.StatusResponse;
 import dev.quoin.tests.harness.NodeSpec;
+import dev.quoin.tests.harness.ProcessCluster;
 import dev.quoin.tests.harness.ServerProgram;
 import dev.quoin.tests.harness.postgres.PostgresPrograms;
 import dev.quoin.tests.harness.postgres.PostgresServer;
@@ -26,7 +27,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -245,7 +245,7 @@ public final class Cluster implements AutoCloseable {
     }
 
     static String initialCluster(List<Member> members) {
-        return members.stream().map(member -> member + "=" + member.peerUrl()).collect(Collectors.joining(","));
+        return ProcessCluster.initialCluster(members.stream().map(Member::spec));
     }
 
     private String backend(Member member) {

@@ -58,11 +58,7 @@ public final class Member {
                 ? Objects.requireNonNull(setup.etcd()).server()
                 : ServerProgram.quoin(setup.distribution());
         spec = NodeSpec.on(Ports.free(), program, data);
-        spec.flag("--name", name)
-                .flag("--listen-client-urls", url(spec.ports().client()))
-                .flag("--advertise-client-urls", url(spec.ports().client()))
-                .flag("--listen-peer-urls", url(spec.ports().peer()))
-                .flag("--initial-advertise-peer-urls", url(spec.ports().peer()));
+        spec.flag("--name", name).urls(url(spec.ports().client()), peerUrl());
         if (tls == null) {
             metricsUrl = url(spec.ports().client());
         } else {
