@@ -1,5 +1,6 @@
 package dev.quoin.server.assemble;
 
+import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -35,7 +36,8 @@ final class SlimJar {
                 Files.copy(jar, target);
                 return;
             }
-            try (ZipOutputStream written = new ZipOutputStream(Files.newOutputStream(target))) {
+            try (ZipOutputStream written =
+                    new ZipOutputStream(new BufferedOutputStream(Files.newOutputStream(target)))) {
                 for (ZipEntry entry : entries) {
                     if (!slim || !LIBRARY.matcher(entry.getName()).matches()) {
                         add(written, entry, full.getInputStream(entry), stored);
