@@ -2,17 +2,15 @@ package dev.quoin.tools.check;
 
 import com.google.gson.Gson;
 import dev.quoin.tools.kit.KitRunner;
+import dev.quoin.tools.kit.ServerLoader;
+import dev.quoin.tools.kit.Subject;
 import java.io.File;
 import java.io.IOException;
-import java.lang.module.ModuleDescriptor;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.jar.JarFile;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** A server archive with a plugin directory. Both paths are absolute and have no symbolic links. */
@@ -50,28 +48,39 @@ record Installation(Path server, Path plugins) {
         return found;
     }
 
-    /** Returns the command that runs kits on a plugin, with the plugin's libraries, JVM options and environment. */
+    /**
+     * Returns the command that runs kits on a plugin, with a member's Java runtime, modules, JVM options and
+     * environment.
+     */
     ProcessBuilder kitJvm(Plugin plugin, List<String> options, List<Class<?>> kits, Path work) throws IOException {
         Path home = plugins.resolve(
                 plugins.relativize(server.resolve(plugin.where())).getName(0));
-        List<String> command = new ArrayList<>(List.of(
-                System.getProperty("java.home") + "/bin/java",
+        Path runtime = server.resolve("runtime/bin/java");
+        List<String> command = new ArrayList<>();
+        command.add(Files.isExecutable(runtime) ? runtime.toString() : System.getProperty("java.home") + "/bin/java");
+        settings(server.resolve("lib/jvm.options"))
+                .filter(option -> option.startsWith("--"))
+                .forEach(command::add);
+        command.addAll(List.of(
                 "-ea",
                 "-XX:+UseSerialGC",
                 "-XX:TieredStopAtLevel=1",
-                "--enable-native-access=ALL-UNNAMED",
+                "--module-path=" + server.resolve("lib"),
+                "--add-modules=ALL-MODULE-PATH,ALL-DEFAULT",
+                "--enable-native-access=ALL-UNNAMED," + ServerLoader.MODULE,
                 "--sun-misc-unsafe-memory-access=allow",
                 "-Dslf4j.provider=org.slf4j.helpers.NOP_FallbackServiceProvider",
                 "-Dslf4j.internal.verbosity=WARN",
                 "-Djava.io.tmpdir=" + work,
                 LIBRARY_PATH + libraryPath(home)));
-        // On the class path, the plugin is part of the unnamed module.
+        // The JVM does not know the plugin's modules, so the server passes the access on.
         settings(home.resolve("jvm.options"))
-                .filter(option -> !option.startsWith(LIBRARY_PATH))
+                .filter(option -> !option.startsWith(LIBRARY_PATH) && !option.startsWith("--enable-native-access"))
                 .forEach(option -> command.add(option.replaceFirst("^(--[a-z-]+) +", "$1=")
-                        .replaceFirst("^(--add-(opens|exports)=[^=]+|--enable-native-access)=.*", "$1=ALL-UNNAMED")));
+                        .replaceFirst("^--add-(?:opens|exports)=([^=]+)=.*", "--add-opens=$1=" + ServerLoader.MODULE)));
+        command.addAll(Subject.loaderOptions(home, plugin.kind()));
         command.addAll(options);
-        command.addAll(List.of("-cp", classPath(home, work), KitRunner.class.getName()));
+        command.addAll(List.of("-cp", System.getProperty("java.class.path"), KitRunner.class.getName()));
         kits.forEach(kit -> command.add(kit.getName()));
         ProcessBuilder jvm = isolated(command);
         settings(home.resolve("environment"))
@@ -81,56 +90,12 @@ record Installation(Path server, Path plugins) {
         return jvm;
     }
 
-    private static String libraryPath(Path home) throws IOException {
-        List<String> paths = new ArrayList<>(List.of(home.resolve("native").toString()));
+    private String libraryPath(Path home) throws IOException {
+        List<String> paths = new ArrayList<>(List.of(server + "/lib/native", home + "/native"));
         settings(home.resolve("jvm.options"))
                 .filter(option -> option.startsWith(LIBRARY_PATH))
                 .forEach(option -> paths.add(option.substring(LIBRARY_PATH.length())));
-        paths.add(System.getProperty("java.library.path", ""));
         return String.join(File.pathSeparator, paths);
-    }
-
-    /** Orders the jars as the server does: the API and logging are shared, and otherwise the plugin's own jars win. */
-    private String classPath(Path home, Path work) throws IOException {
-        List<Path> own = jars(home).stream()
-                .filter(jar -> !String.valueOf(jar.getFileName()).matches("(quoin|slf4j)-api-\\d.*"))
-                .toList();
-        Path services = Files.createTempDirectory(work, "services");
-        for (Path jar : own) {
-            registerProviders(jar, Files.createDirectories(services.resolve("META-INF/services")));
-        }
-        return Stream.concat(
-                        own.stream(), Stream.of(services, System.getProperty("java.class.path"), server + "/lib/*"))
-                .map(Object::toString)
-                .collect(Collectors.joining(File.pathSeparator));
-    }
-
-    /** Writes service files for the providers in a module descriptor, which the class path ignores. */
-    private static void registerProviders(Path jar, Path services) throws IOException {
-        try (JarFile file = new JarFile(jar.toFile(), false, JarFile.OPEN_READ, Runtime.version())) {
-            var descriptor = file.getEntry("module-info.class");
-            if (descriptor == null) {
-                return;
-            }
-            for (var provides :
-                    ModuleDescriptor.read(file.getInputStream(descriptor)).provides()) {
-                if (provides.service().startsWith("dev.quoin.api.")) {
-                    Files.write(
-                            services.resolve(provides.service()),
-                            provides.providers(),
-                            StandardOpenOption.CREATE,
-                            StandardOpenOption.APPEND);
-                }
-            }
-        }
-    }
-
-    private static List<Path> jars(Path home) throws IOException {
-        try (Stream<Path> files = Files.isDirectory(home) ? Files.list(home) : Stream.of(home)) {
-            return files.filter(file -> String.valueOf(file.getFileName()).matches("[^.].*\\.jar"))
-                    .sorted()
-                    .toList();
-        }
     }
 
     private static Stream<String> settings(Path file) throws IOException {

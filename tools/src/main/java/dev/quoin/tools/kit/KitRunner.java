@@ -2,6 +2,7 @@ package dev.quoin.tools.kit;
 
 import java.io.PrintStream;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.junit.platform.engine.FilterResult;
 import org.junit.platform.engine.TestDescriptor;
 import org.junit.platform.engine.TestExecutionResult;
@@ -81,11 +82,16 @@ public final class KitRunner implements TestExecutionListener {
                 print(
                         KitEvent.Type.FAILED,
                         test,
-                        result.getThrowable()
-                                .map(e -> e instanceof AssertionError ? e.getMessage() : e.toString())
-                                .orElse(""));
+                        result.getThrowable().map(KitRunner::reason).orElse(""));
             }
         }
+    }
+
+    private static @Nullable String reason(Throwable failure) {
+        if (failure instanceof NoClassDefFoundError && failure.getCause() instanceof ClassNotFoundException) {
+            return failure + ": add the jar that contains this class to the plugin's directory";
+        }
+        return failure instanceof AssertionError ? failure.getMessage() : failure.toString();
     }
 
     private void print(KitEvent.Type type, TestIdentifier test, String reason) {

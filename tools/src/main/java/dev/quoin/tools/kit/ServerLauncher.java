@@ -15,10 +15,7 @@ import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Assumptions;
 
-/**
- * Starts the kits' members from the server archive. These members load the plugin as in production, so they reveal a
- * missing library or an incomplete module descriptor, which the kit's class path would hide.
- */
+/** Starts the kits' members from the server archive. */
 public final class ServerLauncher implements NodeLauncher {
     private record Member(Process process, URI clientUrl) implements LaunchedNode {
         @Override

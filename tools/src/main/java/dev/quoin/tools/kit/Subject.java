@@ -1,13 +1,13 @@
 package dev.quoin.tools.kit;
 
 import dev.quoin.api.Provider;
+import dev.quoin.testkit.crash.JavaCommand;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.ServiceLoader;
 import java.util.UUID;
 
 /** The plugin under test. JUnit creates the kits, so they get their parameters from system properties. */
@@ -33,6 +33,15 @@ public final class Subject {
         return values.stream().map(value -> "-D" + PREFIX + value).toList();
     }
 
+    /** Returns the JVM options with which a kit and its child JVMs load a plugin from its jar or directory. */
+    public static List<String> loaderOptions(Path home, String kind) {
+        return List.of(
+                "-D" + PREFIX + "home=" + home,
+                "-D" + PREFIX + "kind=" + kind,
+                "-D" + JavaCommand.PROVIDER_SUPPLIER + "=" + ServerLoader.class.getName(),
+                "--add-exports=" + ServerLoader.MODULE + "/" + ServerLoader.PACKAGE + "=ALL-UNNAMED");
+    }
+
     static String property(String name) {
         return Objects.requireNonNull(System.getProperty(PREFIX + name), name);
     }
@@ -42,12 +51,11 @@ public final class Subject {
     }
 
     static <P extends Provider> P provider(Class<P> type) {
-        String name = property("name");
-        return ServiceLoader.load(type).stream()
-                .map(ServiceLoader.Provider::get)
-                .filter(provider -> provider.name().equals(name))
-                .findFirst()
-                .orElseThrow(() -> new IllegalStateException(name + " is not a " + type.getSimpleName()));
+        Provider provider = new ServerLoader().get();
+        if (!type.isInstance(provider)) {
+            throw new IllegalStateException(provider.name() + " is not a " + type.getSimpleName());
+        }
+        return type.cast(provider);
     }
 
     static Map<String, String> config(Provider provider) {

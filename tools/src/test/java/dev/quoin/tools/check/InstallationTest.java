@@ -24,7 +24,7 @@ class InstallationTest {
                 .filteredOn(word -> word.startsWith("-Djava.library.path="))
                 .singleElement()
                 .asString()
-                .contains("my/native:/vendor:");
+                .endsWith("my/native:/vendor");
     }
 
     @Test

@@ -150,7 +150,10 @@ public final class PluginCatalog {
         return null;
     }
 
-    /** Loads a plugin from outside the plugin directories and returns its providers. */
+    /**
+     * Loads a plugin from outside the plugin directories and returns its providers. {@code quoin-tools check} calls
+     * this by reflection.
+     */
     public static List<FoundProvider> inspect(Path plugin) {
         if (!Files.exists(plugin)) {
             throw new ConfigException("plugin " + plugin + " does not exist");

@@ -10,10 +10,17 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /** Starts child JVMs with this JVM's class path, module path and flags, and passes providers to them. */
 public final class JavaCommand {
+    /**
+     * The system property for providers that are not on the class path. It names a {@link Supplier} class, from which a
+     * child gets the provider.
+     */
+    public static final String PROVIDER_SUPPLIER = "quoin.kit.provider-supplier";
+
     private JavaCommand() {}
 
     /** Starts a JVM that shares this process's standard error. */
@@ -55,6 +62,14 @@ public final class JavaCommand {
 
     /** Creates the provider that the {@link #arguments} name. */
     public static <T> T provider(String[] arguments, Class<T> type) throws ReflectiveOperationException {
+        String supplier = System.getProperty(PROVIDER_SUPPLIER);
+        if (supplier != null) {
+            return type.cast(Class.forName(supplier)
+                    .asSubclass(Supplier.class)
+                    .getConstructor()
+                    .newInstance()
+                    .get());
+        }
         return Class.forName(arguments[0]).asSubclass(type).getConstructor().newInstance();
     }
 

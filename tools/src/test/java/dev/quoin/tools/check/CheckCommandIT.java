@@ -1,0 +1,85 @@
+package dev.quoin.tools.check;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.spi.ToolProvider;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import picocli.CommandLine;
+
+/** Checks a plugin with the built distribution. */
+class CheckCommandIT {
+    /** Needs picocli, which the tools have and the server lacks, and only when it creates its pages. */
+    private static final String PLUGIN = """
+            package example;
+
+            import dev.quoin.api.config.*;
+            import dev.quoin.api.transport.*;
+
+            public class Late implements PagesProvider {
+                public String name() { return "late"; }
+                public String description() { return "Uses a library late."; }
+                public ConfigSpec configSpec() { return ConfigSpec.none(); }
+
+                public Pages pages(ConfigValues config, ClientTransportContext context) {
+                    assert Thread.currentThread().getContextClassLoader() == getClass().getClassLoader();
+                    String text = picocli.CommandLine.Help.Ansi.OFF.name();
+                    return path -> path.equals("/late") ? (request, reply) -> reply.accept(Page.text(text)) : null;
+                }
+            }
+            """;
+
+    @TempDir
+    Path directory;
+
+    @Test
+    void failsUntilThePluginBundlesItsLibrary() throws Exception {
+        Path plugin = Files.createDirectories(directory.resolve("plugins/late"));
+        Path classes = directory.resolve("classes");
+        Path services = Files.createDirectories(classes.resolve("META-INF/services"));
+        Files.writeString(services.resolve("dev.quoin.api.transport.PagesProvider"), "example.Late");
+        Path source = Files.writeString(directory.resolve("Late.java"), PLUGIN);
+        run("javac", "-proc:none", "-d", classes.toString(), source.toString());
+        run("jar", "--create", "--file=" + plugin.resolve("late.jar"), "-C", classes.toString(), ".");
+
+        assertThat(check(1)).contains("passed       the server loads", "NoClassDefFoundError: picocli/", "add the jar");
+
+        Path library = Path.of(CommandLine.class
+                .getProtectionDomain()
+                .getCodeSource()
+                .getLocation()
+                .toURI());
+        Files.copy(library, plugin.resolve("picocli.jar"));
+        assertThat(check(0)).contains(" 0 failed, 0 not checked");
+    }
+
+    private String check(int exitCode) throws IOException {
+        StringWriter output = new StringWriter();
+        int actual = new CommandLine(new CheckCommand(server(), new PrintWriter(output)))
+                .execute(
+                        "--page=/late",
+                        "--work-dir=" + directory,
+                        directory.resolve("plugins").toString());
+        assertThat(actual).as("%s", output).isEqualTo(exitCode);
+        return output.toString();
+    }
+
+    private static Path server() throws IOException {
+        try (Stream<Path> built = Files.list(Path.of("../distribution/target"))) {
+            return built.filter(path -> Files.exists(path.resolve("bin/quoin")))
+                    .findFirst()
+                    .orElseThrow();
+        }
+    }
+
+    private static void run(String tool, String... arguments) {
+        assertThat(ToolProvider.findFirst(tool).orElseThrow().run(System.out, System.err, arguments))
+                .isZero();
+    }
+}
