@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Consumer;
 
 /**
  * The JDK whose jlink builds the runtime of the new distribution. The runtime bundled with a distribution has no jlink,
@@ -53,9 +54,15 @@ record Jdk(Path home) {
     }
 
     static String run(ProcessBuilder command) throws IOException {
+        return run(command, _ -> {});
+    }
+
+    /** Runs a command, and passes each line of its output to the reader, even if the command fails. */
+    static String run(ProcessBuilder command, Consumer<String> reader) throws IOException {
         Process process = command.redirectErrorStream(true).start();
         process.getOutputStream().close();
         String toolOutput = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        toolOutput.lines().forEach(reader);
         try {
             if (process.waitFor() == 0) {
                 return toolOutput;

@@ -79,6 +79,7 @@ class RecipeIT {
         Outcome first = assemble(RECIPE, one, "umask 022");
         assertThat(first.exitCode()).as(first.errors()).isZero();
         assertThat(first.errors()).containsPattern("no licence is known for .*plugins/hello.jar");
+        assertThat(one.resolve("licences/OLDAP-2.8.txt")).content().startsWith("The OpenLDAP Public License");
         assertThat(assemble(RECIPE, two, "umask 077; export TZ=Asia/Tokyo QUOIN_BACKEND=mapdb")
                         .exitCode())
                 .isZero();
@@ -123,6 +124,22 @@ class RecipeIT {
         assertThat(outcome.messages()).singleElement().asString().contains("recipe.yaml" + message);
         assertThat(outcome.exitCode()).isEqualTo(1);
         assertThat(outputs).isEmptyDirectory();
+    }
+
+    /** The invalid default ends the command before it links a runtime, which is slow. */
+    @Test
+    void warnsOnceAboutIgnoredLineOfPlugin() throws Exception {
+        Path plugin = Files.createDirectory(directory.resolve("greedy"));
+        Files.copy(directory.resolve("hello.jar"), plugin.resolve("hello.jar"));
+        Files.writeString(plugin.resolve("jvm.options"), "-Xmx8g");
+        Outcome outcome = assemble("""
+                parts: [consensus-raft, transport-grpc, backend-lmdb]
+                plugins: [{path: greedy}]
+                defaults: {auth: tls}
+                """, outputs.resolve("one"), "true");
+        assertThat(outcome.errors())
+                .containsOnlyOnce("quoin: warning: plugins/greedy/jvm.options:1: ignoring this line: ")
+                .contains("unknown auth");
     }
 
     private static Outcome assemble(String recipe, Path output, String setup) throws Exception {
