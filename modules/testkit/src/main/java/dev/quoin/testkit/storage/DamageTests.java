@@ -15,9 +15,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashSet;
 import java.util.List;
 import java.util.NavigableMap;
 import java.util.Random;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -195,17 +197,21 @@ public interface DamageTests extends StorageFixture {
     }
 
     private void readAll(Path directory, String what) {
-        CrashScript expected = CrashScript.at(31, 60);
         StorageBackend backend = open(directory, ONE, TWO);
+        // One damaged block fails hundreds of reads with the same error.
+        Set<String> errors = new HashSet<>();
         try (ReadView view = backend.openView()) {
             assertThat(backend.appliedIndex()).as(what).isEqualTo(60);
+            CrashScript expected = CrashScript.at(31, 60);
             for (Table table : List.of(ONE, TWO)) {
                 // Each read must detect the damage itself, so an error in one does not excuse the others.
                 for (Runnable read : reads(view, table, expected.table(table), what)) {
                     try {
                         read.run();
                     } catch (StorageException e) {
-                        requireDamageError(e, directory, what);
+                        if (errors.add(e.kind() + " " + e.getMessage())) {
+                            requireDamageError(e, directory, what);
+                        }
                     }
                 }
             }
