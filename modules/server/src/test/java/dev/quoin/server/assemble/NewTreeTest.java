@@ -26,4 +26,19 @@ class NewTreeTest {
         assertThat(Files.getPosixFilePermissions(home.resolve("plugin/environment")))
                 .isEqualTo(PosixFilePermissions.fromString(after));
     }
+
+    /** The files that Quoin ships get their permissions only from the umask with which they were unpacked. */
+    @ParameterizedTest
+    @CsvSource({"conf/tls/server.key, rw-r-----", "conf/quoin.yaml, rw-r--r--", "lib/defaults, rw-r--r--"})
+    void privateFileInConfStaysPrivate(String name, String after, @TempDir Path directory) throws IOException {
+        Path source = directory.resolve("source");
+        Files.createDirectories(source.resolve(name).getParent());
+        Files.setPosixFilePermissions(
+                Files.createFile(source.resolve(name)), PosixFilePermissions.fromString("rw-r-----"));
+        Path home = directory.resolve("staging/tree");
+        NewTree tree = new NewTree(source, home, false);
+        tree.copy(source, home, true);
+        tree.stamp();
+        assertThat(Files.getPosixFilePermissions(home.resolve(name))).isEqualTo(PosixFilePermissions.fromString(after));
+    }
 }

@@ -147,6 +147,33 @@ class PluginIsolationIT {
         assertThat(outcome.exitCode()).isZero();
     }
 
+    /** Uses a directory, because root can read a file with any permissions. */
+    @Test
+    void skipsUnreadableFile() throws Exception {
+        bundle(PluginBuild.treemap(directory));
+        Path file = Files.createDirectory(plugin.resolve("environment"));
+        Outcome outcome = Outcome.of(quoin("config"));
+        assertThat(outcome.errors()).contains(file.toString(), "the file cannot be read");
+        assertThat(outcome.exitCode()).isZero();
+    }
+
+    @Test
+    void loadsOwnZstdAfterTheServerLoadedItsCopy() throws Exception {
+        PluginBuild build = PluginBuild.treemap(directory, DESCRIPTION, """
+                "server " + ((java.util.function.Supplier<Object>) () -> {
+                    try {
+                        return Class.forName("dev.quoin.compress.Chunks", true, ClassLoader.getSystemClassLoader())
+                            .getMethod("isAvailable").invoke(null);
+                    } catch (ReflectiveOperationException e) {
+                        return e;
+                    }
+                }).get() + ", plugin " + (com.github.luben.zstd.Zstd.compressBound(1) > 0)
+                """);
+        bundle(build, lib("zstd-jni"));
+        Outcome listed = Outcome.of(quoin("plugins", "treemap"));
+        assertThat(listed.output()).as(listed.errors()).contains("server true, plugin true");
+    }
+
     private void assertRefused(String message) throws Exception {
         Outcome outcome = Outcome.of(quoin("config"));
         assertThat(outcome.messages()).singleElement().asString().contains(message);
