@@ -9,6 +9,7 @@ import dev.quoin.server.utl.Utl;
 import dev.quoin.testkit.log.MemoryLogProvider;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -44,6 +45,17 @@ class OtherEngineTest {
                 .hasMessageContaining("give the same --wal-dir");
         assertThat(migrate("raft", "shared", "shared-log", walDir)).contains("without --wal-dir");
         write("shared", "2", "--consensus=shared-log", "--log=memory-log", "--memory-log-name=separate");
+    }
+
+    /** A running member holds the same lock as a running migration. */
+    @Test
+    void refusedMigrationLeavesTheCopyOfAnotherAlone() throws Exception {
+        Path copying = Files.createDirectories(folder.resolve(".copy.unfinished/member"));
+        try (QuoinServer _ =
+                QuoinServer.builder().dataFolder(folder.resolve("raft")).start()) {
+            assertThatThrownBy(() -> migrate("raft", "copy", "raft")).hasMessageContaining("in use");
+        }
+        assertThat(copying).exists();
     }
 
     private void write(String data, String value, String... flags) throws Exception {

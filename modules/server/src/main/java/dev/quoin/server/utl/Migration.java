@@ -48,14 +48,16 @@ final class Migration {
      *     that directory
      */
     void run(Path from, @Nullable Path walDir, Path to, String toBackend, String toConsensus) {
-        try (NewDirectory target = NewDirectory.at("--to-dir", to)) {
-            if (!Files.isDirectory(from.resolve("member"))) {
-                throw new ConfigException(from + " is not a Quoin data directory: it has no member directory");
-            }
+
+        if (!Files.isDirectory(from.resolve("member"))) {
+            throw new ConfigException(from + " is not a Quoin data directory: it has no member directory");
+        }
+        // Lock the source first, because a new target removes the unfinished copy of another run.
+        try (DataDirectory source = DataDirectory.openForTool(from);
+                NewDirectory target = NewDirectory.at("--to-dir", to)) {
             String report;
             boolean keepsLog;
-            try (DataDirectory source = DataDirectory.openForTool(from);
-                    DataDirectory copy = DataDirectory.open(target.path())) {
+            try (DataDirectory copy = DataDirectory.open(target.path())) {
                 MemberFile member = source.identity()
                         .orElseThrow(
                                 () -> new ConfigException(from + " is not a Quoin data directory: it has no identity"));
