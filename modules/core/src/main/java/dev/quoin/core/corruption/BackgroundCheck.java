@@ -62,6 +62,11 @@ public final class BackgroundCheck {
         }
     }
 
+    /** Called while another member sends the snapshots, after which the waiting members can be compared. */
+    void notLeading() {
+        snapshots.cancelDelayed();
+    }
+
     void contradicted() {
         isDisputed |= isDue;
     }
@@ -78,8 +83,13 @@ public final class BackgroundCheck {
         isDisputed = false;
     }
 
-    void passed() {
-        LOG.atInfo().addKeyValue("local-member-id", name).log("initial corruption checking passed; no corruption");
+    void passed(boolean othersDiffer) {
+        LOG.atInfo()
+                .addKeyValue("local-member-id", name)
+                .log(
+                        othersDiffer
+                                ? "initial corruption check confirmed this member's data, but other members differ"
+                                : "initial corruption checking passed; no corruption");
         end();
     }
 
@@ -87,13 +97,20 @@ public final class BackgroundCheck {
         home.setDiverged(true);
     }
 
-    /** Handles a comparison with neither a majority nor a difference. As in etcd, silent peers are skipped. */
+    /**
+     * Handles a comparison with neither a majority nor a difference. As in etcd, silent peers are skipped. Silence does
+     * not end a dispute, because the silent voter may be the one with the right data.
+     */
     void inconclusive(boolean missedRunningMember) {
-        if (isDue && (!missedRunningMember || ++misses >= MAX_MISSES)) {
+        if (isDue && isDisputed) {
+            LOG.atWarn()
+                    .addKeyValue("local-member-id", name)
+                    .log("the voter whose hash differs does not respond; start it, or restart this member"
+                            + " if its own data is right");
+        } else if (isDue && (!missedRunningMember || ++misses >= MAX_MISSES)) {
             LOG.atWarn()
                     .addKeyValue("local-member-id", name)
                     .log("initial corruption check ended without a result; too few voters returned a hash");
-            isDisputed = false;
             end();
         }
     }

@@ -66,11 +66,10 @@ final class CheckResults {
         return alarms.isOwn(AlarmType.CORRUPT, 0);
     }
 
-    void clearClusterAlarm() {
-        LOG.info("a majority of the voters agrees and no running member differs; clearing the CORRUPT alarm");
-        alarms.clear(AlarmType.CORRUPT, 0, () -> {
-            // If the proposal fails, the next comparison repeats it.
-        });
+    /** Proposes to clear that alarm. {@code then} runs on any thread, also if the proposal fails. */
+    void clearClusterAlarm(Runnable then) {
+        LOG.info("a majority of the voters agrees and no remaining member differs; clearing the CORRUPT alarm");
+        alarms.clear(AlarmType.CORRUPT, 0, then);
     }
 
     void raise(long member, HashPoint point) {

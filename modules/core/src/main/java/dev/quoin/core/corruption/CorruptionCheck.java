@@ -162,6 +162,9 @@ public final class CorruptionCheck {
             confirmedAt = null;
             confirmationWanted = false;
         }
+        if (!leader && initial.isDue() && consensus.needsQuorum()) {
+            initial.notLeading();
+        }
         if (initial.isSettling() && !results.hasClusterAlarm()) {
             initial.settled();
         }
@@ -342,10 +345,12 @@ public final class CorruptionCheck {
                     && outvoted != null
                     && outvoted.isEmpty()
                     && !current.missedRunningMember()) {
-                results.clearClusterAlarm();
+                results.clearClusterAlarm(() -> {
+                    // If the proposal fails, the next comparison repeats it.
+                });
             }
             if (initial.isDue() && isConfirmed && (!isScan || suspects.isEmpty())) {
-                initial.passed();
+                initial.passed(!List.of().equals(outvoted));
             } else if (!isScan && !current.contradicts(own.hash(), voters)) {
                 initial.inconclusive(current.missedRunningMember());
             }
@@ -366,10 +371,21 @@ public final class CorruptionCheck {
                 .filter(id -> id == 0 || id == ownId || over.members().contains(id))
                 .toList();
 
-        if (divergent.isEnabled() && outvoted != null && !outvoted.isEmpty()) {
-            stopOutvoted(over, outvoted);
-        } else if (isStarting() && divergent.canStop() && outvoted != null && !outvoted.isEmpty()) {
-            stopIfOutvoted(over.point(), outvoted);
+        if (outvoted != null
+                && !outvoted.isEmpty()
+                && (divergent.isEnabled() || (isStarting() && divergent.canStop()))) {
+            Runnable stop = divergent.isEnabled()
+                    ? () -> stopOutvoted(over, outvoted)
+                    : () -> stopIfOutvoted(over.point(), outvoted);
+            if (initial.isDue()
+                    && outvoted.equals(List.of(ownId))
+                    && !over.missedRunningMember()
+                    && results.hasClusterAlarm()) {
+                // The other members may have no initial check that would clear the alarm.
+                results.clearClusterAlarm(() -> agent.offer(stop));
+            } else {
+                stop.run();
+            }
         } else if (judges()) {
             judge(over, over.verdict(ownId, own.hash(), voters));
         }

@@ -20,7 +20,7 @@ public final class SnapshotGate implements AutoCloseable {
     private final Map<Long, Delayed> delayed = new TreeMap<>();
     private boolean isHolding;
 
-    private record Delayed(Closeable source, Runnable send) {}
+    private record Delayed(Closeable source, Completion<Void> done, Runnable send) {}
 
     SnapshotGate() {}
 
@@ -45,10 +45,20 @@ public final class SnapshotGate implements AutoCloseable {
         due.forEach(snapshot -> snapshot.send.run());
     }
 
+    /** Fails the delayed snapshots, and goes on delaying new ones. */
+    public void cancelDelayed() {
+        List<Delayed> canceled;
+        synchronized (this) {
+            canceled = List.copyOf(delayed.values());
+            delayed.clear();
+        }
+        canceled.forEach(snapshot -> refuse(snapshot.source, snapshot.done));
+    }
+
     void pass(long member, Closeable source, Completion<Void> done, Runnable send) {
         boolean isRefused;
         synchronized (this) {
-            if (isHolding && delayed.putIfAbsent(member, new Delayed(source, send)) == null) {
+            if (isHolding && delayed.putIfAbsent(member, new Delayed(source, done, send)) == null) {
                 LOG.atInfo()
                         .addKeyValue("to", Long.toHexString(member))
                         .log("delaying a snapshot until the initial corruption check ends");
@@ -57,8 +67,7 @@ public final class SnapshotGate implements AutoCloseable {
             isRefused = isHolding;
         }
         if (isRefused) {
-            discard(source);
-            done.failed(new ClusterException(ClusterException.Reason.IO, "the initial corruption check has not ended"));
+            refuse(source, done);
         } else {
             send.run();
         }
@@ -69,6 +78,11 @@ public final class SnapshotGate implements AutoCloseable {
     public synchronized void close() {
         delayed.values().forEach(snapshot -> discard(snapshot.source));
         delayed.clear();
+    }
+
+    private static void refuse(Closeable source, Completion<Void> done) {
+        discard(source);
+        done.failed(new ClusterException(ClusterException.Reason.IO, "the initial corruption check has not ended"));
     }
 
     private static void discard(Closeable source) {

@@ -123,6 +123,55 @@ class LargeStoreCheckTest {
 
     @Test
     void uncheckedLeaderDoesNotSpreadDivergedData() {
+        Machine lagging = startDispute();
+        leader.kill();
+        restartWithInitialCheck();
+        cluster.runUntil("the sound member sends its data", () -> lagging.ready);
+    }
+
+    @Test
+    void outageOfTheSoundMemberDoesNotEndADispute() {
+        Machine lagging = startDispute();
+        follower.kill();
+        cluster.run(Duration.ofMinutes(2));
+        assertThat(lagging.data.snapshots).isZero();
+    }
+
+    @Test
+    void formerLeaderComparesTheMemberThatWaitedForItsSnapshot() {
+        Machine lagging = startDispute();
+        Machine diverged = leader;
+        long divergedId = diverged.id();
+        // Without an initial check, the sound member sends its data once it leads.
+        follower.syncStore();
+        follower.restart();
+        Runnable resume = diverged.data.host.suspend(_ -> true);
+        cluster.runUntil("the sound member sends its data", () -> lagging.ready);
+        resume.run();
+        cluster.runUntil("the diverged member is replaced", () -> diverged.ready && diverged.id() != divergedId);
+    }
+
+    @Test
+    void outvotedMemberClearsTheAlarmOfItsOwnCheck() {
+        start(ClusterOptions.DEFAULT, NEVER);
+        Machine late = cluster.followers().getLast();
+        late.syncStore();
+        late.kill();
+        follower.alter("key", "value", 'X');
+        restartWithInitialCheck();
+        cluster.run(Duration.ofSeconds(40));
+        assertThat(alarms()).containsExactly(0L);
+
+        late.restart();
+        cluster.run(Duration.ofMinutes(1));
+        leader = cluster.leader();
+        assertThat(follower.ready).isFalse();
+        assertThat(alarms()).isEmpty();
+        write();
+    }
+
+    /** Lets a diverged leader and a sound follower disagree, and returns the third voter, which needs a snapshot. */
+    private Machine startDispute() {
         Machine lagging = startWithLaggingMember();
         long soundId = follower.id();
         follower.syncStore();
@@ -144,9 +193,7 @@ class LargeStoreCheckTest {
         assertThat(lagging.data.snapshots).isZero();
         assertThat(follower.id()).isEqualTo(soundId);
         assertThat(alarms()).containsExactly(0L);
-
-        leader.kill();
-        cluster.runUntil("the sound member sends its data", () -> lagging.ready);
+        return lagging;
     }
 
     @ParameterizedTest
