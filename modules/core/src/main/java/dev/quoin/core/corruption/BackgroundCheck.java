@@ -1,5 +1,6 @@
 package dev.quoin.core.corruption;
 
+import dev.quoin.api.consensus.ConsensusStatus;
 import dev.quoin.core.peer.SnapshotGate;
 import dev.quoin.core.snapshot.BackendHome;
 import java.util.List;
@@ -16,6 +17,8 @@ public final class BackgroundCheck {
     private static final Logger LOG = LoggerFactory.getLogger(BackgroundCheck.class);
     /** The number of comparisons that may miss a running member, usually because of a compaction. */
     private static final int MAX_MISSES = 3;
+    /** The wait for the hash of a voter that does not replicate, in addition to this member's hashing time. */
+    private static final long STALL_NANOS = 10_000_000_000L;
 
     private final SnapshotGate snapshots;
     private final BackendHome home;
@@ -59,6 +62,24 @@ public final class BackgroundCheck {
                         .filter(voters::contains)
                         .allMatch(id -> waiting.contains(id) || round.isUnreachable(id))) {
             inconclusive(false);
+        }
+    }
+
+    /**
+     * Skips the voters that respond but do not replicate, because the quorum may need the snapshot that waits for them.
+     * Called only once this member has its hash. A voter that can still read thus has twice this member's time to
+     * contradict it.
+     */
+    void skipStalled(HashRound round, ConsensusStatus status, long now, long hashingNanos) {
+        for (long id : round.members()) {
+            if (round.stalledNanos(id, status, now) > STALL_NANOS + hashingNanos
+                    && isAwaited()
+                    && status.membership().voters().contains(id)) {
+                LOG.atWarn()
+                        .addKeyValue("remote-peer-id", Long.toHexString(id))
+                        .log("initial corruption check skips a voter that neither replicates nor returns a hash");
+                round.skip(id);
+            }
         }
     }
 

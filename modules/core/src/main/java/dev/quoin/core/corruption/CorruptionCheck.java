@@ -314,6 +314,7 @@ public final class CorruptionCheck {
             }
             return;
         }
+        initial.skipStalled(current, consensus.status(), now(), hashes.lastNanos());
         // Responses arrive on other threads, so test for the end before reading them.
         boolean isOver = late || current.isOver();
         boolean isDecided = current.isDecided(ownId, own.hash(), voters);

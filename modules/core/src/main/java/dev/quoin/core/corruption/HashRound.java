@@ -1,5 +1,6 @@
 package dev.quoin.core.corruption;
 
+import dev.quoin.api.consensus.ConsensusStatus;
 import dev.quoin.api.peer.ClusterException;
 import dev.quoin.api.peer.Completion;
 import dev.quoin.api.peer.PeerTransport;
@@ -25,6 +26,9 @@ final class HashRound {
     private final Map<Long, HashReply> replies = new HashMap<>();
     private final Map<Long, Integer> failures = new HashMap<>();
     private final Set<Long> inFlight = new HashSet<>();
+    private final Map<Long, Progress> progress = new HashMap<>();
+
+    private record Progress(long matchIndex, long sinceNanos) {}
 
     /**
      * Creates a round.
@@ -90,6 +94,20 @@ final class HashRound {
         if (others.containsKey(id)) {
             replies.putIfAbsent(id, HashReply.SILENT);
         }
+    }
+
+    /**
+     * Returns how long a peer without a final response has lacked entries of this leader and stored none. The time
+     * starts at the first call, so callers poll.
+     */
+    synchronized long stalledNanos(long id, ConsensusStatus status, long now) {
+        long match = status.matchIndex().getOrDefault(id, Long.MAX_VALUE);
+        Progress last = progress.get(id);
+        if (last == null || last.matchIndex() != match || match >= status.lastIndex() || replies.containsKey(id)) {
+            progress.put(id, new Progress(match, now));
+            return 0;
+        }
+        return now - last.sinceNanos();
     }
 
     /** Makes the next query include the silent peers, which may have started meanwhile. */

@@ -221,6 +221,69 @@ class LargeStoreCheckTest {
     }
 
     @Test
+    void stalledVoterDoesNotDelayTheSnapshotThatTheQuorumNeeds() {
+        Machine lagging = startWithStalledVoter(false);
+        cluster.runUntil("the member gets a snapshot", () -> lagging.data.snapshots == 1);
+        cluster.runUntil("the member serves", () -> lagging.ready);
+        write();
+    }
+
+    @Test
+    void stalledVoterThatCanHashStillContradictsADivergedLeader() {
+        Machine lagging = startWithStalledVoter(true);
+        cluster.run(Duration.ofMinutes(3));
+        assertThat(lagging.data.snapshots).isZero();
+    }
+
+    @Test
+    void waitsForTheHashOfASlowVoterThatReplicates() {
+        Machine lagging = startWithLaggingMember();
+        restartWithInitialCheck(List.of(leader, follower));
+        leader = cluster.leader();
+        cluster.machines.stream()
+                .filter(machine -> machine != leader && machine != lagging)
+                .forEach(machine -> machine.data.host.suspend("hash"::equals));
+        cluster.run(Duration.ofSeconds(20));
+        lagging.restart();
+        for (int i = 0; i < 60; i++) {
+            write();
+            cluster.run(Duration.ofSeconds(2));
+        }
+        assertThat(lagging.data.snapshots).isZero();
+    }
+
+    /** Stalls the follower's syncs during the leader's check, and returns the third voter, which needs a snapshot. */
+    private Machine startWithStalledVoter(boolean isDiverged) {
+        Machine lagging = startWithLaggingMember();
+        follower.syncStore();
+        follower.kill();
+        // The longer log wins the election.
+        leader.put("other", "");
+        if (isDiverged) {
+            leader.alter("key", "value", 'X');
+        }
+        restartWithInitialCheck(List.of(leader, follower));
+        Runnable resume = leader.data.host.suspend("hash"::equals);
+        Runnable resumeFollower = follower.data.host.suspend("hash"::equals);
+        assertThat(cluster.leader()).isSameAs(leader);
+        cluster.run(Duration.ofSeconds(20));
+        lagging.restart();
+        cluster.run(Duration.ofSeconds(10));
+        follower.data
+                .host
+                .disk()
+                .stallSyncsUntil(cluster.simulation.now() + Duration.ofDays(1).toNanos());
+        leader.put("other", "");
+        cluster.run(Duration.ofSeconds(30));
+        resume.run();
+        if (isDiverged) {
+            cluster.run(Duration.ofSeconds(3));
+            resumeFollower.run();
+        }
+        return lagging;
+    }
+
+    @Test
     void offersFilesAtEachPeerUrl() {
         Machine lagging = startWithLaggingMember();
         leader.call(
