@@ -73,6 +73,9 @@ final class Upkeep implements Callable<Integer> {
     @Option(names = "--puts-per-txn", description = "larger transactions load faster (default: 1)")
     int putsPerTxn = 1;
 
+    @Option(names = "--leases", description = "also write a Lease object of 500 bytes before each version of a pod")
+    boolean withLeases;
+
     @Option(names = "--page-size", description = "pods per page of a list (default: 2000)")
     int pageSize = 2000;
 
@@ -199,6 +202,7 @@ final class Upkeep implements Callable<Integer> {
                 gigabytes,
                 valueBytes,
                 putsPerTxn,
+                withLeases,
                 pageSize,
                 nodes,
                 warmUp,

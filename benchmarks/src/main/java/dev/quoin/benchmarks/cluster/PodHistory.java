@@ -1,5 +1,6 @@
 package dev.quoin.benchmarks.cluster;
 
+import com.google.protobuf.ByteString;
 import dev.quoin.benchmarks.http2.BlockingCall;
 import dev.quoin.benchmarks.http2.GrpcConnection;
 import dev.quoin.protocol.mvcc.KeyValue;
@@ -25,6 +26,7 @@ public final class PodHistory {
     private static final int MAX_PODS = 5_000_000;
     private static final int WRITERS = 64;
     private static final int WATCHED_EVENTS = 20_000;
+    private static final int LEASE_BYTES = 500;
 
     /** The size of a key in etcd's database: the revision, a separator, and the position in the transaction. */
     private static final int REVISION_KEY_BYTES = 17;
@@ -33,6 +35,9 @@ public final class PodHistory {
     final ClusterState state;
     private final @Nullable Integer valueBytes;
     private final int putsPerTxn;
+    /** The number of writes per version of a pod: 2 if a Lease precedes each, or else 1. */
+    private final int stride;
+
     private final Pass past;
     private final Pass current;
 
@@ -42,6 +47,9 @@ public final class PodHistory {
         final int[] order = new int[rates.pods()];
         final long[] revisions = new long[rates.pods()];
         final int[] crcs = new int[rates.pods()];
+        /** The revisions of all writes, in the order of sending. */
+        final long[] written = new long[stride * rates.pods()];
+        /** The last revision that wrote a pod. */
         long lastRevision;
 
         Pass(int version) {
@@ -58,7 +66,27 @@ public final class PodHistory {
             return state.firstPod(slot, version == 1 ? Recording.READY - 1 : Recording.READY, valueBytes);
         }
 
-        Write tracked(int slot) {
+        boolean isLease(int n) {
+            return n % stride < stride - 1;
+        }
+
+        /** Returns write number {@code n}. Each Lease has its own key, so concurrent writes cannot reorder versions. */
+        Write write(int n) {
+            if (!isLease(n)) {
+                return pod(order[n / stride]);
+            }
+            byte[] value = new byte[LEASE_BYTES];
+            new SplittableRandom(n).nextBytes(value);
+            String key = "/registry/leases/upkeep/" + order[n / stride] + "-" + version;
+            return new Write(ByteString.copyFromUtf8(key), ByteString.copyFrom(value), 0, _ -> {});
+        }
+
+        Write tracked(int n) {
+            Write write = isLease(n) ? write(n) : trackedPod(order[n / stride]);
+            return new Write(write.key(), write.value(), 0, write.stored().andThen(revision -> written[n] = revision));
+        }
+
+        Write trackedPod(int slot) {
             Write pod = pod(slot);
             CRC32C crc = new CRC32C();
             crc.update(pod.key().toByteArray());
@@ -77,9 +105,11 @@ public final class PodHistory {
      *
      * @param gigabytes the size of the values of both versions
      * @param valueBytes the size of random values, or null for the recorded ones
+     * @param withLeases true to write a small Lease object before each version of a pod
      * @param nodes the size of the cluster that runs the pods
      */
-    public PodHistory(double gigabytes, @Nullable Integer valueBytes, int putsPerTxn, int nodes) throws IOException {
+    public PodHistory(double gigabytes, @Nullable Integer valueBytes, int putsPerTxn, boolean withLeases, int nodes)
+            throws IOException {
         Recording recording = Recording.read();
         double podBytes = valueBytes != null
                 ? 2.0 * valueBytes
@@ -91,6 +121,7 @@ public final class PodHistory {
         }
         this.valueBytes = valueBytes;
         this.putsPerTxn = putsPerTxn;
+        stride = withLeases ? 2 : 1;
         rates = Rates.of(nodes, pods);
         state = new ClusterState(recording, rates, false);
         past = new Pass(1);
@@ -106,13 +137,14 @@ public final class PodHistory {
         Loader loader = new Loader(state, rates, connection, WRITERS);
         long bytes = 0;
         for (Pass pass : List.of(past, current)) {
-            bytes += loader.write(pods(), putsPerTxn, n -> {
-                if (n % Math.ceilDiv(pods(), 5) == 0) {
-                    progress.accept("writing version " + pass.version + " of pod " + (n + 1) + " of " + pods());
+            bytes += loader.write(pass.written.length, putsPerTxn, n -> {
+                if (n % Math.ceilDiv(pass.written.length, 5) == 0) {
+                    progress.accept(
+                            "writing version " + pass.version + " of pod " + (n / stride + 1) + " of " + pods());
                 }
-                return pass.tracked(pass.order[(int) n]);
+                return pass.tracked((int) n);
             });
-            pass.lastRevision = loader.revision();
+            pass.lastRevision = Arrays.stream(pass.revisions).max().orElseThrow();
         }
         return bytes;
     }
@@ -150,7 +182,7 @@ public final class PodHistory {
 
     /** Watches the latest writes with their previous values, and checks them. */
     public void watch(GrpcConnection connection) throws IOException, InterruptedException {
-        long from = Math.max(past.lastRevision, current.lastRevision - WATCHED_EVENTS / putsPerTxn) + 1;
+        long from = Math.max(past.lastRevision, current.lastRevision - stride * WATCHED_EVENTS / putsPerTxn) + 1;
         WatchRequest request = WatchRequest.newBuilder()
                 .setCreateRequest(WatchCreateRequest.newBuilder()
                         .setKey(Traffic.PODS)
@@ -173,24 +205,24 @@ public final class PodHistory {
         CRC32C crc = new CRC32C();
         crc.update("key".getBytes(StandardCharsets.US_ASCII));
         for (Pass pass : List.of(past, current)) {
-            long[] byRevision = new long[pods()];
-            Arrays.setAll(byRevision, n -> (pass.revisions[pass.order[n]] << Integer.SIZE) | n);
+            long[] byRevision = new long[pass.written.length];
+            Arrays.setAll(byRevision, n -> (pass.written[n] << Integer.SIZE) | n);
             Arrays.sort(byRevision);
             for (long entry : byRevision) {
                 int n = (int) entry;
-                int slot = pass.order[n];
-                Write pod = pass.pod(slot);
+                Write write = pass.write(n);
+                boolean isLease = pass.isLease(n);
                 crc.update(ByteBuffer.allocate(REVISION_KEY_BYTES)
-                        .putLong(pass.revisions[slot])
+                        .putLong(pass.written[n])
                         .put((byte) '_')
                         .putLong(n % putsPerTxn)
                         .flip());
                 crc.update(KeyValue.newBuilder()
-                        .setKey(pod.key())
-                        .setCreateRevision(past.revisions[slot])
-                        .setModRevision(pass.revisions[slot])
-                        .setVersion(pass.version)
-                        .setValue(pod.value())
+                        .setKey(write.key())
+                        .setCreateRevision(isLease ? pass.written[n] : past.revisions[pass.order[n / stride]])
+                        .setModRevision(pass.written[n])
+                        .setVersion(isLease ? 1 : pass.version)
+                        .setValue(write.value())
                         .build()
                         .toByteArray());
             }

@@ -10,6 +10,7 @@ import org.jspecify.annotations.Nullable;
  * The settings that all rounds share.
  *
  * @param valueBytes the size of random values, or null for the recorded pods
+ * @param withLeases true to write a small Lease object before each version of a pod
  * @param etcdctl the program that saves snapshots, or null for the client beside each server
  * @param folder the parent of the data directories and snapshot files
  */
@@ -18,6 +19,7 @@ public record UpkeepPlan(
         double gigabytes,
         @Nullable Integer valueBytes,
         int putsPerTxn,
+        boolean withLeases,
         int pageSize,
         int nodes,
         Duration warmUp,

@@ -77,7 +77,8 @@ public final class UpkeepRound {
      */
     public static void run(UpkeepPlan plan, ServerSpec server, Consumer<String> progress, Results results)
             throws IOException, InterruptedException {
-        PodHistory pods = new PodHistory(plan.gigabytes(), plan.valueBytes(), plan.putsPerTxn(), plan.nodes());
+        PodHistory pods =
+                new PodHistory(plan.gigabytes(), plan.valueBytes(), plan.putsPerTxn(), plan.withLeases(), plan.nodes());
         Meter meter = new Meter();
         ServerHome home = ServerHome.withLargeQuota(server, plan.folder(), MEMBERS);
         try (Members members = new Members(home, meter)) {

@@ -41,7 +41,7 @@ class UpkeepTest {
     }
 
     private ClusterReport.Run round(Path programs, String arguments, int exitCode) throws IOException {
-        Path data = Files.createDirectory(directory.resolve("data"));
+        Path data = Files.createDirectories(directory.resolve("data"));
         Path json = directory.resolve("report.json");
         int code = run("--compare etcd=" + programs + " --nodes 100 --page-size 30 --rounds 1 --work-dir " + data
                 + " --json " + json + " --server-flag etcd=--election-timeout=500 " + arguments);
@@ -72,6 +72,18 @@ class UpkeepTest {
                 .containsEntry("busy-join: failed requests", 0.0)
                 .containsKeys("compaction: compaction 1, s", "restore: disk use, MiB");
         assertThat(out.toString()).contains("past-list", "lower is better");
+    }
+
+    @Test
+    void verifiesPodsThatAlternateWithLeases() throws IOException {
+        ClusterReport.Run run =
+                round(peers(), "--leases --rows list,past-list,watch,hash --gigabytes 0.002 --puts-per-txn 3", 0);
+
+        assertThat(run.figures()).containsKeys("watch: time, s", "hash: time, s");
+        ClusterReport.Run plain = round(peers(), "--rows hash --gigabytes 0.002 --puts-per-txn 3", 0);
+        double added = run.figures().get("write: values, MB") - plain.figures().get("write: values, MB");
+        double pods = run.figures().get("write: pods");
+        assertThat(Math.round(added * 1e6)).isEqualTo(Math.round(2 * 500 * pods));
     }
 
     @Test
