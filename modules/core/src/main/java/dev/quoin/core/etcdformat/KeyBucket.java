@@ -17,6 +17,12 @@ final class KeyBucket implements BucketSource {
     private static final int STEP_BYTES = 1 << 20;
     /** The cost of a row toward {@link #STEP_BYTES}, in addition to its size. */
     private static final int ROW_BYTES = 256;
+    /**
+     * The largest bucket that is sorted whole to avoid padding, as a multiple of the sort memory. By default that is 8
+     * GiB, etcd's largest recommended quota. A larger bucket keeps its padding, because it does not fit that quota
+     * either way, and its sort would need scratch space of the same size.
+     */
+    private static final long MAX_SORTED_RATIO = 256;
 
     private final StoreView view;
     private SequentialIndex sorted;
@@ -63,7 +69,7 @@ final class KeyBucket implements BucketSource {
         if (log != null && measureLog(log)) {
             log.close();
             log = null;
-            if (large.wastesSpace(largeBytes, bytes)) {
+            if (bytes <= MAX_SORTED_RATIO * view.tuning().sortBytes() && large.wastesSpace(largeBytes, bytes)) {
                 // Scan again, and sort the large versions too.
                 close();
                 begin(0);

@@ -13,8 +13,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Sorts entries by a number. A full buffer is written as a sorted run, and one pass merges all runs. The merge holds a
- * block of each run, so the memory also limits the number of runs: 16 MiB sort about 30 GB. Used by one thread at a
- * time.
+ * block of each run, so the memory also limits the number of runs: 16 MiB sort about 32 GiB. Entries span blocks, so
+ * their size does not affect that limit. Used by one thread at a time.
  */
 final class ExternalSort implements AutoCloseable {
     static final int MAX_ENTRY_BYTES = 32 << 10;
@@ -27,6 +27,8 @@ final class ExternalSort implements AutoCloseable {
     private static final int INDEX_BYTES = 2 * Long.BYTES;
 
     private static final int TARGET_RUNS = 2048;
+    /** A file of up to this fraction of {@code keepFree} hardly affects the free space, and saves many lookups. */
+    private static final int NEGLIGIBLE_SHARE = 16;
 
     private final Scratch scratch;
     private final long keepFree;
@@ -38,9 +40,6 @@ final class ExternalSort implements AutoCloseable {
     private int buffered;
     private @Nullable BlockFile file;
     private long diskBytes;
-    /** The sum of the largest block of each run. */
-    private long mergeBytes;
-
     private boolean isFull;
     private boolean hasLost;
 
@@ -52,6 +51,9 @@ final class ExternalSort implements AutoCloseable {
         memory = scratch.takeMemory();
         blockBytes = Math.clamp(memory / TARGET_RUNS, 64, MAX_ENTRY_BYTES);
         isFull = memory == 0;
+        if (isFull && scratch.hasMemory()) {
+            warn("too little memory");
+        }
     }
 
     /** Returns true if no further entry will be accepted. */
@@ -71,8 +73,10 @@ final class ExternalSort implements AutoCloseable {
             return null;
         }
         if (buffer.position() + HEADER + length + (buffered + 1L) * INDEX_BYTES > memory) {
-            isFull = !spill() || mergeBytes >= memory;
+            String problem = spill();
+            isFull = problem != null || mergeBytes() >= memory;
             if (isFull) {
+                warn(problem != null ? problem : "too little memory");
                 return null;
             }
         }
@@ -85,10 +89,15 @@ final class ExternalSort implements AutoCloseable {
         return buffer.putLong(order).putInt(length);
     }
 
-    /** Writes the buffer as a run. If that fails, returns false, and the entries stay in the buffer. */
-    private boolean spill() {
-        if (!scratch.takeDisk(buffer.position(), keepFree)) {
-            return false;
+    private long mergeBytes() {
+        return (long) runs.size() * blockBytes;
+    }
+
+    /** Writes the buffer as a run. If that fails, returns the reason, and the entries stay in the buffer. */
+    private @Nullable String spill() {
+        boolean isNegligible = diskBytes + buffer.position() <= keepFree / NEGLIGIBLE_SHARE;
+        if (!scratch.takeDisk(buffer.position(), isNegligible ? 0 : keepFree)) {
+            return "too little free disk space";
         }
         diskBytes += buffer.position();
         try {
@@ -97,31 +106,30 @@ final class ExternalSort implements AutoCloseable {
             }
             writeRun(file);
         } catch (IOException e) {
-            warn(e);
-            return false;
+            return e.toString();
         }
         buffer.clear();
         buffered = 0;
-        return true;
+        return null;
     }
 
     private void writeRun(BlockFile target) throws IOException {
         long from = target.end();
-        ByteBuffer block = ByteBuffer.allocate(HEADER + MAX_ENTRY_BYTES);
-        int largest = 0;
+        ByteBuffer block = ByteBuffer.allocate(blockBytes);
         for (long entry : sortedOffsets()) {
-            int size = sizeAt((int) entry);
-            if (block.position() > 0 && block.position() + size > blockBytes) {
-                target.append(Arrays.copyOf(block.array(), block.position()));
-                block.clear();
+            for (int at = (int) entry, end = at + sizeAt(at); at < end; ) {
+                if (!block.hasRemaining()) {
+                    target.append(block.array());
+                    block.clear();
+                }
+                int length = Math.min(end - at, block.remaining());
+                block.put(buffer.array(), at, length);
+                at += length;
             }
-            block.put(buffer.array(), (int) entry, size);
-            largest = Math.max(largest, block.position());
         }
         target.append(Arrays.copyOf(block.array(), block.position()));
         target.flush();
         runs.add(new Run(from, target.end()));
-        mergeBytes += largest;
     }
 
     private int sizeAt(int offset) {
@@ -154,7 +162,7 @@ final class ExternalSort implements AutoCloseable {
         if (buffered == 0) {
             buffer = ByteBuffer.allocate(0);
         }
-        int needed = (int) Math.min(memory, mergeBytes + buffer.capacity() + (long) buffered * Long.BYTES);
+        int needed = (int) Math.min(memory, mergeBytes() + buffer.capacity() + (long) buffered * Long.BYTES);
         scratch.release(memory - needed, 0);
         memory = needed;
         merge.clear();
@@ -167,36 +175,44 @@ final class ExternalSort implements AutoCloseable {
         return merge.isEmpty() ? Long.MAX_VALUE : merge.element().order;
     }
 
-    /** Removes the next entry. The result stays valid. */
+    /** Removes the next entry. The result stays valid. Returns null if the entry cannot be read. */
+    @Nullable
     ByteBuffer take() {
         Source source = merge.remove();
-        ByteBuffer entry = source.entry;
-        advance(source);
-        return entry;
+        try {
+            ByteBuffer entry = source.read(source.length);
+            advance(source);
+            return entry;
+        } catch (IOException e) {
+            lose(e);
+            return null;
+        }
     }
 
     private void advance(Source source) {
         try {
-            ByteBuffer at = source.next();
-            if (at != null) {
-                source.order = at.getLong();
-                int length = at.getInt();
-                source.entry = at.slice(at.position(), length);
-                at.position(at.position() + length);
+            if (source.next()) {
+                ByteBuffer header = source.read(HEADER);
+                source.order = header.getLong();
+                source.length = header.getInt();
                 merge.add(source);
             }
         } catch (IOException e) {
-            if (!hasLost) {
-                warn(e);
-            }
-            hasLost = true;
+            lose(e);
         }
     }
 
-    private static void warn(IOException e) {
+    private void lose(IOException e) {
+        if (!hasLost) {
+            warn(e.toString());
+        }
+        hasLost = true;
+    }
+
+    private static void warn(String reason) {
         LOG.atWarn()
-                .addKeyValue("error", e.toString())
-                .log("cannot use a scratch file; reading the store takes longer");
+                .addKeyValue("reason", reason)
+                .log("cannot sort all versions; looking up the rest makes this hash or snapshot slower");
     }
 
     @Override
@@ -213,17 +229,26 @@ final class ExternalSort implements AutoCloseable {
                 open.close();
             }
         } catch (IOException e) {
-            warn(e);
+            LOG.warn("closing a scratch file failed: {}", e.getMessage());
         }
     }
 
-    /** A sorted sequence of entries, and the first one that has not been taken. */
+    /** A sorted sequence of entries, and the header of the first one that has not been taken. */
     private abstract static class Source {
         long order;
-        ByteBuffer entry = ByteBuffer.allocate(0);
+        int length;
 
-        /** Returns a buffer that is positioned on the next entry, or null at the end. */
-        abstract @Nullable ByteBuffer next() throws IOException;
+        /** Moves to the next entry. Returns false at the end. */
+        abstract boolean next();
+
+        /** Returns the next bytes of the current entry, in a buffer that stays valid. */
+        abstract ByteBuffer read(int bytes) throws IOException;
+
+        static ByteBuffer cut(ByteBuffer from, int bytes) {
+            ByteBuffer part = from.slice(from.position(), bytes);
+            from.position(from.position() + bytes);
+            return part;
+        }
     }
 
     private final class BufferSource extends Source {
@@ -231,9 +256,17 @@ final class ExternalSort implements AutoCloseable {
         private int taken;
 
         @Override
-        @Nullable
-        ByteBuffer next() {
-            return taken == offsets.length ? null : buffer.position((int) offsets[taken++]);
+        boolean next() {
+            if (taken == offsets.length) {
+                return false;
+            }
+            buffer.position((int) offsets[taken++]);
+            return true;
+        }
+
+        @Override
+        ByteBuffer read(int bytes) {
+            return cut(buffer, bytes);
         }
     }
 
@@ -247,15 +280,23 @@ final class ExternalSort implements AutoCloseable {
         }
 
         @Override
-        @Nullable
-        ByteBuffer next() throws IOException {
-            if (!block.content().hasRemaining()) {
-                if (block.next() == end) {
-                    return null;
-                }
-                block = Objects.requireNonNull(file).read(block.next());
+        boolean next() {
+            return block.content().hasRemaining() || block.next() != end;
+        }
+
+        @Override
+        ByteBuffer read(int bytes) throws IOException {
+            if (block.content().remaining() >= bytes) {
+                return cut(block.content(), bytes);
             }
-            return block.content();
+            ByteBuffer joined = ByteBuffer.allocate(bytes).put(block.content());
+            while (joined.hasRemaining()) {
+                block = Objects.requireNonNull(file).read(block.next());
+                joined.put(cut(
+                        block.content(),
+                        Math.min(joined.remaining(), block.content().remaining())));
+            }
+            return joined.flip();
         }
     }
 }

@@ -40,6 +40,11 @@ public final class Scratch {
         return new Scratch(disk, directory, memoryBytes, limit);
     }
 
+    /** Returns false if sorting is switched off. */
+    boolean hasMemory() {
+        return memoryBytes > 0;
+    }
+
     /** Takes half of the free memory, so that a stalled download cannot keep a later sort from getting some. */
     synchronized int takeMemory() {
         int bytes = (int) ((memoryBytes - usedMemory.get()) / 2);

@@ -25,7 +25,7 @@ public final class SequentialIndex implements AutoCloseable {
         this(scratch, 0);
     }
 
-    /** Creates an index that leaves at least {@code keepFree} bytes of the volume free. */
+    /** Creates an index that leaves at least {@code keepFree} bytes of the volume free, unless its file is small. */
     public SequentialIndex(Scratch scratch, long keepFree) {
         sort = new ExternalSort(scratch, keepFree);
     }
@@ -78,6 +78,9 @@ public final class SequentialIndex implements AutoCloseable {
                 return;
             }
             ByteBuffer entry = sort.take();
+            if (entry == null) {
+                continue;
+            }
             bytes += ENTRY_OVERHEAD + entry.remaining();
             ByteBuffer key = entry.slice(Character.BYTES, entry.getChar(0));
             ByteBuffer value = entry.position(Character.BYTES + key.remaining()).slice();

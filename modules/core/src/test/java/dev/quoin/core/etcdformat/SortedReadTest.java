@@ -2,6 +2,10 @@ package dev.quoin.core.etcdformat;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import ch.qos.logback.classic.Level;
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.AppenderBase;
 import dev.quoin.api.host.KnobSettings;
 import dev.quoin.api.storage.StorageBackend;
 import dev.quoin.api.storage.WriteTxn;
@@ -28,10 +32,13 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
+import java.util.concurrent.Callable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.slf4j.LoggerFactory;
 
 /** Tests that scanning and sorting give the same hashes and rows as lookups, whatever happens to the scratch space. */
 class SortedReadTest {
@@ -127,6 +134,81 @@ class SortedReadTest {
         }
         assertThat(fileRows(store)).isEqualTo(fileRows(plain));
         assertThat(reads.lookups).isLessThan(100);
+    }
+
+    @Test
+    void sortsOnlyTheSmallVersionsOfAVeryLargeStore() throws Exception {
+        Store plain = alternating(3000, 10_000);
+        CountedReads reads = new CountedReads();
+        SimDisk disk = disk(Space.AMPLE, 1);
+        // Beyond the margin of 1 GiB, the volume has 20% of the store's size.
+        disk.setCapacity((1 << 30) + 6_000_000);
+        Store store = sorting(reads.of(plain.backend()), 100_000, Tuning.DEFAULT.ownLeafBytes())
+                .sortIn(disk, SCRATCH);
+        assertThat(warnings(() ->
+                        assertThat(fileRows(store).equals(fileRows(plain))).isTrue()))
+                .isEmpty();
+        assertThat(reads.lookups).isLessThan(100);
+    }
+
+    @Test
+    void sortCapacityDoesNotDependOnTheSizeOfVersions() throws Exception {
+        Store plain = alternating(300, 10_000);
+        CountedReads reads = new CountedReads();
+        Store store = sorting(reads.of(plain.backend()), 100_000, 0).sortIn(disk(Space.AMPLE, 1), SCRATCH);
+        assertThat(fileRows(store)).isEqualTo(fileRows(plain));
+        assertThat(reads.lookups).isLessThan(100);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"FILLS_UP, 100000, too little free disk space", "AMPLE, 2000, too little memory"})
+    void logsTheReasonForLookups(Space space, int memory, String reason) throws Exception {
+        Store store = sorting(alternating(300, 300).backend(), memory, 0).sortIn(disk(space, 1), SCRATCH);
+        assertThat(warnings(() -> fileRows(store))).singleElement().asString().contains(reason);
+    }
+
+    @Test
+    void smallStoreLogsNoWarning() throws Exception {
+        assertThat(warnings(() -> fileRows(alternating(10, 300)))).isEmpty();
+    }
+
+    /** Returns a store in which each version of the given size follows one of 300 bytes. */
+    private static Store alternating(int pairs, int valueBytes) {
+        Store store = Store.open(RandomStore.backend());
+        byte[] value = new byte[valueBytes];
+        for (int i = 0; i < 2 * pairs; i++) {
+            StoreTxn txn = store.begin();
+            txn.put(Keys.ofLong(Long.reverse(i + 1)), value, 0, i % 2 == 0 ? 300 : valueBytes, 0);
+            txn.endRequest();
+            store.commit(txn, i + 1);
+        }
+        return store;
+    }
+
+    /** Returns the lines that sorts log on this thread during an action. */
+    private static List<String> warnings(Callable<?> action) throws Exception {
+        Logger logger = (Logger) LoggerFactory.getLogger("dev.quoin.core.sort");
+        Level level = logger.getLevel();
+        List<String> lines = new ArrayList<>();
+        Thread caller = Thread.currentThread();
+        AppenderBase<ILoggingEvent> appender = new AppenderBase<>() {
+            @Override
+            protected void append(ILoggingEvent event) {
+                if (Thread.currentThread().equals(caller)) {
+                    lines.add(event.getMessage() + event.getKeyValuePairs());
+                }
+            }
+        };
+        appender.start();
+        logger.addAppender(appender);
+        logger.setLevel(Level.WARN);
+        try {
+            action.call();
+        } finally {
+            logger.setLevel(level);
+            logger.detachAppender(appender);
+        }
+        return lines;
     }
 
     private static SimDisk disk(Space space, int seed) throws IOException {
