@@ -13,6 +13,8 @@ import dev.quoin.consensus.sharedlog.record.LogRecord;
 import dev.quoin.consensus.sharedlog.record.RecordKind;
 import dev.quoin.consensus.sharedlog.record.Writer;
 import java.io.IOException;
+import java.util.HashSet;
+import java.util.Set;
 
 /** Applies the shared log's records in order. Runs on the apply thread. */
 public final class LogApplier {
@@ -25,6 +27,8 @@ public final class LogApplier {
     private final CheckpointStore checkpoint;
     private final OrderListener listener;
     private final History history;
+    private final Set<Long> writers = new HashSet<>();
+    private long lastWriter;
     private Claim claim;
     private long position;
     private long heartbeats;
@@ -70,6 +74,11 @@ public final class LogApplier {
                 history.at(position));
     }
 
+    /** Returns true if this process has read a record of a member, which shows that the member has started. */
+    public boolean hasWritten(long member) {
+        return writers.contains(member);
+    }
+
     /**
      * Applies a batch, skipping records that are already applied.
      *
@@ -99,6 +108,10 @@ public final class LogApplier {
 
     /** Returns false if the checkpoint was written and the record must be processed again. */
     private boolean take(long at, LogRecord record) throws IOException {
+        if (record.writer().member() != lastWriter) {
+            lastWriter = record.writer().member();
+            writers.add(lastWriter);
+        }
         Numbering numbering = checkpoint.now().numbering();
         if (record.kind() == RecordKind.FOUNDING) {
             return found(at, numbering, record);
@@ -208,7 +221,8 @@ public final class LogApplier {
             case CHANGE -> {
                 MemberChange change = ChangeBody.decode(checkpoint.key().decrypt(at, record));
                 String refusal = application.change(index, claim.term(), change);
-                if (record.writer().equals(self)) {
+                // A removal may name another member as its writer, so only the incarnation identifies the process.
+                if (record.writer().incarnation() == self.incarnation()) {
                     listener.changed(record.number(), application.membership(), refusal);
                 }
             }

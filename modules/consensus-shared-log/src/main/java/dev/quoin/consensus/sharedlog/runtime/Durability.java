@@ -43,6 +43,11 @@ final class Durability {
         durable = Math.max(durable, index);
     }
 
+    /** Returns the durable position. */
+    long position() {
+        return checkpoint.now().position();
+    }
+
     /**
      * Updates the checkpoint. Returns the position to report, or 0 if the position has not advanced enough since the
      * last report.

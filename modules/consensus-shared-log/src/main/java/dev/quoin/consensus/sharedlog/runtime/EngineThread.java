@@ -15,6 +15,7 @@ import dev.quoin.consensus.sharedlog.record.Writer;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.LongConsumer;
 
 /** The engine thread, which makes all of this member's appends. */
 final class EngineThread implements EngineInbox, Leadership.Steps {
@@ -64,7 +65,7 @@ final class EngineThread implements EngineInbox, Leadership.Steps {
         handover = new LeaderTransfer(context.peers(), options.electionNanos());
         feeder = new LogFeeder(context, log, checkpoint, self, options, this);
         memberStatus = new MemberStatus(self, context.stateMachine(), feeder);
-        changes = new MemberChanges(self, timeout, appends::add, memberStatus::changing);
+        changes = new MemberChanges(self, timeout, appends::add, memberStatus::changing, this::findSurvivor);
         context.host()
                 .meters()
                 .gauge(
@@ -192,6 +193,24 @@ final class EngineThread implements EngineInbox, Leadership.Steps {
         } else {
             done.failed(new ClusterException(Reason.NO_LEADER, "the shared log is not initialized yet"));
         }
+    }
+
+    /**
+     * Reads to the end of the log first, because unread reports may allow a trim. If that fails, the change times out.
+     */
+    private void findSurvivor(long removed, LongConsumer found) {
+        Completion<Long> read = new Completion<>() {
+            @Override
+            public void done(Long index) {
+                feeder.findSurvivor(removed, found);
+            }
+
+            @Override
+            public void failed(ClusterException cause) {
+                // The change has a deadline of its own.
+            }
+        };
+        barriers.add(read, now());
     }
 
     void transfer(long member, Completion<Void> done) {

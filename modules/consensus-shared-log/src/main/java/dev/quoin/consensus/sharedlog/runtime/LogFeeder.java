@@ -19,6 +19,7 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.LongConsumer;
 
 /** Applies records on the apply thread, and reads the next batch while the current one is applied. */
 final class LogFeeder implements OrderListener, LogInput.Reader {
@@ -58,6 +59,7 @@ final class LogFeeder implements OrderListener, LogInput.Reader {
         agent = context.host().startAgent("shared-log-apply", INBOX, () -> {});
         input = new LogInput(log, agent, context.host().clock(), history, this, progress.position());
         trimmer = new Trimmer(log, options.catchUpEntries());
+        trimmer.resumed(progress.position());
         durability = new Durability(checkpoint, history, options.catchUpEntries());
         transfer = new StateTransfer(context, self, options, checkpoint, agent, engine, this::transferred);
     }
@@ -129,6 +131,7 @@ final class LogFeeder implements OrderListener, LogInput.Reader {
     private void transferred(long position) {
         batches.clear();
         order.replaced(position);
+        trimmer.resumed(position);
         publish();
         input.moveTo(position);
     }
@@ -187,6 +190,15 @@ final class LogFeeder implements OrderListener, LogInput.Reader {
         agent.offer(() -> {
             durability.reached(index);
             keep();
+        });
+    }
+
+    /** Passes the result of {@link Trimmer#survivor} to a callback on the engine thread. Thread-safe. */
+    void findSurvivor(long removed, LongConsumer found) {
+        Tasks.deliver(agent, () -> {
+            long survivor =
+                    trimmer.survivor(removed, self.member(), durability.position(), progress, order::hasWritten);
+            engine.post(() -> found.accept(survivor));
         });
     }
 

@@ -12,14 +12,27 @@ import dev.quoin.consensus.sharedlog.record.Writer;
 import java.util.HashSet;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
-/** Tracks the membership changes requested from this member, one at a time. Runs on the engine thread. */
+/**
+ * Tracks the membership changes requested from this member, one at a time. Runs on the engine thread.
+ *
+ * <p>Trimmed records exist only in the members' states, so a removal needs a survivor: a remaining member whose durable
+ * state covers them. The removal's record names the survivor as its writer. All releases ignore the records of a
+ * removed member, so two concurrent removals cannot remove each other's survivor.
+ */
 final class MemberChanges {
+    private static final Logger LOG = LoggerFactory.getLogger(MemberChanges.class);
+    private static final String NO_SURVIVOR = "no remaining member is known to have a recent state";
+
     private final Writer self;
     private final long timeoutNanos;
     private final Consumer<Control> append;
     private final Consumer<Boolean> changing;
+    private final Survivors survivors;
     /** The changes that may still be applied, including those whose callers have timed out. */
     private final Set<Long> open = new HashSet<>();
 
@@ -27,16 +40,24 @@ final class MemberChanges {
     private long number;
     private long deadline;
 
+    /** Finds the survivor of a removal. */
+    interface Survivors {
+        /** Calls {@code found} at most once, on the engine thread, with the survivor's ID or 0. */
+        void find(long removed, LongConsumer found);
+    }
+
     /**
      * Creates the tracker.
      *
      * @param changing receives true while a change may be in flight
      */
-    MemberChanges(Writer self, long timeoutNanos, Consumer<Control> append, Consumer<Boolean> changing) {
+    MemberChanges(
+            Writer self, long timeoutNanos, Consumer<Control> append, Consumer<Boolean> changing, Survivors survivors) {
         this.self = self;
         this.timeoutNanos = timeoutNanos;
         this.append = append;
         this.changing = changing;
+        this.survivors = survivors;
     }
 
     void begin(MemberChange change, Completion<Membership> done, long now) {
@@ -46,19 +67,41 @@ final class MemberChanges {
         }
         pending = done;
         deadline = now + timeoutNanos;
-        open.add(++number);
-        changing.accept(true);
-        append(new LogRecord(RecordKind.CHANGE, self, 0, number, ChangeBody.encode(change)));
+        attempt(change, ++number);
     }
 
-    private void append(LogRecord record) {
+    private void attempt(MemberChange change, long which) {
+        if (change.kind() != MemberChange.Kind.REMOVE) {
+            append(change, which, self);
+            return;
+        }
+        survivors.find(change.memberId(), survivor -> {
+            if (survivor == 0) {
+                LOG.atWarn()
+                        .addKeyValue("member-id", Long.toHexString(change.memberId()))
+                        .log("refusing a removal: " + NO_SURVIVOR + "; send the request to a member that remains");
+                end(which, Reason.REJECTED, NO_SURVIVOR);
+            } else if (isPending(which)) {
+                append(change, which, new Writer(survivor, self.incarnation()));
+            }
+        });
+    }
+
+    private void append(MemberChange change, long which, Writer writer) {
+        open.add(which);
+        changing.accept(true);
+        LogRecord record = new LogRecord(RecordKind.CHANGE, writer, 0, which, ChangeBody.encode(change));
         append.accept(new Control(record, reason -> {
             if (reason == Reason.TIMEOUT) {
-                end(record.number(), reason, "the shared log did not acknowledge the change");
-            } else if (record.number() == number && pending != null) {
-                append(record);
+                end(which, reason, "the shared log did not acknowledge the change");
+            } else if (isPending(which)) {
+                attempt(change, which);
             }
         }));
+    }
+
+    private boolean isPending(long which) {
+        return which == number && pending != null;
     }
 
     /** Called when the state machine has applied or rejected a change. */

@@ -13,6 +13,7 @@ import dev.quoin.consensus.sharedlog.snapshot.SnapshotHead;
 import dev.quoin.consensus.sharedlog.snapshot.Spool;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongConsumer;
@@ -141,22 +142,20 @@ final class StateTransfer {
     }
 
     /**
-     * Handles a snapshot request. Only one voter sends the snapshot. Each time the request is repeated, the next voter
-     * becomes the sender. If the only voter asks, the learners take turns.
+     * Handles a snapshot request. Only one member sends the snapshot. Each time the request is repeated, the next
+     * member becomes the sender: first the leader and the other voters, then the learners.
      */
     void wanted(long member, Progress progress, long which, long times) {
         List<Long> others = new ArrayList<>(progress.membership().voters());
         others.remove(member);
-        if (others.isEmpty()) {
-            others.addAll(progress.membership().learners());
-        }
-        if (others.isEmpty()) {
-            return;
-        }
         others.sort(null);
         long leader = progress.claim().leader().member();
-        int first = Math.max(0, others.indexOf(leader));
-        if (others.get(Math.floorMod(first + times, others.size())) == self.member()) {
+        Collections.rotate(others, -Math.max(0, others.indexOf(leader)));
+        progress.membership().learners().stream()
+                .filter(id -> id != member)
+                .sorted()
+                .forEach(others::add);
+        if (!others.isEmpty() && others.get(Math.floorMod(times, others.size())) == self.member()) {
             outgoing.send(member, which, progress, checkpoint.key().header(), context.stateMachine()::openSnapshot);
         }
     }

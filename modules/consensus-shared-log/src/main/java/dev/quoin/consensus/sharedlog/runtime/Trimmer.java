@@ -5,10 +5,13 @@ import dev.quoin.api.peer.ClusterException;
 import dev.quoin.api.peer.Completion;
 import dev.quoin.consensus.sharedlog.order.Progress;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.function.LongPredicate;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -26,6 +29,12 @@ final class Trimmer {
     private final Map<Long, Long> durable = new HashMap<>();
     private final Map<Long, Hold> holds = new HashMap<>();
     private volatile long trimmed;
+
+    /** The highest position that the reports read so far allow a leader to trim, without regard to holds. */
+    private long released;
+
+    /** The position of the state that this process started with or installed. It has not read earlier reports. */
+    private long resumedAt;
 
     /**
      * A hold prevents the log from being trimmed at or after a position. It protects a member that is receiving a
@@ -56,6 +65,35 @@ final class Trimmer {
         trimmed = Math.max(trimmed, position);
     }
 
+    /** Records that reading starts after a position. */
+    void resumed(long position) {
+        resumedAt = position;
+    }
+
+    /**
+     * Returns a member that can continue from its durable state after another member is removed, or 0 if none is known.
+     * Assumes that all members retain the same number of records.
+     *
+     * @param ownDurable this member's durable position, which may be ahead of its last report
+     * @param started tests whether a member has started. A new member cannot start without a running peer
+     */
+    long survivor(long removed, long self, long ownDurable, Progress progress, LongPredicate started) {
+        if (removed != self && Math.max(ownDurable, resumedAt) >= Math.max(released, trimmed)) {
+            return self;
+        }
+        // The log does not hold the initial state of a restored or migrated cluster.
+        long initial = progress.numbering().index() > 0 ? progress.numbering().founded() : 0;
+        long needed = Math.max(Math.max(released, resumedAt - kept), initial);
+        return Stream.concat(progress.membership().voters().stream(), progress.membership().learners().stream())
+                .filter(id -> id != removed && id != self && started.test(id) && reported(id) >= needed)
+                .max(Comparator.comparingLong(this::reported).thenComparingLong(id -> id))
+                .orElse(0L);
+    }
+
+    private long reported(long member) {
+        return durable.getOrDefault(member, 0L);
+    }
+
     void wanted(long member, long position, long request, long now) {
         Hold before = holds.get(member);
         long from = before != null && before.request == request ? before.position : position;
@@ -66,6 +104,7 @@ final class Trimmer {
         durable.merge(member, position, Math::max);
         holds.values().removeIf(hold -> now - hold.until > 0);
         long trimmable = majority(progress.membership().voters()) - kept;
+        released = Math.max(released, trimmable);
         Hold hold = holds.get(member);
         if (hold != null && position >= hold.position) {
             advance(member, hold, position, trimmable - position, now);
@@ -94,8 +133,7 @@ final class Trimmer {
     }
 
     private long majority(Collection<Long> voters) {
-        List<Long> positions =
-                voters.stream().map(id -> durable.getOrDefault(id, 0L)).sorted().toList();
+        List<Long> positions = voters.stream().map(this::reported).sorted().toList();
         return positions.isEmpty() ? 0 : positions.get((positions.size() - 1) / 2);
     }
 
