@@ -21,6 +21,9 @@ final class Append {
     final long first;
 
     final long begun;
+    /** The term of the ordered commands in this append, or 0 if it has none. */
+    long orderedTerm;
+
     private long bytes;
     /** The position of the last record, or 0 until the log acknowledges the append. */
     private long position;
@@ -34,6 +37,9 @@ final class Append {
 
     void add(Proposal proposal) {
         commands.add(proposal);
+        if (proposal.ordered()) {
+            orderedTerm = proposal.term();
+        }
         bytes += proposal.command().length;
     }
 

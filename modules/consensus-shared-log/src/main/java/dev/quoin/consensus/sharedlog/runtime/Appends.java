@@ -35,6 +35,12 @@ final class Appends {
     private final Deque<Proposal> again = new ArrayDeque<>();
 
     private List<Control> controls = new ArrayList<>();
+    /**
+     * The term of the append in flight that has ordered commands, or 0. The log may reorder concurrent appends, so the
+     * next ordered command of that term waits for the result.
+     */
+    private long orderedTerm;
+
     private int inFlight;
     private int unreadCommands;
     private long unreadBytes;
@@ -100,6 +106,7 @@ final class Appends {
             numbers += next.commands.size();
             unread.add(next);
             inFlight++;
+            orderedTerm = Math.max(orderedTerm, next.orderedTerm);
             lastBegun = now;
             sender.send(next, next.records(self, key, mark));
         }
@@ -109,6 +116,9 @@ final class Appends {
         while (next.commands.size() < MAX_RECORDS && unreadCommands < MAX_UNREAD && unreadBytes < maxUnreadBytes) {
             Proposal proposal = again.isEmpty() ? proposals.peek() : again.peek();
             if (proposal == null || next.bytes() > 0 && next.bytes() + proposal.command().length > MAX_BYTES) {
+                return;
+            }
+            if (proposal.ordered() && proposal.term() == term && term == orderedTerm) {
                 return;
             }
             if (again.poll() == null) {
@@ -126,13 +136,20 @@ final class Appends {
     }
 
     void acknowledged(Append append, long position) {
-        inFlight--;
+        completed(append);
         append.acknowledged(position);
+    }
+
+    private void completed(Append append) {
+        inFlight--;
+        if (append.orderedTerm == orderedTerm) {
+            orderedTerm = 0;
+        }
     }
 
     /** Handles a failed append. Commands are retried only if they certainly did not reach the log. */
     void failed(Append append, ClusterException cause) {
-        inFlight--;
+        completed(append);
         forget(append);
         unread.remove(append);
         boolean certain = cause.reason() != Reason.TIMEOUT;

@@ -176,6 +176,10 @@ final class EngineThread implements EngineInbox, Leadership.Steps {
     }
 
     void failed(Append append, ClusterException cause) {
+        if (cause.reason() == Reason.TIMEOUT && append.orderedTerm != 0) {
+            // The log may store these commands at any later time. Only a new term keeps them from following later ones.
+            leadership.resign(append.orderedTerm);
+        }
         appends.failed(append, cause);
     }
 

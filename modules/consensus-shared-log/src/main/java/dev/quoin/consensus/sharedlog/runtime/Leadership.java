@@ -70,7 +70,7 @@ final class Leadership {
      * the outage.
      */
     void resign(long term) {
-        resignedTerm = term;
+        resignedTerm = Math.max(resignedTerm, term);
     }
 
     private void resetElectionTimer(long now) {

@@ -63,7 +63,8 @@ final class SharedLogMember implements ConsensusNode {
         if (command.length > MAX_COMMAND_BYTES) {
             return false;
         }
-        Proposal proposal = new Proposal(command, running.memberStatus.ownTerm(), onDropped);
+        long term = running.memberStatus.ownTerm();
+        Proposal proposal = new Proposal(command, term, term != 0 && priority == Priority.URGENT, onDropped);
         boolean taken = running.proposals.offer(proposal, priority);
         if (taken) {
             running.wake();

@@ -10,6 +10,7 @@ import dev.quoin.api.consensus.ConsensusNode;
 import dev.quoin.api.consensus.ConsensusProvider;
 import dev.quoin.api.consensus.LogReader;
 import dev.quoin.api.consensus.LogSeed;
+import dev.quoin.api.consensus.Priority;
 import dev.quoin.api.host.Disk;
 import dev.quoin.api.log.LogBatch;
 import dev.quoin.api.log.SharedLog;
@@ -35,6 +36,7 @@ class LateAppendTest {
     private final SimulatedLog log = SimulatedLog.apart(simulation, Duration.ZERO);
     private final List<Runnable> delayed = new ArrayList<>();
     private boolean isDown;
+    private boolean isSlow;
 
     /** A leader restarts all lease timers after an outage, so its earlier revocations must have no effect. */
     @Test
@@ -54,6 +56,46 @@ class LateAppendTest {
         cluster.proposeAndAwait(leader, "next");
 
         assertThat(SimCluster.commandsOf(leader)).containsExactly("next");
+    }
+
+    /** A checkpoint that follows the command that clears it would shorten a renewed lease. */
+    @Test
+    void ignoresUrgentCommandThatIsStoredLongAfterItsTimeout() {
+        SimCluster cluster = new SimCluster(simulation, new Engine(), Map.of(), 1);
+        cluster.startAll();
+        SimMember leader = cluster.awaitLeader();
+        simulation.runFor(Duration.ofSeconds(5));
+        isDown = true;
+        cluster.propose(leader, "checkpoint", Priority.URGENT);
+        simulation.runUntil("the append times out", () -> !delayed.isEmpty(), SimCluster.PATIENCE);
+        isDown = false;
+        simulation.runFor(Duration.ofSeconds(10));
+        cluster.propose(leader, "clear", Priority.URGENT);
+        simulation.runFor(Duration.ofSeconds(1));
+
+        delayed.forEach(Runnable::run);
+        simulation.runFor(Duration.ofSeconds(5));
+
+        assertThat(SimCluster.commandsOf(leader)).containsExactly("clear");
+    }
+
+    @Test
+    void keepsOrderOfUrgentCommandsOfLeader() {
+        SimCluster cluster = new SimCluster(simulation, new Engine(), Map.of(), 1);
+        cluster.startAll();
+        SimMember leader = cluster.awaitLeader();
+        simulation.runFor(Duration.ofSeconds(5));
+        isSlow = true;
+        cluster.propose(leader, "checkpoint", Priority.URGENT);
+        simulation.runUntil("the append begins", () -> !delayed.isEmpty(), SimCluster.PATIENCE);
+        isSlow = false;
+        cluster.propose(leader, "clear", Priority.URGENT);
+        simulation.runFor(Duration.ofSeconds(1));
+
+        delayed.forEach(Runnable::run);
+        simulation.runFor(Duration.ofSeconds(5));
+
+        assertThat(SimCluster.commandsOf(leader)).containsExactly("checkpoint", "clear");
     }
 
     private final class Engine implements ConsensusProvider {
@@ -107,6 +149,8 @@ class LateAppendTest {
             if (isDown) {
                 delayed.add(() -> client.append(known, records, new Answer<>()));
                 done.failed(new ClusterException(ClusterException.Reason.TIMEOUT, "no response"));
+            } else if (isSlow) {
+                delayed.add(() -> client.append(known, records, done));
             } else {
                 client.append(known, records, done);
             }
