@@ -21,9 +21,9 @@ final class MixedClusterTxns {
     /** Throws a {@link RequestException} if the transaction could make the members' data diverge. */
     static void check(PeerVersions peers, Access access, TxnRequest txn) {
         // These releases skip the top-level ranges on members that send no response. Those members then apply the
-        // writes, even if the revision is compacted or in the future.
+        // writes, even if the revision is compacted or in the future. A negative revision counts as compacted.
         if (peers.hasEtcdBefore("3.7.0")
-                && operations(txn).anyMatch(op -> op.getRequestRange().getRevision() > 0)) {
+                && operations(txn).anyMatch(op -> op.getRequestRange().getRevision() != 0)) {
             throw refusal("read at a revision while a member runs etcd 3.5 or 3.6");
         }
         // Whether etcd permits such a range depends on the shape of its tree of permissions.

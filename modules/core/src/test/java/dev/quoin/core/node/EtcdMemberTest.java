@@ -69,6 +69,16 @@ class EtcdMemberTest {
         assertThat(member.call(EtcdMethods.KV_TXN, putAnd(range())).isOk()).isTrue();
     }
 
+    /** -1 fails only after the first compaction, which could precede the entry in the log. */
+    @ParameterizedTest
+    @ValueSource(longs = {-1, -2})
+    void writingTransactionCannotReadAtNegativeRevisionWithEtcd36(long revision) {
+        addEtcd("3.6.14");
+        assertThat(member.call(EtcdMethods.KV_TXN, putAnd(range().setRevision(revision)))
+                        .text())
+                .contains("not capable");
+    }
+
     @Test
     void memberWithoutDirectoryIdCountsAsEtcdWhileItIsDown() {
         Member started =
