@@ -90,7 +90,7 @@ public final class Operations {
         this.stateRules = stateRules;
         this.compacting = compacting;
         this.counts = counts;
-        this.keys = new KeyWrites((view, lease) -> LeaseTable.find(view.backend(), lease) != null, counts);
+        this.keys = new KeyWrites(LeaseTable::exists, counts);
         this.rules = rules;
         this.auth = auth;
         this.headers = headers;

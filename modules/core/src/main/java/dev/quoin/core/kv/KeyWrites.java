@@ -31,6 +31,10 @@ public final class KeyWrites {
      *     the key does not exist
      */
     public void check(StoreView view, PutCommand put) {
+        check(leases, view, put);
+    }
+
+    static void check(Leases leases, StoreView view, PutCommand put) {
         if (put.lease() != 0 && !leases.exists(view, put.lease())) {
             throw new RequestException(EtcdError.LEASE_NOT_FOUND);
         }

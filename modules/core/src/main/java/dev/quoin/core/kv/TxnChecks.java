@@ -25,15 +25,17 @@ public final class TxnChecks {
      *
      * @param maxOps the maximum number of operations at the top level. The limit for a nested transaction is its
      *     parent's limit minus the parent's number of operations
+     * @return true if a range on any level names a revision
      * @throws RequestException if the transaction is invalid
      */
-    public static void check(TxnRequest txn, int maxOps) {
-        checkShape(txn, maxOps);
+    public static boolean check(TxnRequest txn, int maxOps) {
+        boolean namesRevision = checkShape(txn, maxOps);
         Changes.of(txn.getSuccessList());
         Changes.of(txn.getFailureList());
+        return namesRevision;
     }
 
-    private static void checkShape(TxnRequest txn, int maxOps) {
+    private static boolean checkShape(TxnRequest txn, int maxOps) {
         int ops = Math.max(txn.getCompareCount(), Math.max(txn.getSuccessCount(), txn.getFailureCount()));
         if (ops > maxOps) {
             throw new RequestException(EtcdError.TOO_MANY_OPS);
@@ -41,18 +43,27 @@ public final class TxnChecks {
         for (Compare compare : txn.getCompareList()) {
             requireKey(compare.getKey());
         }
-        txn.getSuccessList().forEach(op -> checkOp(op, maxOps - ops));
-        txn.getFailureList().forEach(op -> checkOp(op, maxOps - ops));
+        boolean inSuccess = checkOps(txn.getSuccessList(), maxOps - ops);
+        boolean inFailure = checkOps(txn.getFailureList(), maxOps - ops);
+        return inSuccess || inFailure;
     }
 
-    private static void checkOp(RequestOp op, int opsLeft) {
-        switch (op.getRequestCase()) {
-            case REQUEST_RANGE -> checkRange(op.getRequestRange());
-            case REQUEST_PUT -> checkPut(op.getRequestPut());
-            case REQUEST_DELETE_RANGE -> requireKey(op.getRequestDeleteRange().getKey());
-            case REQUEST_TXN -> checkShape(op.getRequestTxn(), opsLeft);
-            case REQUEST_NOT_SET -> throw new RequestException(EtcdError.KEY_NOT_FOUND);
+    private static boolean checkOps(List<RequestOp> ops, int opsLeft) {
+        boolean namesRevision = false;
+        for (RequestOp op : ops) {
+            switch (op.getRequestCase()) {
+                case REQUEST_RANGE -> {
+                    checkRange(op.getRequestRange());
+                    namesRevision |= op.getRequestRange().getRevision() != 0;
+                }
+                case REQUEST_PUT -> checkPut(op.getRequestPut());
+                case REQUEST_DELETE_RANGE ->
+                    requireKey(op.getRequestDeleteRange().getKey());
+                case REQUEST_TXN -> namesRevision |= checkShape(op.getRequestTxn(), opsLeft);
+                case REQUEST_NOT_SET -> throw new RequestException(EtcdError.KEY_NOT_FOUND);
+            }
         }
+        return namesRevision;
     }
 
     private static void checkRange(RangeRequest range) {

@@ -45,8 +45,9 @@ public final class TxnDecoding {
      *
      * @param canonical the encoding to log: the client's buffer, unless its encoding is unusual
      * @param elements the number of comparisons and operations on all levels
+     * @param namesRevision true if a range on any level names a revision
      */
-    public record Received(TxnRequest txn, ByteBuffer canonical, int elements) {}
+    public record Received(TxnRequest txn, ByteBuffer canonical, int elements, boolean namesRevision) {}
 
     /**
      * Decodes and {@linkplain TxnChecks checks} a client's request.
@@ -64,11 +65,11 @@ public final class TxnDecoding {
         byte[] copy = new byte[plain.remaining()];
         plain.get(plain.position(), copy);
         TxnRequest txn = Decoding.parse(() -> parse(ByteBuffer.wrap(copy)));
-        TxnChecks.check(txn, maxOps);
+        boolean namesRevision = TxnChecks.check(txn, maxOps);
         // Only a negative enum has an encoding that is shorter than the canonical one. Without one, equal sizes prove
         // that the request has no unknown, repeated, default or padded field.
         boolean isCanonical = txn.getSerializedSize() == copy.length && !hasNegativeEnum(txn);
-        return new Received(txn, isCanonical ? plain : ByteBuffer.wrap(txn.toByteArray()), elements);
+        return new Received(txn, isCanonical ? plain : ByteBuffer.wrap(txn.toByteArray()), elements, namesRevision);
     }
 
     /** Decodes a request in a plain encoding. Keys and values alias the buffer, which must never change. */

@@ -18,6 +18,7 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
 import java.util.Objects;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -75,6 +76,31 @@ public final class TxnExecution {
                 .toList();
         ranges.forEach(range -> checkRevision(view, range.revision()));
         return new Reads(head(header.encode(view.revision()), succeeded), ranges);
+    }
+
+    /** Returns true if every range at the top level of either branch can read its revision. Reads no keys. */
+    public static boolean hasRevisions(StoreView view, TxnRequest txn) {
+        return Stream.concat(txn.getSuccessList().stream(), txn.getFailureList().stream())
+                .map(op -> op.getRequestRange().getRevision())
+                .allMatch(revision -> revision == 0 || (revision >= view.compacted() && revision <= view.revision()));
+    }
+
+    /**
+     * Runs the first two phases, which change nothing.
+     *
+     * @throws RequestException the error with which the transaction would fail on this view
+     */
+    public static void dryRun(StoreView view, Leases leases, TxnRequest txn) {
+        for (RequestOp op : branch(txn, Comparisons.hold(view, txn.getCompareList()))) {
+            switch (op.getRequestCase()) {
+                case REQUEST_RANGE -> checkRevision(view, op.getRequestRange().getRevision());
+                case REQUEST_PUT -> KeyWrites.check(leases, view, new PutCommand().of(op.getRequestPut()));
+                case REQUEST_TXN -> dryRun(view, leases, op.getRequestTxn());
+                default -> {
+                    // Deleting cannot fail.
+                }
+            }
+        }
     }
 
     private static WireBuffer head(WireBuffer header, boolean succeeded) {

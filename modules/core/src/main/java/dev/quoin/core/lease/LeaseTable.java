@@ -4,6 +4,7 @@ import dev.quoin.api.storage.Cursor;
 import dev.quoin.api.storage.ReadView;
 import dev.quoin.api.storage.WriteTxn;
 import dev.quoin.core.store.Keys;
+import dev.quoin.core.store.StoreView;
 import dev.quoin.core.store.Tables;
 import java.nio.ByteBuffer;
 import java.util.function.Consumer;
@@ -31,6 +32,11 @@ public final class LeaseTable {
     public static @Nullable Row find(ReadView view, long id) {
         ByteBuffer found = view.get(Tables.LEASE, Keys.ofLong(id));
         return found == null ? null : row(id, found);
+    }
+
+    /** Returns true if a lease exists in a view. */
+    public static boolean exists(StoreView view, long id) {
+        return find(view.backend(), id) != null;
     }
 
     /** Writes a lease. */

@@ -10,6 +10,7 @@ import dev.quoin.core.concurrency.LocalApi;
 import dev.quoin.core.concurrency.LockService;
 import dev.quoin.core.health.HealthPages;
 import dev.quoin.core.lease.LeaseQueries;
+import dev.quoin.core.lease.LeaseTable;
 import dev.quoin.core.maintenance.Defragmenter;
 import dev.quoin.core.membership.QuorumGuard;
 import dev.quoin.core.peer.EtcdPages;
@@ -186,7 +187,8 @@ final class Services {
                                 authorizer::requireTxn,
                                 readers,
                                 heap,
-                                environment.host().clock()),
+                                environment.host().clock(),
+                                LeaseTable::exists),
                         storage.compactor,
                         requests,
                         config.options().requests().maxTxnOps(),

@@ -2,6 +2,7 @@ package dev.quoin.core.read;
 
 import dev.quoin.api.host.Clock;
 import dev.quoin.api.transport.Call;
+import dev.quoin.core.kv.Leases;
 import dev.quoin.core.kv.ResponseLimit;
 import dev.quoin.core.kv.TxnExecution;
 import dev.quoin.core.kv.TxnScans;
@@ -15,6 +16,7 @@ import dev.quoin.protocol.error.EtcdError;
 import dev.quoin.protocol.rpc.TxnRequest;
 import java.nio.ByteBuffer;
 import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -31,6 +33,7 @@ public final class TxnReads {
     private final Readers readers;
     private final HeapBudget heap;
     private final Clock clock;
+    private final Leases leases;
 
     /**
      * Creates the handler.
@@ -39,7 +42,13 @@ public final class TxnReads {
      * @param heap the budget for responses while they are built
      */
     public TxnReads(
-            LocalState state, BiConsumer<Call, TxnRequest> permissions, Readers readers, HeapBudget heap, Clock clock) {
+            LocalState state,
+            BiConsumer<Call, TxnRequest> permissions,
+            Readers readers,
+            HeapBudget heap,
+            Clock clock,
+            Leases leases) {
+        this.leases = leases;
         this.clock = clock;
         this.readers = readers;
         this.store = state.store();
@@ -81,11 +90,38 @@ public final class TxnReads {
      * @param admitted runs on that loop unless the call has failed; an exception fails the call
      */
     public void admit(Call call, TxnScans scans, Runnable admitted) {
+        onReader(call, view -> scans.requireWithinLimit(view, clock, call::isCancelled), admitted);
+    }
+
+    /**
+     * Fails a transaction that writes if it would read an unavailable revision. Called on the call's event loop, after
+     * a read barrier, so the failure is linearizable.
+     *
+     * <p>Such a transaction must not reach the log: etcd 3.5 and 3.6 skip its top-level ranges, and apply its writes.
+     * The versions of the peers do not matter, because a member that is rolled back to etcd later replays the entry.
+     *
+     * @param admitted runs on that loop unless the call has failed; an exception fails the call
+     */
+    public void admitRevisions(Call call, TxnRequest txn, Runnable admitted) {
+        boolean available;
+        try (StoreView view = store.openView()) {
+            available = TxnExecution.hasRevisions(view, txn);
+        }
+        if (available) {
+            admitted.run();
+        } else {
+            // The error reveals the outcome of the comparisons, so the caller needs its permissions now.
+            permissions.accept(call, txn);
+            onReader(call, view -> TxnExecution.dryRun(view, leases, txn), admitted);
+        }
+    }
+
+    private void onReader(Call call, Consumer<StoreView> check, Runnable admitted) {
         StoreView view = store.openView();
         view.holdForClient(store.clientViews());
         boolean accepted = readers.offer(() -> {
             try (view) {
-                scans.requireWithinLimit(view, clock, call::isCancelled);
+                check.accept(view);
                 call.loop().execute(LinearizableReads.guarded(call, admitted));
             } catch (RuntimeException e) {
                 CallResponses.fail(call, e);

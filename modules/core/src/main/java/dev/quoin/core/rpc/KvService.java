@@ -30,6 +30,7 @@ import dev.quoin.protocol.rpc.CompactionRequest;
 import dev.quoin.protocol.rpc.DeleteRangeRequest;
 import dev.quoin.protocol.rpc.TxnRequest;
 import java.nio.ByteBuffer;
+import org.jspecify.annotations.Nullable;
 
 /** The KV service. Validates requests on the event loop, then proposes writes and serves reads from a view. */
 public final class KvService {
@@ -167,14 +168,22 @@ public final class KvService {
         KeysOfLease keys = authorizer.keysOfLease();
         authorizer.check(
                 call, caller, received.canonical(), access -> RequestRules.txn(access, txn, keys), (who, checked) -> {
-                    if (scans == null) {
+                    if (scans == null && !received.namesRevision()) {
                         proposeTxn(call, who, txn, checked);
                     } else {
-                        Call charged = charged(call, received);
-                        Runnable propose = () -> proposeTxn(charged, who, txn, ByteBuffer.wrap(txn.toByteArray()));
-                        run(charged, () -> txnReads.admit(charged, scans, propose));
+                        checkAndPropose(charged(call, received), who, received, scans);
                     }
                 });
+    }
+
+    /** Checks a transaction against the store first. The limit on scans comes first, because it bounds the rest. */
+    private void checkAndPropose(Call call, Caller caller, TxnDecoding.Received received, @Nullable TxnScans scans) {
+        TxnRequest txn = received.txn();
+        Runnable propose = () -> proposeTxn(call, caller, txn, ByteBuffer.wrap(txn.toByteArray()));
+        Runnable next = received.namesRevision()
+                ? () -> reads.begin(call, () -> txnReads.admitRevisions(call, txn, propose))
+                : propose;
+        run(call, scans == null ? next : () -> txnReads.admit(call, scans, next));
     }
 
     private Call charged(Call call, TxnDecoding.Received received) {
