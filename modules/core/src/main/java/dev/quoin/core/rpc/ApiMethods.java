@@ -104,6 +104,8 @@ public final class ApiMethods implements ApiHandler {
             // Ask before the token is validated. After a failed validation, the login may have been applied already.
             if (arriving.isLoginPending(call) && !PUBLIC.contains(method)) {
                 serveLater(method, handler, call, request);
+            } else if (authorizer.authentication().isTokenAhead(call)) {
+                authorizer.identifyAfterBarrier(call, request, (who, copy) -> permitted(method, handler, call, copy));
             } else {
                 permitted(method, handler, call, request);
             }
@@ -179,6 +181,15 @@ public final class ApiMethods implements ApiHandler {
         return handler.open(call);
     }
 
+    private CallListener openWhenTokenIsKnown(StreamHandler handler, Call call) {
+        if (arriving.isLoginPending(call)) {
+            return openLater(handler, call);
+        }
+        return authorizer.authentication().isTokenAhead(call)
+                ? authorizer.openAfterBarrier(call, handler)
+                : handler.open(call);
+    }
+
     private CallListener openLater(StreamHandler handler, Call call) {
         DeferredStream stream = new DeferredStream(call, handler);
         return arriving.await(call, stream::open)
@@ -189,7 +200,7 @@ public final class ApiMethods implements ApiHandler {
     /** Adds a streaming method. */
     public void streaming(EtcdMethods method, StreamHandler handler) {
         StreamHandler permitted = call -> openPermitted(method, handler, call);
-        StreamHandler known = call -> arriving.isLoginPending(call) ? openLater(permitted, call) : permitted.open(call);
+        StreamHandler known = call -> openWhenTokenIsKnown(permitted, call);
         StreamHandler admitted = eligibility.admitting(method, known);
         add(new ApiMethod.Streaming(
                 method.path(),

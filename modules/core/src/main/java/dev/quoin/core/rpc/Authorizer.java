@@ -3,7 +3,10 @@ package dev.quoin.core.rpc;
 import dev.quoin.api.consensus.Priority;
 import dev.quoin.api.internal.RareBranch;
 import dev.quoin.api.transport.Call;
+import dev.quoin.api.transport.CallListener;
+import dev.quoin.api.transport.StreamHandler;
 import dev.quoin.core.auth.identity.Authentication;
+import dev.quoin.core.auth.identity.DeferredStream;
 import dev.quoin.core.auth.rules.Access;
 import dev.quoin.core.auth.rules.KeysOfLease;
 import dev.quoin.core.auth.rules.RequestRules;
@@ -75,6 +78,18 @@ public final class Authorizer {
     /** Passes a request on if its caller is an administrator after a read barrier. */
     void admin(Call call, ByteBuffer request, BiConsumer<Caller, ByteBuffer> then) {
         checkAfterBarrier(call, request, Access::requireAdmin, then);
+    }
+
+    /** Passes a request on if its token, if any, is valid after a read barrier. */
+    void identifyAfterBarrier(Call call, ByteBuffer request, BiConsumer<Caller, ByteBuffer> then) {
+        checkAfterBarrier(call, request, access -> {}, then);
+    }
+
+    /** Opens a stream after a read barrier. */
+    CallListener openAfterBarrier(Call call, StreamHandler handler) {
+        DeferredStream stream = new DeferredStream(call, handler);
+        reads.begin(call, stream::open);
+        return stream;
     }
 
     /**

@@ -3,7 +3,9 @@ package dev.quoin.core.node;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.protobuf.ByteString;
 import com.google.protobuf.MessageLite;
+import com.nimbusds.jose.JOSEException;
 import com.nimbusds.jose.JWSAlgorithm;
 import com.nimbusds.jose.JWSHeader;
 import com.nimbusds.jose.JWSObject;
@@ -16,6 +18,7 @@ import dev.quoin.core.auth.state.AuthRows;
 import dev.quoin.core.fixture.RecordedCall;
 import dev.quoin.protocol.error.EtcdError;
 import dev.quoin.protocol.internal.InternalRaftRequest;
+import dev.quoin.protocol.internal.RequestHeader;
 import dev.quoin.protocol.method.EtcdMethods;
 import dev.quoin.protocol.rpc.AuthEnableRequest;
 import dev.quoin.protocol.rpc.AuthRoleAddRequest;
@@ -27,6 +30,7 @@ import dev.quoin.protocol.rpc.AuthUserListRequest;
 import dev.quoin.protocol.rpc.AuthenticateRequest;
 import dev.quoin.protocol.rpc.AuthenticateResponse;
 import dev.quoin.protocol.rpc.LeaseGrantRequest;
+import dev.quoin.protocol.rpc.PutRequest;
 import dev.quoin.protocol.rpc.SnapshotRequest;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -40,6 +44,8 @@ import org.junit.jupiter.api.Test;
 /** Tests which auth changes revoke a JSON Web Token. */
 class JwtRevocationTest {
     private static final String REVOKED = EtcdError.AUTH_OLD_REVISION.text();
+    private static final PutRequest PUT =
+            PutRequest.newBuilder().setKey(ByteString.copyFromUtf8("k")).build();
 
     private NodeFixture member;
     private String root = "";
@@ -89,25 +95,60 @@ class JwtRevocationTest {
         addAdministrator("ann");
         String ann = logIn("ann");
         changePassword("ann");
-        try (NodeFixture before = member;
-                ReadView view = before.backend().openView()) {
-            start(new NodeFixture.SimulatedHome(txn -> {
-                AuthRows.enabled(txn, true);
-                AuthRows.revision(txn, AuthRows.revision(view));
-                AuthRows.forEachUser(view, user -> AuthRows.put(txn, user));
-            }));
-        }
+        restartBehind(0);
         assertThat(listUsers(root)).isEmpty();
         assertThat(listUsers(ann)).isEqualTo(REVOKED);
     }
 
     @Test
+    void tokenFromHistoryThatRestoreHasLostIsRevoked() throws IOException {
+        addAdministrator("ann");
+        String lost = logIn("root");
+        restartBehind(2);
+        root = logIn("root");
+        changePassword("root");
+
+        assertThat(call(lost, EtcdMethods.KV_PUT, PUT).text()).isEqualTo(REVOKED);
+        assertThat(listUsers(lost)).isEqualTo(REVOKED);
+        assertThat(call(lost, EtcdMethods.MAINTENANCE_SNAPSHOT, SnapshotRequest.getDefaultInstance())
+                        .text())
+                .isEqualTo(REVOKED);
+    }
+
+    @Test
+    void freshTokenWorksOnLaggingMember() throws IOException {
+        restartBehind(1);
+        member.log().holdBarriers();
+        Map<String, String> headers = Map.of("token", root);
+        RecordedCall put = member.begin(EtcdMethods.KV_PUT, PUT, headers);
+        RecordedCall snapshot =
+                member.begin(EtcdMethods.MAINTENANCE_SNAPSHOT, SnapshotRequest.getDefaultInstance(), headers);
+        member.host.simulation().runFor(Duration.ofMillis(100));
+        member.log()
+                .apply(InternalRaftRequest.newBuilder()
+                        .setHeader(RequestHeader.newBuilder()
+                                .setID(1)
+                                .setUsername("root")
+                                .setAuthRevision(2))
+                        .setAuthRoleAdd(AuthRoleAddRequest.newBuilder().setName("other")));
+        member.log().releaseBarriers();
+        member.host.simulation().runFor(Duration.ofSeconds(1));
+
+        assertThat(put.isOk()).isTrue();
+        assertThat(snapshot.text()).isEmpty();
+    }
+
+    /** Issuers outside the cluster choose a high revision, so that their tokens survive auth changes. */
+    @Test
+    void externallySignedTokenMayHaveLaterRevision() throws Exception {
+        member.log().holdBarriers();
+        assertThat(call(signWithoutPasswordId(1000), EtcdMethods.KV_PUT, PUT).text())
+                .isEmpty();
+    }
+
+    @Test
     void tokenFromEtcdWorksUntilPasswordChange() throws Exception {
-        JWSObject token = new JWSObject(
-                new JWSHeader(JWSAlgorithm.HS256),
-                new Payload(Map.<String, Object>of("username", "root", "revision", 3)));
-        token.sign(new MACSigner(secret()));
-        root = token.serialize();
+        root = signWithoutPasswordId(3);
         addAdministrator("ann");
         asRoot(
                 EtcdMethods.AUTH_ROLE_ADD,
@@ -128,6 +169,26 @@ class JwtRevocationTest {
 
     private static byte[] secret() {
         return "k".repeat(32).getBytes(UTF_8);
+    }
+
+    private static String signWithoutPasswordId(int revision) throws JOSEException {
+        JWSObject token = new JWSObject(
+                new JWSHeader(JWSAlgorithm.HS256),
+                new Payload(Map.<String, Object>of("username", "root", "revision", revision)));
+        token.sign(new MACSigner(secret()));
+        return token.serialize();
+    }
+
+    /** Replaces the member with one that has the same users, at an auth revision that is lower by a given number. */
+    private void restartBehind(int revisions) throws IOException {
+        try (NodeFixture before = member;
+                ReadView view = before.backend().openView()) {
+            start(new NodeFixture.SimulatedHome(txn -> {
+                AuthRows.enabled(txn, true);
+                AuthRows.revision(txn, AuthRows.revision(view) - revisions);
+                AuthRows.forEachUser(view, user -> AuthRows.put(txn, user));
+            }));
+        }
     }
 
     private void start(NodeFixture.SimulatedHome home) throws IOException {

@@ -150,6 +150,11 @@ final class NodeFixture implements AutoCloseable {
         return running.begin(method, request, Map.of());
     }
 
+    /** Begins a call with headers. */
+    RecordedCall begin(EtcdMethods method, MessageLite request, Map<String, String> headers) {
+        return running.begin(method, request, headers);
+    }
+
     /** Makes a unary call and waits for its end. */
     RecordedCall call(EtcdMethods method, MessageLite request) {
         return running.call(method, request, Map.of());

@@ -118,6 +118,16 @@ public final class Authentication implements Callers {
         return from == 0 || call.identity().isByToken() ? 0 : from;
     }
 
+    /**
+     * Returns true if the call's token is {@linkplain Tokens#isAhead ahead} of this member, and needs a read barrier.
+     */
+    public boolean isTokenAhead(Call call) {
+        Rules now = rules.now();
+        String token = now.enabled() && !isPublicMethod(call.method()) ? token(call) : null;
+        // Skip the tokens of an authentication provider, because a failed verification is not cached.
+        return token != null && providerTokens.find(call, token, now.revision()) == null && tokens.isAhead(token, now);
+    }
+
     /** Returns the caller for requests that this member makes on its own behalf. */
     public Caller root() {
         Rules now = rules.now();

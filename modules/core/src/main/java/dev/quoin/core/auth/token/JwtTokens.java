@@ -92,6 +92,12 @@ final class JwtTokens implements Tokens {
         return known == null || known.isRevoked(rules);
     }
 
+    @Override
+    public boolean isAhead(String token, Rules rules) {
+        VerifiedToken known = verified(token);
+        return known != null && known.isAhead(rules);
+    }
+
     private @Nullable VerifiedToken verified(String token) {
         SigningKeys with = keys.now();
         VerifiedToken known = checked.find(token);

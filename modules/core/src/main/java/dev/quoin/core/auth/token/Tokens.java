@@ -48,6 +48,14 @@ public interface Tokens extends AutoCloseable {
         return false;
     }
 
+    /**
+     * Returns true if a token comes from a login at a later auth revision. Either this member lags, or a restore has
+     * lost that revision. Such a token counts as revoked, so check it only after a read barrier.
+     */
+    default boolean isAhead(String token, Rules rules) {
+        return false;
+    }
+
     /** Returns the log index that this member must apply before it can validate a token, or 0 if it can do so now. */
     long requiredIndex(String token);
 

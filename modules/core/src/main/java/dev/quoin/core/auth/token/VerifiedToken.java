@@ -15,11 +15,21 @@ import org.jspecify.annotations.Nullable;
  * @param keys the keys that verified the signature
  */
 record VerifiedToken(Caller caller, @Nullable String passwordId, long begin, long end, SigningKeys keys) {
-    /** Returns true if the user was deleted or got a new password after the login. */
+    /** Returns true if a Quoin member issued the token at an auth revision that the rules have not reached. */
+    boolean isAhead(Rules rules) {
+        return passwordId != null && hasLaterRevision(rules);
+    }
+
+    private boolean hasLaterRevision(Rules rules) {
+        return Long.compareUnsigned(caller.authRevision(), rules.revision()) > 0;
+    }
+
+    /** Returns true if the user was deleted or got a new password after the login, or if a restore lost the login. */
     boolean isRevoked(Rules rules) {
-        if (Long.compareUnsigned(caller.authRevision(), rules.revision()) > 0) {
-            // This member may not have applied the change that created the user or set the password.
-            return false;
+        if (hasLaterRevision(rules)) {
+            // A token that is ahead has waited for a read barrier, so its revision is not in this cluster's history.
+            // Other tokens must stay valid: external issuers choose a high revision to survive auth changes.
+            return passwordId != null;
         }
         PasswordVersion current = rules.password(caller.username());
         if (current == null) {
