@@ -22,6 +22,7 @@ import dev.quoin.protocol.rpc.LeaseKeepAliveResponse;
 import dev.quoin.protocol.rpc.LeaseTimeToLiveRequest;
 import dev.quoin.protocol.rpc.LeaseTimeToLiveResponse;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 /**
  * Serves lease renewals and TTL queries. Only the leader tracks lease expiry, so other members forward these requests
@@ -123,20 +124,26 @@ public final class LeaseQueries {
      * Responds with the remaining time and the keys of a lease. Runs on the call's event loop. Only the time comes from
      * the leader. The keys come from a linearizable read of this member's store, so that no large message passes
      * between members.
+     *
+     * @param permission called after the read barrier, because this member's rules may be stale before it
      */
-    public void timeToLiveWithKeys(Call call, long id, LeaseScans.Permission permission) {
+    public void timeToLiveWithKeys(Call call, long id, Supplier<LeaseScans.Permission> permission) {
         queryTimeToLive(call, id, time -> {
             if (time.getTTL() < 0) {
                 CallResponses.send(call, time);
             } else {
-                call.loop().execute(() -> reads.begin(call, () -> scans.sendWithKeys(call, time, permission)));
+                call.loop().execute(() -> reads.begin(call, () -> scans.sendWithKeys(call, time, permission.get())));
             }
         });
     }
 
-    /** Responds with the IDs of all leases, from a linearizable read. Runs on the call's event loop. */
-    public void list(Call call, LeaseScans.Permission permission) {
-        reads.begin(call, () -> scans.list(call, permission));
+    /**
+     * Responds with the IDs of all leases, from a linearizable read. Runs on the call's event loop.
+     *
+     * @param permission called after the read barrier
+     */
+    public void list(Call call, Supplier<LeaseScans.Permission> permission) {
+        reads.begin(call, () -> scans.list(call, permission.get()));
     }
 
     private void queryTimeToLive(Call call, long id, Consumer<LeaseTimeToLiveResponse> onResult) {

@@ -103,21 +103,21 @@ public final class LeaseService {
             times.timeToLive(call, request.getID());
             return;
         }
-        times.timeToLiveWithKeys(call, request.getID(), new KeyPermission(caller));
+        times.timeToLiveWithKeys(call, request.getID(), () -> new KeyPermission(call));
     }
 
     private void leases(Call call, Caller caller, ByteBuffer request) {
-        times.list(call, new KeyPermission(caller));
+        times.list(call, () -> new KeyPermission(call));
     }
 
-    /** The caller's permission to read keys, under the rules in force when the request arrived. */
+    /** The caller's permission to read keys, under the rules in force when it is created. */
     private final class KeyPermission implements LeaseScans.Permission {
         private final boolean authEnabled = authorizer.isEnabled();
         private final long authRevision = authorizer.authentication().revision();
         private final Access access;
 
-        KeyPermission(Caller caller) {
-            access = authorizer.authentication().access(caller);
+        KeyPermission(Call call) {
+            access = authorizer.authentication().access(call);
             if (!access.isAdmin()) {
                 access.requireUser();
             }
@@ -135,7 +135,8 @@ public final class LeaseService {
 
         @Override
         public void requireUnchanged() {
-            if (authEnabled && authorizer.authentication().revision() != authRevision) {
+            // Enabling authentication does not raise the auth revision.
+            if (authEnabled ? authorizer.authentication().revision() != authRevision : authorizer.isEnabled()) {
                 throw new RequestException(EtcdError.AUTH_OLD_REVISION);
             }
         }
