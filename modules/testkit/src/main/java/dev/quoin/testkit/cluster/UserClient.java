@@ -8,6 +8,7 @@ import dev.quoin.protocol.method.EtcdMethods;
 import dev.quoin.protocol.rpc.AuthRoleListRequest;
 import dev.quoin.protocol.rpc.AuthenticateRequest;
 import dev.quoin.protocol.rpc.AuthenticateResponse;
+import dev.quoin.protocol.rpc.LeaseLeasesRequest;
 import dev.quoin.protocol.rpc.PutRequest;
 import dev.quoin.protocol.rpc.PutResponse;
 import dev.quoin.protocol.rpc.RangeRequest;
@@ -18,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
+import org.jspecify.annotations.Nullable;
 
 /** A user who logs in and keeps using old and new tokens on all members. Checks the promises about tokens. */
 final class UserClient extends Client {
@@ -29,6 +31,9 @@ final class UserClient extends Client {
     private final String user;
     private final ReferenceAuth auth;
     private final List<Token> tokens = new ArrayList<>();
+    /** A token from before a disaster. The recovered cluster may refuse it at once, and must after a revocation. */
+    private final @Nullable Token inherited;
+
     private Map<String, String> headers = Map.of();
     private int puts;
 
@@ -45,6 +50,8 @@ final class UserClient extends Client {
         super(world, AuthAdmin.user(number));
         this.user = AuthAdmin.user(number);
         this.auth = world.checks.ledger.store().auth();
+        String kept = world.signedTokens.get(user);
+        this.inherited = kept == null ? null : new Token(kept, 0, -1, auth.version(), 0);
     }
 
     static ByteString key(RandomGenerator random) {
@@ -69,6 +76,8 @@ final class UserClient extends Client {
             scheduleNext();
         } else if (tokens.isEmpty() || random.nextInt(16) == 0) {
             logIn(member);
+        } else if (inherited != null && random.nextInt(4) == 0) {
+            use(member, inherited);
         } else {
             use(member, random.nextBoolean() ? tokens.getLast() : tokens.get(random.nextInt(tokens.size())));
         }
@@ -97,6 +106,9 @@ final class UserClient extends Client {
                                 began));
                         tokens.subList(0, Math.max(0, tokens.size() - KEPT_TOKENS))
                                 .clear();
+                        if (world.has(Feature.SIGNED_TOKENS)) {
+                            world.signedTokens.put(user, tokens.getLast().text);
+                        }
                     }
                 });
     }
@@ -106,14 +118,27 @@ final class UserClient extends Client {
         ByteString key = key(random);
         long began = world.checks.operations.begin();
         switch (random.nextInt(5)) {
-            case 0 ->
-                use(
-                        member,
-                        token,
-                        EtcdMethods.AUTH_ROLE_LIST,
-                        AuthRoleListRequest.getDefaultInstance(),
-                        auth.isRoot(user),
-                        reply -> {});
+            case 0 -> {
+                boolean root = auth.isRoot(user);
+                // The permission of any other user to list leases depends on the leased keys.
+                if (root && random.nextBoolean()) {
+                    use(
+                            member,
+                            token,
+                            EtcdMethods.LEASE_LEASES,
+                            LeaseLeasesRequest.getDefaultInstance(),
+                            true,
+                            reply -> {});
+                } else {
+                    use(
+                            member,
+                            token,
+                            EtcdMethods.AUTH_ROLE_LIST,
+                            AuthRoleListRequest.getDefaultInstance(),
+                            root,
+                            reply -> {});
+                }
+            }
             case 1, 2 -> {
                 RangeRequest get = RangeRequest.newBuilder().setKey(key).build();
                 use(

@@ -7,7 +7,9 @@ import dev.quoin.testkit.host.Simulation;
 import dev.quoin.testkit.sim.SimNetwork;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.random.RandomGenerator;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -35,6 +37,9 @@ final class World {
 
     /** The last snapshot file that an operator has saved; empty if there is none. */
     ByteString savedSnapshot = ByteString.EMPTY;
+
+    /** The newest signed token of each user. Users keep these after a disaster, and the signing key stays too. */
+    final Map<String, String> signedTokens = new HashMap<>();
 
     private long lastLeaseId = 1000;
     private int addedPeers;
@@ -65,6 +70,7 @@ final class World {
         this.trace = lost.trace;
         this.suffix = "r";
         this.lastLeaseId = lost.lastLeaseId;
+        this.signedTokens.putAll(lost.signedTokens);
         this.addedPeers = lost.addedPeers;
         this.lastAddress = lost.lastAddress;
         this.checks = new Checks(simulation, trace, factory.replicatedTables(), has(Feature.QUOTAS));
