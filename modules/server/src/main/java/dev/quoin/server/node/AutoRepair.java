@@ -24,6 +24,7 @@ final class AutoRepair {
     private static final Logger LOG = LoggerFactory.getLogger(AutoRepair.class);
 
     private final NodeOptions options;
+    final ForcedStart forced;
     final CompletableFuture<?> stopSignal;
     final DamagedFiles files;
 
@@ -37,8 +38,14 @@ final class AutoRepair {
         private static final long serialVersionUID = 1L;
     }
 
-    AutoRepair(NodeOptions options, CompletableFuture<?> stopSignal) {
-        this.options = options;
+    /** Thrown if no majority can repair the member, and {@code --force-new-cluster} must take effect instead. */
+    static final class NoQuorum extends RuntimeException {
+        private static final long serialVersionUID = 1L;
+    }
+
+    AutoRepair(ForcedStart forced, CompletableFuture<?> stopSignal) {
+        this.options = forced.options();
+        this.forced = forced;
         this.stopSignal = stopSignal;
         this.files = new DamagedFiles(
                 options.identity().dataDir(), options.identity().walDir());
@@ -93,7 +100,7 @@ final class AutoRepair {
         files.requireVolumes();
         String reason = unusable != null || options.joining().forceNew() ? unusable : files.markedReason();
         if (reason == null) {
-            return bootstrap::plan;
+            return () -> adopt(bootstrap.plan());
         }
         unusable = reason;
         try (DataDirectory directory = DataDirectory.open(files.dataDir())) {
@@ -111,8 +118,13 @@ final class AutoRepair {
                     .log("moved this member's old files aside; delete them when you no longer need them");
             unusable = null;
             removed = false;
-            return () -> plan;
+            return () -> adopt(plan);
         }
+    }
+
+    private BootstrapPlan adopt(BootstrapPlan plan) {
+        forced.beforeNewIdentity();
+        return plan;
     }
 
     /** Returns the identity in the directory, or null if it has none or the identity file is damaged too. */

@@ -12,6 +12,7 @@ import java.time.Duration;
 import java.util.Arrays;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -34,13 +35,15 @@ final class ForcedStart {
         this.options = options;
         marker = DataDirectory.logAt(options.identity().dataDir()).resolveSibling("forced");
         try {
-            waits = options.joining().forceNew()
-                    && Files.exists(marker)
-                    && Arrays.equals(Files.readAllBytes(marker), place());
+            waits = options.joining().forceNew() && isRecorded();
         } catch (IOException e) {
             throw DurableDirectories.cannotAccess(marker, e);
         }
         forces = options.joining().forceNew() && !waits;
+    }
+
+    private boolean isRecorded() throws IOException {
+        return Files.exists(marker) && Arrays.equals(Files.readAllBytes(marker), place());
     }
 
     /** Identifies this installation. A copy elsewhere must be forced at once, or it would join the original's peers. */
@@ -63,15 +66,35 @@ final class ForcedStart {
         return forces;
     }
 
+    /** Returns the time for which this start looks for its cluster before it forces, or null if it does not. */
+    @Nullable
+    Duration timeout() {
+        return waits ? options.timing().election().multipliedBy(WAIT_ELECTION_TIMEOUTS) : null;
+    }
+
+    /** Makes the next assembly force a new cluster, because no majority has responded within the timeout. */
+    void force() {
+        forces = true;
+        waits = false;
+    }
+
+    /**
+     * Records the flag in an empty data directory, such as that after a repair. Must precede the new identity: a start
+     * that found only the identity would force a new cluster at once.
+     */
+    void beforeNewIdentity() {
+        waits = false;
+        record();
+    }
+
     private void record() {
         try {
-            if (forces) {
-
+            if (!options.joining().forceNew()) {
+                Files.deleteIfExists(marker);
+            } else if (!isRecorded()) {
                 Files.write(marker, place());
                 Fsync.file(marker);
                 Fsync.directory(marker.resolveSibling("."));
-            } else if (!options.joining().forceNew()) {
-                Files.deleteIfExists(marker);
             }
         } catch (IOException e) {
             throw DurableDirectories.cannotAccess(marker, e);

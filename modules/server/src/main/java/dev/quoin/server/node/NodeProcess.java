@@ -125,19 +125,23 @@ public final class NodeProcess {
      */
     private static boolean run(NodeOptions options, Settings settings, Providers providers, StopSignal signal) {
         ForcedStart forced = new ForcedStart(options);
-        AutoRepair repair = options.features().repairs() ? new AutoRepair(forced.options(), signal.received()) : null;
+        AutoRepair repair = repair(forced, signal);
 
         while (true) {
             try (NodeAssembly node =
                     NodeAssembly.start(forced.options(), settings, providers, new OwnProcess(), repair)) {
                 signal.install();
                 if (forced.mustForce(node, signal)) {
+                    repair = repair(forced, signal);
                     continue;
                 }
                 Ending ending = serve(node, signal, repair);
                 if (ending != Ending.REPAIR) {
                     return ending == Ending.REMOVED;
                 }
+            } catch (AutoRepair.NoQuorum e) {
+                forced.force();
+                repair = repair(forced, signal);
             } catch (AutoRepair.NotStarted e) {
                 return end(signal) == Ending.REMOVED;
             } catch (RuntimeException e) {
@@ -146,6 +150,10 @@ public final class NodeProcess {
                 }
             }
         }
+    }
+
+    private static @Nullable AutoRepair repair(ForcedStart forced, StopSignal signal) {
+        return forced.options().features().repairs() ? new AutoRepair(forced, signal.received()) : null;
     }
 
     private enum Ending {

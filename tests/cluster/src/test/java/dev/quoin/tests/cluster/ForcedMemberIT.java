@@ -2,9 +2,15 @@ package dev.quoin.tests.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests {@code --force-new-cluster} on members that are not voters, and if it is left set. */
 class ForcedMemberIT {
@@ -77,5 +83,70 @@ class ForcedMemberIT {
                 assertThat(client.members()).hasSize(1);
             }
         }
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void flagThatIsLeftSetDoesNotForceAfterRepair(boolean startFails) throws IOException {
+        try (Members members = Members.start(directory, 1)) {
+            Member survivor = recoverAndMarkAsDamaged(members, true);
+            if (startFails) {
+                // The start fails after the member has recorded its new identity.
+                try (ServerSocket _ =
+                        new ServerSocket(survivor.spec().ports().client(), 1, InetAddress.getLoopbackAddress())) {
+                    survivor.launch();
+                    survivor.node().awaitEnd();
+                }
+            } else {
+                survivor.start();
+                survivor.kill();
+            }
+            assertThat(survivor.spec().dataDir().resolve("damaged-1")).exists();
+
+            survivor.start();
+            Eventually.until("the member is a voter", survivor::readsLinearizably);
+            try (MemberClient client = survivor.client()) {
+                assertThat(client.members()).hasSize(SIZE);
+            }
+        }
+    }
+
+    @Test
+    void damagedMemberIsForcedAgainOnlyWithoutQuorum() throws IOException {
+        try (Members members = Members.start(directory, 1)) {
+            // The other members have a quorum, but never repair this one.
+            Member survivor = recoverAndMarkAsDamaged(members, false);
+            survivor.spec().flag("--heartbeat-interval", "20").flag("--election-timeout", "100");
+            survivor.launch();
+            Eventually.until("the timeout ends", () -> survivor.timesLogged("--force-new-cluster has no effect") > 0);
+
+            members.all().forEach(Member::kill);
+            survivor.start();
+            try (MemberClient client = survivor.client()) {
+                assertThat(client.members()).hasSize(1);
+                assertThat(client.get("key", false)).isEqualTo("value");
+            }
+        }
+    }
+
+    /** Forces the only member, adds 2 others, and returns the first one, stopped and with the flag still set. */
+    private static Member recoverAndMarkAsDamaged(Members members, boolean othersRepair) throws IOException {
+        Member survivor = members.leader();
+        survivor.kill();
+        survivor.spec().flag("--force-new-cluster", "true");
+        survivor.start();
+        for (int i = 1; i < SIZE; i++) {
+            Member added = new Membership(members).add(false);
+            members.joined(added);
+            added.spec().flag("--auto-repair", Boolean.toString(othersRepair));
+            added.start();
+        }
+        try (MemberClient client = survivor.client()) {
+            members.awaitRevision(client.put("key", "value"));
+        }
+        survivor.stop();
+        Files.createFile(survivor.spec().dataDir().resolve("member/damaged"));
+        survivor.spec().flag("--auto-repair", "true").flag("--initial-cluster", members.initialCluster());
+        return survivor;
     }
 }
