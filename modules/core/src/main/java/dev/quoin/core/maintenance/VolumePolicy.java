@@ -112,13 +112,19 @@ public final class VolumePolicy {
 
     private boolean decideWhileFull(ConsensusStatus status) {
         if (status.membership().voters().contains(context.id())) {
-            others.ask();
+            if (status.leaderId() == 0) {
+                // This member may be the one that is cut off. Its alarm would reach a healthy majority later.
+                others.forget();
+            } else {
+                others.ask();
+            }
             int missing = missingVoters(status);
             if (missing > 0) {
-                isAside = false;
                 // The alarm stays as it is while outstanding responses could still make a majority.
-                return missing > voters(status, Space.UNKNOWN).size()
+                boolean needed = missing > voters(status, Space.UNKNOWN).size()
                         || alarms.isRaised(AlarmType.NOSPACE, context.id());
+                isAside = isAside && !needed;
+                return needed;
             }
         }
         if (!isAside) {

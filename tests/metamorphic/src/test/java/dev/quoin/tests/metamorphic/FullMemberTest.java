@@ -15,6 +15,8 @@ import dev.quoin.tests.metamorphic.RepairingCluster.Machine;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests in virtual time that a full volume stops writes only if no majority has space. */
 class FullMemberTest {
@@ -67,6 +69,23 @@ class FullMemberTest {
         full.kill();
         other.restart();
         cluster.run(SETTLE);
+        assertWritable();
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {3, 8, 12, 20, 33})
+    void fullFollowerRaisesNoAlarmAfterPartition(int seconds) {
+        Machine leader = cluster.leader();
+        Machine full = cluster.followers().getFirst();
+        leaveFree(full, FULL);
+        cluster.network.isolate(
+                full.id(), List.of(leader.id(), cluster.followers().getLast().id()));
+        cluster.run(Duration.ofSeconds(seconds));
+        long index = leader.status().commitIndex();
+
+        cluster.network.mend();
+        cluster.run(SETTLE);
+        assertThat(leader.status().commitIndex()).as("no alarm is in the log").isEqualTo(index);
         assertWritable();
     }
 
