@@ -11,10 +11,12 @@ import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -33,6 +35,7 @@ public final class Timeline {
     private static final Pattern BASE_REQUEST = Pattern.compile("base-after-([0-9]{1,12})\\.gz");
     private static final Pattern HISTORY = Pattern.compile("([0-9a-f]{16})-([0-9a-f]{16})\\.gz");
     private static final Pattern RESTORE = Pattern.compile("restored-([0-9a-f]{16})-from-([0-9a-f]{16})\\.gz");
+    private static final Pattern WRITER = Pattern.compile("writer-([0-9a-f]{16})-([0-9a-f]{16})\\.gz");
     private static final String INFERRED = "inferred.gz";
     private static final String HEAD = "head.gz";
     private static final int FAN_OUT = 1000;
@@ -141,26 +144,35 @@ public final class Timeline {
         return "removed-" + HexFormat.of().toHexDigits(directoryId) + ".gz";
     }
 
-    /** Records which copy of a data directory writes to this timeline. */
+    /** Records which copy of a data directory belongs to the cluster that writes this timeline. */
     public void recordWriter(long directoryId, long location) throws IOException {
         objects.create(name + "/history/" + writerName(directoryId, location), out -> {});
     }
 
-    /** Returns true if another copy of a data directory has written to this timeline. */
+    /** Returns true if another copy of a data directory was recorded for this timeline. */
     public boolean hasOtherWriter(long directoryId, long location) throws IOException {
-        // Directories of early releases all have the ID 0.
-        return directoryId != 0
-                && objects.list(name + "/history").stream()
-                        .anyMatch(file -> file.startsWith(writerPrefix(directoryId))
-                                && !file.equals(writerName(directoryId, location)));
+        return writers().getOrDefault(directoryId, Set.of()).stream().anyMatch(other -> other != location);
     }
 
-    private static String writerPrefix(long directoryId) {
-        return "writer-" + HexFormat.of().toHexDigits(directoryId) + "-";
+    /** Returns the locations that {@link #recordWriter} has recorded, by data directory ID. */
+    public Map<Long, Set<Long>> writers() throws IOException {
+        Map<Long, Set<Long>> locations = new HashMap<>();
+        for (String file : objects.list(name + "/history")) {
+            Matcher match = WRITER.matcher(file);
+            if (match.matches()) {
+                locations
+                        .computeIfAbsent(HexFormat.fromHexDigitsToLong(match.group(1)), _ -> new HashSet<>())
+                        .add(HexFormat.fromHexDigitsToLong(match.group(2)));
+            }
+        }
+        // Directories of early releases all have the ID 0.
+        locations.remove(0L);
+        return locations;
     }
 
     private static String writerName(long directoryId, long location) {
-        return writerPrefix(directoryId) + HexFormat.of().toHexDigits(location) + ".gz";
+        HexFormat hex = HexFormat.of();
+        return "writer-" + hex.toHexDigits(directoryId) + "-" + hex.toHexDigits(location) + ".gz";
     }
 
     /** Deletes all records of the timeline's history. */

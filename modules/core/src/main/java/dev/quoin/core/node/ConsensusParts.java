@@ -14,6 +14,7 @@ import dev.quoin.core.backup.upload.BackupOptions;
 import dev.quoin.core.backup.upload.BackupSource;
 import dev.quoin.core.backup.upload.CommandBuffer;
 import dev.quoin.core.backup.upload.ContinuousBackup;
+import dev.quoin.core.backup.upload.PeerLocations;
 import dev.quoin.core.cluster.AlarmRaiser;
 import dev.quoin.core.cluster.MemberChanges;
 import dev.quoin.core.cluster.MemberContext;
@@ -234,6 +235,8 @@ final class ConsensusParts {
                                 storage.store,
                                 commands,
                                 consensus,
+                                new PeerLocations(
+                                        context, peers, config.member().directoryId(), archive.location()),
                                 options.leases().minSeconds(),
                                 housekeeping)));
     }

@@ -608,6 +608,27 @@ class ContinuousBackupTest {
         assertThat(restore(ranges().subList(0, 1), Target.LATEST)).isEqualTo(original);
     }
 
+    @Test
+    void copyExpiresOnlyItsOwnTimelinesWhileTheOriginalIsStopped() throws IOException {
+        member.write(2);
+        StateHash original = BackupMember.hash(member.backend);
+        String name = ranges().getFirst().timeline().name();
+        BackupMember copy = member.restartAt(2, archive, content -> content);
+        copy.write(2);
+        archive.rejectsWrites = true;
+        for (int i = 0; i < 5; i++) {
+            copy.put("big" + i, "x".repeat(BackupMember.BUFFER_BYTES / 3));
+        }
+        archive.rejectsWrites = false;
+        copy.write(2);
+        assertThat(ranges()).hasSize(3);
+        String last = ranges().getLast().timeline().name();
+        copy.write(600);
+
+        assertThat(ranges()).extracting(range -> range.timeline().name()).containsExactly(name, last);
+        assertThat(restore(ranges().subList(0, 1), Target.LATEST)).isEqualTo(original);
+    }
+
     /** Google Cloud Storage and Cloudflare R2 throttle faster writes to one name. */
     @Test
     void replacesTheHeadLessThanOncePerSecond() {

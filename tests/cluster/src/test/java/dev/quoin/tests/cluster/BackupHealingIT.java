@@ -17,6 +17,7 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.time.Instant;
 import java.util.Arrays;
 import java.util.Base64;
@@ -120,6 +121,33 @@ class BackupHealingIT {
             revision = putAndAwaitUpload(node, "b");
         }
         assertLatestIs(revision);
+    }
+
+    @Test
+    void copiedClusterStartsItsOwnTimelineUnderALeaderThatHasNeverLed() throws IOException {
+        try (Members members =
+                Members.initialMembers(directory, 3).each(this::enable).start()) {
+            Member leader = members.leader();
+            List<Member> followers = members.others(leader);
+            putAndAwaitUpload(leader.node(), "a");
+            Path history = directory.resolve("archive").resolve(timelines().getLast() + "/history");
+            Eventually.until("the location of each member", () -> {
+                members.awaitRevision(putAndAwaitUpload(leader.node(), "a"));
+                return history.toFile().list((_, name) -> name.startsWith("writer-")).length == 3;
+            });
+            followers.forEach(Member::stop);
+            leader.kill();
+            for (Member follower : followers) {
+                // A copy of this file makes the whole directory look copied.
+                Path identity = follower.spec().dataDir().resolve("member/identity");
+                Files.move(
+                        Files.copy(identity, directory.resolve("copy")), identity, StandardCopyOption.REPLACE_EXISTING);
+                follower.launch();
+            }
+            followers.forEach(Member::awaitReady);
+            putAndAwaitUpload(members.leader().node(), "b");
+        }
+        assertThat(archive.run("quoinutl", "backup", "list").text()).contains("the data directory was copied or moved");
     }
 
     @Test

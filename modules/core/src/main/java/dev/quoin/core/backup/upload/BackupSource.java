@@ -24,6 +24,7 @@ public record BackupSource(
         Store store,
         CommandBuffer buffer,
         ConsensusNode consensus,
+        PeerLocations peers,
         long minLeaseTtl,
         Agent watchdog) {
     /** Returns the data directory IDs of the current members. */

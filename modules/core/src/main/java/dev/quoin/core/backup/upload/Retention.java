@@ -6,7 +6,10 @@ import dev.quoin.core.backup.ObjectStore;
 import dev.quoin.core.backup.Timeline;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import java.util.function.IntConsumer;
 
 /**
@@ -66,6 +69,8 @@ final class Retention {
         if (copies > 0) {
             // Any earlier timeline may belong to the other writer.
             newestFirst = List.of(current);
+        } else {
+            newestFirst = sinceLastCopy(newestFirst, current);
         }
         foreign.accept(others + copies);
         // A clock that jumps ahead would expire the whole history at once. Counting bases does not depend on the clock.
@@ -74,6 +79,25 @@ final class Retention {
                 options.objects(), Math.min(now - options.retention().toMillis(), byCount));
         retention.expire(newestFirst, current);
         return retention.deletions == MAX_DELETIONS;
+    }
+
+    /**
+     * Omits the timelines from before a data directory was last copied or moved. They may be the only backup of an
+     * original that is stopped, and a copy cannot be told from a move.
+     */
+    private static List<Timeline> sinceLastCopy(List<Timeline> newestFirst, Timeline current) throws IOException {
+        List<Timeline> own = new ArrayList<>();
+        Map<Long, Set<Long>> known = new HashMap<>();
+        for (Timeline timeline : newestFirst.reversed()) {
+            for (Map.Entry<Long, Set<Long>> writer : timeline.writers().entrySet()) {
+                Set<Long> before = known.put(writer.getKey(), writer.getValue());
+                if (before != null && !before.containsAll(writer.getValue())) {
+                    own.removeIf(earlier -> !earlier.name().equals(current.name()));
+                }
+            }
+            own.add(timeline);
+        }
+        return own.reversed();
     }
 
     /** Returns the time of the base that has a number of newer bases, or {@code Long.MIN_VALUE} if there is none. */

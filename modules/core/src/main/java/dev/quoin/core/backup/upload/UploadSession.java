@@ -80,7 +80,7 @@ final class UploadSession implements AutoCloseable {
         clock = options.host().clock();
         writer = choice.writer();
         chain = new ChainCheck(options, writer);
-        history = new HistoryRecorder(writer.timeline(), choice.historyId(), options.location());
+        history = new HistoryRecorder(writer.timeline(), choice.historyId(), options);
         followsOtherTimeline = choice.followsOtherTimeline();
         basePosition = writer.position();
         nextSegmentAt = clock.nanoTime();
