@@ -9,6 +9,7 @@ import dev.quoin.api.storage.StorageBackend;
 import dev.quoin.api.storage.StorageBackendProvider;
 import dev.quoin.cli.command.Command;
 import dev.quoin.cli.command.Flag;
+import dev.quoin.cli.print.FreeSpace;
 import dev.quoin.cli.print.Progress;
 import dev.quoin.core.etcdformat.EtcdExport;
 import dev.quoin.server.config.UsageException;
@@ -32,6 +33,7 @@ final class ExportCommand {
     private final ToolContext with;
     private final ToolArguments given;
     private final Path dataDir;
+    private boolean isSpaceChecked;
 
     private ExportCommand(ToolContext with, ToolArguments given) {
         this.with = with;
@@ -98,7 +100,10 @@ final class ExportCommand {
                 throw damage;
             });
             EtcdExport.Owner owner = new EtcdExport.Owner(member.identity(), member.directoryId());
-            EtcdExport.run(store, entries, owner, new FileDisk(), target.path(), version + ".0", progress::show);
+            EtcdExport.run(store, entries, owner, new FileDisk(), target.path(), version + ".0", (written, total) -> {
+                requireSpace(target.path(), written, total);
+                progress.show(written, total);
+            });
         }
         long bytes = Files.size(target.path().resolve("member/snap/db"));
         target.finish();
@@ -114,6 +119,17 @@ final class ExportCommand {
                             "the shared log is not exported, so writes that a killed member had not synced are missing:"
                                     + " export the member that was last stopped gracefully. Start etcd on it with"
                                     + " --force-new-cluster, then add the other members again");
+        }
+    }
+
+    /** Checks the space once. The database's size is known as soon as its first chunk is written. */
+    private void requireSpace(Path directory, long written, long total) {
+        if (!isSpaceChecked) {
+            isSpaceChecked = true;
+            FreeSpace.shortage(directory, written, total).ifPresent(shortage -> {
+                throw new ConfigException("the export " + shortage + ": free some space, or choose another --to-etcd."
+                        + " The data is unchanged, so you can start the member again");
+            });
         }
     }
 }

@@ -1,6 +1,7 @@
 package dev.quoin.ctl.command.cluster;
 
 import dev.quoin.api.internal.Fsync;
+import dev.quoin.cli.print.FreeSpace;
 import dev.quoin.cli.print.Progress;
 import dev.quoin.ctl.client.Client;
 import dev.quoin.ctl.client.Deadline;
@@ -19,6 +20,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.Optional;
 import java.util.Set;
 
 /** Streams a snapshot to a temporary file, and renames the file after it is complete and synced to disk. */
@@ -84,6 +86,9 @@ final class SnapshotFile {
             try (Progress _ = Progress.elapsedAtTerminal(System.err, "preparing the snapshot")) {
                 chunk = chunks.next();
             }
+            if (chunk != null) {
+                requireSpace(part, chunk.getBlob().size() + chunk.getRemainingBytes());
+            }
             for (; chunk != null; chunk = chunks.next()) {
                 version = version.isEmpty() ? chunk.getVersion() : version;
                 for (ByteBuffer buffer : chunk.getBlob().asReadOnlyByteBufferList()) {
@@ -101,6 +106,13 @@ final class SnapshotFile {
             file.force(true);
         }
         return version;
+    }
+
+    private static void requireSpace(Path part, long bytes) throws IOException {
+        Optional<String> shortage = FreeSpace.shortage(part, 0, bytes);
+        if (shortage.isPresent()) {
+            throw new IOException("write " + part + ": no space left on device: the snapshot " + shortage.get());
+        }
     }
 
     private static void writeAll(Path name, FileChannel file, ByteBuffer chunk) throws IOException {
