@@ -12,6 +12,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -27,20 +28,40 @@ class OfflineSnapshotIT {
             node.kill();
         }
 
-        CommandResult result = new Command(List.of(
-                        ServerProgram.underTest()
-                                .executable()
-                                .resolveSibling("quoinutl")
-                                .toString(),
-                        "snapshot",
-                        "save",
-                        saved.toString(),
-                        "--data-dir=" + data,
-                        "--scratch-dir=" + Files.createFile(directory.resolve("file"))))
-                .run("", Duration.ofSeconds(60));
+        CommandResult result =
+                save(saved, "--data-dir=" + data, "--scratch-dir=" + Files.createFile(directory.resolve("file")));
 
         assertThat(result.exitCode()).isNotZero();
         assertThat(result.errors()).contains("cannot replay the log");
         assertThat(saved).doesNotExist();
+    }
+
+    /** Scripts for earlier builds pass no {@code --wal-dir}, and lose nothing if the member stopped gracefully. */
+    @Test
+    void warnsIfTheLogIsElsewhere(@TempDir Path directory) {
+        Path data = directory.resolve("data");
+        try (Node node = NodeSpec.of(ServerProgram.underTest(), data)
+                        .flag("--wal-dir", directory.resolve("wal").toString())
+                        .start();
+                ApiClient client = node.client()) {
+            assertThat(new Ledger(100).put(client, 10)).isNull();
+            node.terminate();
+        }
+
+        CommandResult result =
+                save(directory.resolve("saved"), "--data-dir=" + data).expectSuccess();
+
+        assertThat(result.text()).contains("revision 11");
+        assertThat(result.errors()).contains("may lack the newest writes", "--wal-dir");
+    }
+
+    private static CommandResult save(Path file, String... flags) {
+        String tool = ServerProgram.underTest()
+                .executable()
+                .resolveSibling("quoinutl")
+                .toString();
+        List<String> words = new ArrayList<>(List.of(tool, "snapshot", "save", file.toString()));
+        words.addAll(List.of(flags));
+        return new Command(words).run("", Duration.ofSeconds(60));
     }
 }
