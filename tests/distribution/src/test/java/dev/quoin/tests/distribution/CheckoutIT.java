@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.time.Instant;
 import java.util.List;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -78,7 +79,8 @@ class CheckoutIT {
     void testCommandPrintsTheTotalsOfNewReportsOnly() throws Exception {
         script("quoin", Files.readString(Path.of("../../quoin")));
         Files.writeString(root.resolve("pom.xml"), "  <version>1</version>\n");
-        for (String directory : List.of("tests", "distribution", "benchmarks", "modules/a/src/test/java")) {
+        for (String directory :
+                List.of("tests", "distribution", "benchmarks", "tools", ".mvn", "modules/a/src/test/java")) {
             Files.createDirectories(root.resolve(directory));
         }
         script("tests/run", Files.readString(Path.of("../run")));
@@ -104,6 +106,25 @@ class CheckoutIT {
         Outcome stale = start("test", "SomeTest");
         assertThat(stale.output()).isEqualTo("quoin test: no test ran\n");
         assertThat(stale.exitCode()).isEqualTo(1);
+    }
+
+    @Test
+    void testCommandFindsTheTestsOfEveryModule() throws Exception {
+        List<String> modules = Pattern.compile("<module>(.*)</module>")
+                .matcher(Files.readString(Path.of("../../pom.xml")))
+                .results()
+                .map(module -> module.group(1))
+                .filter(module -> Files.exists(Path.of("../..", module, "src/test/java")))
+                .toList();
+        for (String module : modules) {
+            Files.createFile(Files.createDirectories(root.resolve(module + "/src/test/java"))
+                    .resolve("SomeTest.java"));
+        }
+        script("quoin", Files.readString(Path.of("../../quoin")));
+        Files.writeString(root.resolve("pom.xml"), "  <version>1</version>\n");
+        script("tests/run", Files.readString(Path.of("../run")));
+        script("mvnw", "#!/bin/sh\necho \"$@\"\n");
+        assertThat(start("test", "SomeTest").output().split("[ ,]")).containsAll(modules);
     }
 
     private Outcome start(String... arguments) throws IOException, InterruptedException {
