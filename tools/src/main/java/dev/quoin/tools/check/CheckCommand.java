@@ -92,10 +92,11 @@ public final class CheckCommand implements Callable<Integer> {
             if (!plugins.isEmpty()) {
                 refuseUnusedOptions(plugins);
                 require(
-                        installation.servesHttp()
+                        (installation.servesHttp()
+                                        && Files.exists(installation.server().resolve("plugins/raft")))
                                 || plugins.stream()
                                         .noneMatch(plugin -> plugin.kind().equals("backend")),
-                        "the storage kit needs a server whose default transports include http: pass the full server archive as --server");
+                        "the storage kit needs a server that has raft, and http among its default transports: pass the full server archive as --server");
             }
             for (Plugin plugin : plugins) {
                 List<Class<?>> kits = kits(plugin);

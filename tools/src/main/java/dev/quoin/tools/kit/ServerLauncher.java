@@ -36,6 +36,8 @@ public final class ServerLauncher implements NodeLauncher {
                     "--data-dir=" + dataFolder,
                     "--listen-client-urls=" + url,
                     "--advertise-client-urls=" + url,
+                    // A distribution's default engine may keep its log in a real service.
+                    "--consensus=raft",
                     "--peer-transport=none",
                     "--log-level=info"));
             command.addAll(flags);

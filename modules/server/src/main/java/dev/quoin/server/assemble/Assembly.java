@@ -1,6 +1,7 @@
 package dev.quoin.server.assemble;
 
 import dev.quoin.api.config.ConfigException;
+import dev.quoin.api.consensus.ConsensusCapability;
 import dev.quoin.cli.command.Command;
 import dev.quoin.cli.command.Flag;
 import dev.quoin.server.config.DistributionDefaults;
@@ -134,7 +135,10 @@ public final class Assembly {
         Files.writeString(dir.resolve("recipe.yaml"), recipe.yaml());
         new Inventory(dir).write(bundled, thirdParty);
         tree.stamp();
-        if (recipe.aotCache() && machine.isForeign() && !Jdk.runs(dir.resolve("runtime/bin/java"))) {
+        if (recipe.aotCache() && set.engineCapabilities(defaults).contains(ConsensusCapability.LOG_ELSEWHERE)) {
+            notes.add(
+                    "no AOT caches, because their training writes to the log: run bin/make-cache with the flags of a new log");
+        } else if (recipe.aotCache() && machine.isForeign() && !Jdk.runs(dir.resolve("runtime/bin/java"))) {
             notes.add(
                     "no AOT caches, because this machine cannot run that Java: bin/make-cache creates them on the target");
         } else if (recipe.aotCache()) {

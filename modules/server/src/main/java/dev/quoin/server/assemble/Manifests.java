@@ -1,7 +1,6 @@
 package dev.quoin.server.assemble;
 
 import dev.quoin.api.consensus.ConsensusCapability;
-import dev.quoin.api.consensus.ConsensusProvider;
 import dev.quoin.server.data.FileTrees;
 import dev.quoin.server.plugin.Kind;
 import java.io.IOException;
@@ -14,7 +13,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.StringJoiner;
 import java.util.TreeMap;
-import java.util.stream.Collectors;
 
 /** Removes the deployment files that a distribution cannot run with its parts and default settings. */
 final class Manifests {
@@ -23,10 +21,7 @@ final class Manifests {
     /** Returns the unmet requirements of each file or directory in {@code deploy/} that has any. */
     static Map<String, String> unusable(PartSet set, Map<String, String> defaults) {
         List<String> transports = List.of(defaults.getOrDefault("transport", "").split(","));
-        Set<ConsensusCapability> engine = set.providers()
-                .filter(found -> found.kind() == Kind.CONSENSUS && found.name().equals(defaults.get("consensus")))
-                .flatMap(found -> ((ConsensusProvider) found.provider()).capabilities().stream())
-                .collect(Collectors.toSet());
+        Set<ConsensusCapability> engine = set.engineCapabilities(defaults);
         boolean external = engine.contains(ConsensusCapability.LOG_ELSEWHERE);
         // Each file also needs everything that the files before it need.
         Map<String, String> unusable = new TreeMap<>();

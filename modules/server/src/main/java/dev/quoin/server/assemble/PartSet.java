@@ -1,6 +1,8 @@
 package dev.quoin.server.assemble;
 
 import dev.quoin.api.config.ConfigException;
+import dev.quoin.api.consensus.ConsensusCapability;
+import dev.quoin.api.consensus.ConsensusProvider;
 import dev.quoin.net.client.NetOptions;
 import dev.quoin.server.config.DistributionDefaults;
 import dev.quoin.server.config.FlagTable;
@@ -79,6 +81,14 @@ record PartSet(List<Part> parts, boolean client) {
     /** Returns the providers of all parts. */
     Stream<FoundProvider> providers() {
         return parts.stream().flatMap(part -> part.provides().stream());
+    }
+
+    /** Returns the capabilities of the default consensus engine. */
+    Set<ConsensusCapability> engineCapabilities(Map<String, String> defaults) {
+        return providers()
+                .filter(found -> found.kind() == Kind.CONSENSUS && found.name().equals(defaults.get("consensus")))
+                .flatMap(found -> ((ConsensusProvider) found.provider()).capabilities().stream())
+                .collect(Collectors.toSet());
     }
 
     private void requireServing(List<Part> known, Recipe.Place place) {

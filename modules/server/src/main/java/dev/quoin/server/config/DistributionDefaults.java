@@ -42,7 +42,8 @@ public final class DistributionDefaults {
             Map<String, String> all, Map<String, String> variables, FlagTable table) {
         Map<String, String> settings = settings(all);
         if (variables.containsKey(TRAINING)) {
-            settings.keySet().removeIf(name -> !Set.of("memory", "log").contains(name) && !tunesPlugin(name, table));
+            // The choice of a log goes with its address. Otherwise the plugin would use its own default address.
+            settings.keySet().removeIf(name -> !name.equals("memory") && !tunesPlugin(name, table));
         }
         return settings;
     }

@@ -14,7 +14,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class DistributionDefaultsTest {
-    private static final Map<String, String> DEFAULTS = Map.of("max-txn-ops", "7", "backup-url", "file:///backup");
+    private static final Map<String, String> DEFAULTS =
+            Map.of("max-txn-ops", "7", "backup-url", "file:///backup", "log", "kafka");
 
     @Test
     void everySourceOverridesThem(@TempDir Path directory) throws IOException {
@@ -32,6 +33,15 @@ class DistributionDefaultsTest {
     @Test
     void trainingMembersIgnoreThem() {
         assertThat(read(Map.of("_QUOIN_TRAINING", "true")).text("backup-url")).isNull();
+    }
+
+    /** Without the default address and topic, the log plugin would use its own, which may name a real log. */
+    @Test
+    void trainingMembersUseOnlyALogThatIsGiven() {
+        assertThat(read(Map.of()).text("log")).isEqualTo("kafka");
+        assertThat(read(Map.of("_QUOIN_TRAINING", "true")).text("log")).isNull();
+        assertThat(read(Map.of("_QUOIN_TRAINING", "true"), "--log=folder").text("log"))
+                .isEqualTo("folder");
     }
 
     private record Plugin(String name, String description, ConfigSpec configSpec) implements Provider {}

@@ -142,6 +142,18 @@ class RecipeIT {
                 .contains("unknown auth");
     }
 
+    @Test
+    void omitsCachesWhoseTrainingNeedsAnExternalLog() throws Exception {
+        Outcome outcome = assemble("""
+                parts: [consensus-shared-log, log-folder, transport-grpc, backend-lmdb]
+                defaults: {log: folder, folder-path: '%s'}
+                aot-cache: true
+                """.formatted(outputs.resolve("log")), outputs.resolve("one"), "true");
+        assertThat(outcome.exitCode()).as(outcome.errors()).isZero();
+        assertThat(outcome.output()).contains("no AOT caches, because their training writes to the log");
+        assertThat(outputs.resolve("log")).doesNotExist();
+    }
+
     private static Outcome assemble(String recipe, Path output, String setup) throws Exception {
         Path file = Files.writeString(directory.resolve("recipe.yaml"), recipe);
         ProcessBuilder command = Tree.built()

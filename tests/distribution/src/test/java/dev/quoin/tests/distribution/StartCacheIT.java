@@ -82,6 +82,22 @@ class StartCacheIT {
         assertThat(directory.resolve("data")).doesNotExist();
     }
 
+    /** The training ignores the log's address in these sources, and the plugin's default may name a real log. */
+    @Test
+    void trainingUsesOnlyALogThatFlagsDescribe() throws Exception {
+        Path file = Files.writeString(directory.resolve("log.yaml"), "consensus: shared-log\nlog: folder\n");
+        assertThat(Outcome.of(script("make-cache", "--config-file=" + file)).errors())
+                .contains("needs a log");
+
+        ProcessBuilder command = script("make-cache", "--consensus=shared-log");
+        command.environment().put("QUOIN_LOG", "folder");
+        assertThat(Outcome.of(command).errors()).contains("needs a log");
+
+        // The path is a file, so the member reaches the log plugin and fails there.
+        command.command().add("--folder-path=" + file);
+        assertThat(Outcome.of(command).errors()).contains("--folder-path " + file);
+    }
+
     private ProcessBuilder script(String name, String... arguments) {
         ProcessBuilder command = tree.command(arguments);
         command.command().set(0, tree.home().resolve("bin").resolve(name).toString());
