@@ -14,6 +14,7 @@ import java.nio.file.attribute.PosixFilePermission;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Instant;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -34,7 +35,7 @@ final class NewTree {
     private final Path from;
     private final Path to;
     private final boolean uncompressed;
-    /** The plugin files that their owner has hidden from other users, with their permissions. */
+    /** The files that their owner has hidden from other users, with their permissions. */
     private final Map<Path, Set<PosixFilePermission>> privateFiles = new HashMap<>();
 
     /**
@@ -131,11 +132,9 @@ final class NewTree {
                     Licences.of(file, to.resolve("licences"));
                 } else {
                     Files.copy(file, copy);
-                    Set<PosixFilePermission> permissions = Files.getPosixFilePermissions(file);
+                    Set<PosixFilePermission> permissions = effectivePermissions(file, source);
                     // Downloads are beside the new tree, and their permissions come only from the umask.
-                    boolean isOperators = bundled
-                            ? file.startsWith(from.resolve("conf")) && !file.endsWith("quoin.yaml")
-                            : !file.startsWith(to.getParent());
+                    boolean isOperators = bundled ? hasOperatorsPermissions(file) : !file.startsWith(to.getParent());
                     if (isOperators && !permissions.contains(PosixFilePermission.OTHERS_READ)) {
                         privateFiles.put(copy, permissions);
                     }
@@ -143,6 +142,38 @@ final class NewTree {
                 return FileVisitResult.CONTINUE;
             }
         });
+    }
+
+    /** Returns false if a file of the source distribution may be private only because of the umask at unpacking. */
+    private boolean hasOperatorsPermissions(Path file) throws IOException {
+        if (!file.startsWith(from.resolve("conf")) && !file.startsWith(from.resolve("deploy"))) {
+            return false;
+        }
+        boolean shipped = file.startsWith(from.resolve("deploy")) || file.endsWith("quoin.yaml");
+        Path unedited = from.resolve("LICENSE");
+        return !shipped
+                || (Files.exists(unedited)
+                        && Files.getPosixFilePermissions(unedited).contains(PosixFilePermission.OTHERS_READ));
+    }
+
+    /**
+     * Returns a file's permissions, without those that its directories deny. The copied directories stay public,
+     * because a member that runs as another user must reach the jars in them. Directories above the source, such as a
+     * home directory, do not count.
+     */
+    private static Set<PosixFilePermission> effectivePermissions(Path file, Path source) throws IOException {
+        Set<PosixFilePermission> permissions = new HashSet<>(Files.getPosixFilePermissions(file));
+        Path top = source.toRealPath();
+        for (Path dir = file.toRealPath().getParent();
+                dir != null && (dir.equals(top) || !top.startsWith(dir));
+                dir = dir.getParent()) {
+            Set<PosixFilePermission> access = Files.getPosixFilePermissions(dir);
+            if (!access.contains(PosixFilePermission.OTHERS_EXECUTE)) {
+                permissions.removeAll(PosixFilePermissions.fromString(
+                        access.contains(PosixFilePermission.GROUP_EXECUTE) ? "------rwx" : "---rwxrwx"));
+            }
+        }
+        return permissions;
     }
 
     /**

@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -16,9 +17,8 @@ class NewTreeTest {
     })
     void privatePluginFileStaysPrivate(String place, String before, String after, @TempDir Path directory)
             throws IOException {
-        Path plugin = Files.createDirectories(directory.resolve(place));
-        Files.setPosixFilePermissions(
-                Files.createFile(plugin.resolve("environment")), PosixFilePermissions.fromString(before));
+        Path plugin = directory.resolve(place);
+        create(plugin.resolve("environment"), before);
         Path home = directory.resolve("staging/tree");
         NewTree tree = new NewTree(directory.resolve("source"), home, false);
         tree.copy(plugin, home.resolve("plugin"), false);
@@ -32,13 +32,78 @@ class NewTreeTest {
     @CsvSource({"conf/tls/server.key, rw-r-----", "conf/quoin.yaml, rw-r--r--", "lib/defaults, rw-r--r--"})
     void privateFileInConfStaysPrivate(String name, String after, @TempDir Path directory) throws IOException {
         Path source = directory.resolve("source");
-        Files.createDirectories(source.resolve(name).getParent());
-        Files.setPosixFilePermissions(
-                Files.createFile(source.resolve(name)), PosixFilePermissions.fromString("rw-r-----"));
+        create(source.resolve(name), "rw-r-----");
         Path home = directory.resolve("staging/tree");
         NewTree tree = new NewTree(source, home, false);
         tree.copy(source, home, true);
         tree.stamp();
         assertThat(Files.getPosixFilePermissions(home.resolve(name))).isEqualTo(PosixFilePermissions.fromString(after));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "parent/plugin/secrets, rwx------, rw-------",
+        "parent/plugin/secrets, rwxr-x---, rw-r-----",
+        "parent/plugin, rwx------, rw-------",
+        "parent, rwx------, rw-r--r--"
+    })
+    void fileInPrivateDirectoryBecomesPrivate(String hidden, String mode, String after, @TempDir Path directory)
+            throws IOException {
+        create(directory.resolve("parent/plugin/secrets/key"), "rw-r--r--");
+        Files.setPosixFilePermissions(directory.resolve(hidden), PosixFilePermissions.fromString(mode));
+        Path copy = assemble(directory, "parent/plugin", false);
+        assertThat(mode(copy.resolve("secrets/key"))).isEqualTo(after);
+        // A member that runs as another user must still reach the plugin's jars.
+        assertThat(mode(copy)).isEqualTo("rwxr-xr-x");
+    }
+
+    @Test
+    void fileBehindLinkToPrivateDirectoryBecomesPrivate(@TempDir Path directory) throws IOException {
+        create(directory.resolve("vault/tls/key"), "rw-r--r--");
+        Files.setPosixFilePermissions(directory.resolve("vault"), PosixFilePermissions.fromString("rwx------"));
+        Path conf = Files.createDirectories(directory.resolve("source/conf"));
+        Files.createSymbolicLink(conf.resolve("tls"), directory.resolve("vault/tls"));
+        assertThat(mode(assemble(directory, "source/conf", true).resolve("tls/key")))
+                .isEqualTo("rw-------");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "conf, quoin.yaml, rw-r--r--, rw-------",
+        "deploy, systemd/member.env, rw-r--r--, rw-------",
+        "deploy, systemd/member.env, rw-------, rw-r--r--"
+    })
+    void templateStaysPrivateUnlessTheUmaskHidEveryFile(
+            String top, String name, String others, String after, @TempDir Path directory) throws IOException {
+        create(directory.resolve("source/LICENSE"), others);
+        create(directory.resolve("source").resolve(top).resolve(name), "rw-------");
+        assertThat(mode(assemble(directory, "source/" + top, true).resolve(name)))
+                .isEqualTo(after);
+    }
+
+    private static Path assemble(Path directory, String source, boolean bundled) throws IOException {
+        Path home = directory.resolve("staging/tree");
+        NewTree tree = new NewTree(directory.resolve("source"), home, false);
+        tree.copy(directory.resolve(source), home.resolve("copy"), bundled);
+        tree.stamp();
+        return home.resolve("copy");
+    }
+
+    /** Creates a file, and parents whose permissions do not depend on the umask. */
+    private static void create(Path file, String mode) throws IOException {
+        createPublicDirectory(file.getParent());
+        Files.setPosixFilePermissions(Files.createFile(file), PosixFilePermissions.fromString(mode));
+    }
+
+    private static void createPublicDirectory(Path directory) throws IOException {
+        if (!Files.exists(directory)) {
+            createPublicDirectory(directory.getParent());
+            Files.setPosixFilePermissions(
+                    Files.createDirectory(directory), PosixFilePermissions.fromString("rwxr-xr-x"));
+        }
+    }
+
+    private static String mode(Path file) throws IOException {
+        return PosixFilePermissions.toString(Files.getPosixFilePermissions(file));
     }
 }
