@@ -21,6 +21,23 @@ public final class Fsync {
         }
     }
 
+    /**
+     * Syncs the names of an existing directory and of its ancestors, whose creator may have failed before it synced
+     * them. Stops at a mount point, and at a parent that this user cannot have changed or cannot open.
+     */
+    public static void ancestors(Path directory) throws IOException {
+        Path real = directory.toRealPath();
+        Object device = Files.getAttribute(real, "unix:dev");
+        for (Path parent = real.getParent();
+                parent != null
+                        && Files.isReadable(parent)
+                        && Files.isWritable(parent)
+                        && device.equals(Files.getAttribute(parent, "unix:dev"));
+                parent = parent.getParent()) {
+            directory(parent);
+        }
+    }
+
     /** Syncs the content of a file, but not its directory entry. */
     public static void file(Path file) throws IOException {
         try (FileChannel channel = FileChannel.open(file, StandardOpenOption.WRITE)) {

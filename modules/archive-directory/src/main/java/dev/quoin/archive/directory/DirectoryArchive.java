@@ -45,6 +45,9 @@ final class DirectoryArchive implements Archive {
 
     private final Path root;
 
+    /** Whether this client has synced the root's own name. Threads that race only repeat that sync. */
+    private volatile boolean rootSynced;
+
     DirectoryArchive(Path root) {
         this.root = root;
     }
@@ -148,6 +151,17 @@ final class DirectoryArchive implements Archive {
         Fsync.directory(parent(directory));
     }
 
+    /** Syncs the names that lead to a directory. Its creator may have failed or crashed before it synced them. */
+    private void syncAncestors(Path directory) throws IOException {
+        for (Path path = directory; !path.equals(root); path = parent(path)) {
+            Fsync.directory(parent(path));
+        }
+        if (!rootSynced) {
+            Fsync.ancestors(root);
+            rootSynced = true;
+        }
+    }
+
     private Path newTemporaryFile() throws IOException {
         Path directory = root.resolve(UNFINISHED);
         createDirectories(directory);
@@ -199,7 +213,9 @@ final class DirectoryArchive implements Archive {
             for (int attempt = 1; ; attempt++) {
                 try {
                     createDirectories(parent(target));
-                    return name(replace);
+                    boolean stored = name(replace);
+                    syncAncestors(parent(target));
+                    return stored;
                 } catch (NoSuchFileException e) {
                     if (attempt == ATTEMPTS) {
                         throw e;

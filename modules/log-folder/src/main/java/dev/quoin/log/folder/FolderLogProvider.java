@@ -38,6 +38,7 @@ public final class FolderLogProvider implements SharedLogProvider {
         Path directory = Path.of(config.text("path"));
         try {
             createDurably(directory.toAbsolutePath());
+            Fsync.ancestors(directory);
             return new FolderLog(context.host(), directory.toRealPath());
         } catch (IOException e) {
             throw new ConfigException("--folder-path " + directory + ": " + e.getMessage());
