@@ -5,8 +5,10 @@ import dev.quoin.api.archive.ArchiveProvider;
 import dev.quoin.api.archive.Upload;
 import dev.quoin.testkit.crash.JavaCommand;
 import dev.quoin.testkit.crash.Workload;
+import dev.quoin.testkit.crash.Workload.Fault;
 import java.io.IOException;
 import java.net.URI;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 
@@ -14,11 +16,51 @@ import java.util.Random;
 final class ArchiveChild {
     static final int RACES = 100;
 
-    /** The object that each step writes. Odd steps create theirs, and even steps upload it. */
-    static final List<String> STEPS =
-            List.of("a/b/first", "c/base", "a/b/second", "c/base", "full/a", "full/b", "error/a", "error/b");
+    /** The number of syncs in one call that fail in turn. */
+    private static final int SYNCS = 6;
+
+    private static final int ALL = 0;
+
+    static final List<Step> STEPS = steps();
+
+    /** A write of one object, with a fault in one system call (counted from 1) or in {@link #ALL}. */
+    record Step(String name, boolean creates, Fault fault, int call) {
+        Step(String name, boolean creates) {
+            this(name, creates, Fault.NONE, ALL);
+        }
+
+        String description() {
+            return (creates ? "create() of " : "the upload of ")
+                    + name
+                    + (fault == Fault.NONE ? "" : " with the disk fault " + fault)
+                    + (call == ALL ? "" : " in sync " + call);
+        }
+    }
 
     private ArchiveChild() {}
+
+    private static List<Step> steps() {
+        List<Step> steps = new ArrayList<>();
+        // These come first, so that one of them also fails the sync of a new archive's own name.
+        for (int sync = 1; sync <= SYNCS; sync++) {
+            for (boolean creates : List.of(true, false)) {
+                String directory = "error-" + steps.size() / 2;
+                steps.add(new Step(directory + "/a", creates, Fault.SYNC_ERROR, sync));
+                // The failed call may have left the directory behind, with a name that is not durable.
+                steps.add(new Step(directory + "/b", creates));
+            }
+        }
+        steps.addAll(List.of(
+                new Step("a/b/first", true),
+                new Step("c/base", false),
+                new Step("a/b/second", true),
+                new Step("c/base", false),
+                new Step("full/a", true, Fault.FULL, ALL),
+                new Step("full/b", false, Fault.FULL, ALL),
+                new Step("error/a", true, Fault.SYNC_ERROR, ALL),
+                new Step("error/b", false, Fault.SYNC_ERROR, ALL)));
+        return List.copyOf(steps);
+    }
 
     public static void main(String[] arguments) throws Exception {
         if (arguments[2].equals("race")) {
@@ -46,21 +88,20 @@ final class ArchiveChild {
     /** Acknowledges a bit mask of the steps that have succeeded. */
     private static void write(Archive archive, Workload workload) throws IOException {
         long succeeded = 0;
-        for (int step = 1; step <= STEPS.size(); step++) {
-            String name = STEPS.get(step - 1);
-            Workload.Fault fault = name.startsWith("full")
-                    ? Workload.Fault.FULL
-                    : name.startsWith("error") ? Workload.Fault.SYNC_ERROR : Workload.Fault.NONE;
-            workload.begin((step % 2 == 1 ? "create() of " : "the upload of ")
-                    + name
-                    + (fault == Workload.Fault.NONE ? "" : " with the disk fault " + fault));
-            workload.inject(fault, 0);
+        for (int index = 0; index < STEPS.size(); index++) {
+            Step step = STEPS.get(index);
+            workload.begin(step.description());
+            if (step.call() == ALL) {
+                workload.inject(step.fault(), 0);
+            } else {
+                workload.injectOnce(step.fault(), step.call() - 1);
+            }
             try {
-                long next = succeeded | 1L << step;
-                write(archive, name, step, () -> workload.returned(next));
+                long next = succeeded | 1L << index;
+                write(archive, step, content(index), () -> workload.returned(next));
                 succeeded = next;
             } catch (IOException e) {
-                if (fault == Workload.Fault.NONE) {
+                if (step.fault() == Fault.NONE) {
                     throw e;
                 }
             }
@@ -68,14 +109,13 @@ final class ArchiveChild {
         workload.returned(succeeded);
     }
 
-    private static void write(Archive archive, String name, int step, Runnable returned) throws IOException {
-        byte[] content = content(step);
-        if (step % 2 == 1) {
-            archive.create(name, content);
+    private static void write(Archive archive, Step step, byte[] content, Runnable returned) throws IOException {
+        if (step.creates()) {
+            archive.create(step.name(), content);
             returned.run();
             return;
         }
-        try (Upload upload = archive.upload(name)) {
+        try (Upload upload = archive.upload(step.name())) {
             upload.write(content, 0, content.length);
             upload.commit();
             returned.run();

@@ -33,12 +33,18 @@ record LocalArchive(ArchiveProvider provider, Map<String, String> config, LocalD
     void checkPowerLoss(Path root) throws Exception {
         List<String> arguments =
                 JavaCommand.arguments(provider, config, url(root).toString(), "write");
+        List<String> names = ArchiveChild.STEPS.stream()
+                .map(ArchiveChild.Step::name)
+                .distinct()
+                .toList();
+        List<String> directories =
+                names.stream().map(name -> name.substring(0, name.indexOf('/'))).toList();
         new CrashExplorer(root, (copy, succeeded) -> {
                     try (Archive archive = open(copy)) {
-                        for (String name : ArchiveChild.STEPS) {
+                        for (String name : names) {
                             verify(archive, name, succeeded);
                         }
-                        assertThat(archive.list("")).as("the listed names").isSubsetOf("a", "c", "full", "error");
+                        assertThat(archive.list("")).as("the listed names").isSubsetOf(directories);
                     }
                 })
                 .run(ArchiveChild.class, arguments);
@@ -53,8 +59,8 @@ record LocalArchive(ArchiveProvider provider, Map<String, String> config, LocalD
         }
         // The object must come from the last step that succeeded, or from a later one.
         boolean valid = content == null;
-        for (int step = 1; step <= ArchiveChild.STEPS.size(); step++) {
-            if (ArchiveChild.STEPS.get(step - 1).equals(name)) {
+        for (int step = 0; step < ArchiveChild.STEPS.size(); step++) {
+            if (ArchiveChild.STEPS.get(step).name().equals(name)) {
                 valid = Arrays.equals(content, ArchiveChild.content(step)) || valid && (succeeded & 1L << step) == 0;
             }
         }

@@ -47,6 +47,7 @@ public final class Workload {
     private boolean crashes = true;
     private Fault fault = Fault.NONE;
     private int callsBeforeFault;
+    private boolean once;
 
     /** A failure of the disk under the observed directory. */
     public enum Fault {
@@ -124,9 +125,16 @@ public final class Workload {
     public synchronized void inject(Fault next, int successes) {
         fault = next;
         callsBeforeFault = successes;
+        once = false;
         if (next != Fault.NONE) {
             reportFault(Event.Kind.FAULT_REQUESTED);
         }
+    }
+
+    /** Like {@link #inject}, but fails only one call. Later failures could hide that the plugin ignored this one. */
+    public synchronized void injectOnce(Fault next, int successes) {
+        inject(next, successes);
+        once = true;
     }
 
     private boolean fails(Fault kind) {
@@ -134,6 +142,9 @@ public final class Workload {
             return false;
         }
         reportFault(Event.Kind.FAULT_INJECTED);
+        if (once) {
+            fault = Fault.NONE;
+        }
         return true;
     }
 

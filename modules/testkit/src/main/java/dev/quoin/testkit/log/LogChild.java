@@ -52,9 +52,6 @@ final class LogChild {
         workload.returned(LogHarness.append(log, record(1), record(2)));
         for (int position = 3; position <= 6; position++) {
             workload.begin("the append at position " + position);
-            if (position == 5) {
-                workload.skipCrashes();
-            }
             workload.returned(LogHarness.append(log, record(position)));
             if (position == 3) {
                 workload.begin("trim()");
@@ -78,6 +75,10 @@ final class LogChild {
     }
 
     private static void failAppends(LogHarness harness, Workload workload) {
+        // A failed open may leave the log's directory behind, with a name that is not durable.
+        workload.inject(Workload.Fault.SYNC_ERROR, 0);
+        Throwable _ = catchThrowable(() -> harness.open().close());
+        workload.inject(Workload.Fault.NONE, 0);
         long end = LogHarness.append(harness.open(), "first");
         for (Workload.Fault fault : List.of(Workload.Fault.FULL, Workload.Fault.SYNC_ERROR)) {
             for (int successes = 0; successes < 3; successes++) {
