@@ -32,6 +32,7 @@ public final class LogApplier {
     private Claim claim;
     private long position;
     private long heartbeats;
+    private boolean removed;
 
     /**
      * Resumes from the state machine's applied index.
@@ -74,6 +75,14 @@ public final class LogApplier {
                 history.at(position));
     }
 
+    /**
+     * Returns true once this member has applied its own removal. It applies no later record, because a member that is
+     * now alone reads without a barrier, and must not be behind any other member.
+     */
+    public boolean isRemoved() {
+        return removed;
+    }
+
     /** Returns true if this process has read a record of a member, which shows that the member has started. */
     public boolean hasWritten(long member) {
         return writers.contains(member);
@@ -92,7 +101,7 @@ public final class LogApplier {
         long at = batch.first();
         try {
             for (byte[] bytes : batch.records()) {
-                if (at > position) {
+                if (at > position && !removed) {
                     if (!take(at, LogRecord.decode(bytes, at))) {
                         return false;
                     }
@@ -221,6 +230,9 @@ public final class LogApplier {
             case CHANGE -> {
                 MemberChange change = ChangeBody.decode(checkpoint.key().decrypt(at, record));
                 String refusal = application.change(index, claim.term(), change);
+                removed = change.kind() == MemberChange.Kind.REMOVE
+                        && change.memberId() == self.member()
+                        && refusal.isEmpty();
                 // A removal may name another member as its writer, so only the incarnation identifies the process.
                 if (record.writer().incarnation() == self.incarnation()) {
                     listener.changed(record.number(), application.membership(), refusal);

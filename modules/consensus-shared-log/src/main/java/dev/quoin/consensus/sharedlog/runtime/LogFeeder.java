@@ -9,7 +9,6 @@ import dev.quoin.api.peer.ClusterException;
 import dev.quoin.consensus.sharedlog.order.CheckpointStore;
 import dev.quoin.consensus.sharedlog.order.History;
 import dev.quoin.consensus.sharedlog.order.LogApplier;
-import dev.quoin.consensus.sharedlog.order.Memberships;
 import dev.quoin.consensus.sharedlog.order.OrderListener;
 import dev.quoin.consensus.sharedlog.order.Progress;
 import dev.quoin.consensus.sharedlog.record.Writer;
@@ -155,7 +154,6 @@ final class LogFeeder implements OrderListener, LogInput.Reader {
         if (transfer.isWaiting() || batches.isEmpty()) {
             return;
         }
-        boolean belonged = Memberships.include(progress.membership(), self.member());
         try {
             if (!ended && order.take(batches.element())) {
                 batches.remove();
@@ -166,7 +164,7 @@ final class LogFeeder implements OrderListener, LogInput.Reader {
             context.host().fatal("cannot save the shared log checkpoint: " + e.getMessage(), e);
         }
         publish();
-        if (belonged && !Memberships.include(progress.membership(), self.member())) {
+        if (order.isRemoved()) {
             ended = true;
         }
         readOn();

@@ -110,6 +110,24 @@ class RemovalTest {
         simulation.runUntil("the new voter leads", voter::leads, SimCluster.PATIENCE);
     }
 
+    /** The only member reads without a barrier, so no removed member may be ahead of it. */
+    @Test
+    void removedMemberAppliesNothingAfterItsRemoval() {
+        SimCluster cluster = started(2, 5000);
+        SimMember removed = cluster.member(2);
+        cluster.proposeAndAwait(removed, "before");
+        removed.machine().persist();
+        removed.kill();
+        simulation.runFor(Duration.ofSeconds(5));
+        change(cluster.member(1), Kind.REMOVE, 2);
+        cluster.proposeAndAwait(cluster.member(1), "after");
+
+        removed.start();
+        simulation.runFor(Duration.ofSeconds(5));
+
+        assertThat(SimCluster.commandsOf(removed)).containsExactly("before");
+    }
+
     private SimCluster started(int size, int kept) {
         SimCluster cluster = new SimCluster(
                 simulation,
