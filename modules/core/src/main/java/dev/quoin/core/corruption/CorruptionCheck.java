@@ -314,7 +314,10 @@ public final class CorruptionCheck {
             }
             return;
         }
-        initial.skipStalled(current, consensus.status(), now(), hashes.lastNanos());
+        if (!current.contradicts(own.hash(), voters)) {
+            // After a difference, the stalled voter may be the one that completes a majority.
+            initial.skipStalled(current, consensus.status(), now(), hashes.lastNanos());
+        }
         // Responses arrive on other threads, so test for the end before reading them.
         boolean isOver = late || current.isOver();
         boolean isDecided = current.isDecided(ownId, own.hash(), voters);

@@ -19,6 +19,7 @@ import dev.quoin.tests.metamorphic.RepairingCluster.Machine;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
@@ -37,6 +38,7 @@ class LargeStoreCheckTest {
     private static final String MISMATCHES = "quoin_corruption_check_checksum_mismatches_total";
     private static final String SUCCESS = "quoin_corruption_check_last_success_timestamp_seconds";
 
+    private int voters = 3;
     private RepairingCluster cluster;
     private Machine leader;
     private Machine follower;
@@ -252,6 +254,41 @@ class LargeStoreCheckTest {
         assertThat(lagging.data.snapshots).isZero();
     }
 
+    @Test
+    void waitsForAStalledVoterThatCanSettleADifference() {
+        voters = 5;
+        Machine lagging = startWithLaggingMember();
+        List<Machine> running = without(cluster.machines, lagging);
+        // During a compaction, the check begins with hashes instead of a scan.
+        running.forEach(machine -> machine.data.host.suspend("compactor"::equals));
+        leader.call(
+                EtcdMethods.KV_COMPACT,
+                CompactionRequest.newBuilder().setRevision(10).build());
+        cluster.run(Duration.ofSeconds(1));
+        restartWithInitialCheck(running);
+        running.forEach(machine -> machine.data.host.suspend("compactor"::equals));
+        Map<Machine, Runnable> resume = new HashMap<>();
+        running.forEach(machine -> resume.put(machine, machine.data.host.suspend("hash"::equals)));
+        leader = cluster.leader();
+        Machine stalled = without(running, leader).getFirst();
+        without(running, leader).getLast().alter("key", "value", 'X');
+        cluster.run(Duration.ofSeconds(20));
+        lagging.restart();
+        cluster.run(Duration.ofSeconds(10));
+        stalled.data
+                .host
+                .disk()
+                .stallSyncsUntil(cluster.simulation.now() + Duration.ofDays(1).toNanos());
+        write();
+        without(running, stalled).forEach(machine -> resume.get(machine).run());
+        cluster.run(Duration.ofMinutes(3));
+        assertThat(alarms()).isEmpty();
+    }
+
+    private static List<Machine> without(List<Machine> machines, Machine omitted) {
+        return machines.stream().filter(machine -> machine != omitted).toList();
+    }
+
     /** Stalls the follower's syncs during the leader's check, and returns the third voter, which needs a snapshot. */
     private Machine startWithStalledVoter(boolean isDiverged) {
         Machine lagging = startWithLaggingMember();
@@ -434,7 +471,7 @@ class LargeStoreCheckTest {
     }
 
     private void start(ClusterOptions options, CorruptionOptions checks) {
-        cluster = new RepairingCluster(3, options);
+        cluster = new RepairingCluster(voters, options);
         cluster.knobs = "core.scan-above-bytes=1,core.check-after-start-bytes=1,core.sort-bytes=1";
         cluster.checks = checks;
         leader = cluster.start().leader();
@@ -455,7 +492,7 @@ class LargeStoreCheckTest {
         lagging.kill();
         cluster.knobs += ",core.files-above-bytes=1";
         cluster.raftFlags = Map.of("snapshot-catchup-entries", "1", "snapshot-count", "5");
-        for (Machine machine : List.of(leader, follower)) {
+        for (Machine machine : without(cluster.machines, lagging)) {
             machine.store = new StoreOptions(0, 5, 1 << 20, Duration.ofSeconds(1), Duration.ofSeconds(1));
             machine.restart();
         }
