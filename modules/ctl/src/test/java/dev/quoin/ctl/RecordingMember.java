@@ -26,7 +26,6 @@ final class RecordingMember extends HandlerRegistry implements AutoCloseable {
     private final Map<EtcdMethods, Message> responses = new EnumMap<>(EtcdMethods.class);
     private final Server server;
     private final String endpoint;
-    private volatile boolean runsEtcd;
 
     RecordingMember() throws IOException {
         server = NettyServerBuilder.forAddress(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0))
@@ -38,11 +37,6 @@ final class RecordingMember extends HandlerRegistry implements AutoCloseable {
 
     String endpoint() {
         return endpoint;
-    }
-
-    /** Makes the member look like etcd, which does not know Quoin's health check. */
-    void runEtcd() {
-        runsEtcd = true;
     }
 
     /** Sets the response to a method. The default is an empty message. */
@@ -58,7 +52,7 @@ final class RecordingMember extends HandlerRegistry implements AutoCloseable {
     @Override
     public @Nullable ServerMethodDefinition<Message, Message> lookupMethod(String name, @Nullable String authority) {
         EtcdMethods method = EtcdMethods.find("/" + name);
-        if (method == null || (runsEtcd && method == EtcdMethods.HEALTH_CHECK)) {
+        if (method == null) {
             return null;
         }
         MethodDescriptor<Message, Message> descriptor = MethodDescriptor.<Message, Message>newBuilder()

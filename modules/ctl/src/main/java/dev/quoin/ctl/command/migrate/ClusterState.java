@@ -114,19 +114,6 @@ record ClusterState(List<MemberState> members) {
     }
 
     /**
-     * Returns a line for each etcd member whose data is likely to diverge from Quoin's. A single member never shares a
-     * cluster with Quoin. A migration that has begun is not blocked, because finishing it ends the risk.
-     */
-    List<String> releaseFaults(Run run) {
-        if (members.size() == 1 || members.stream().anyMatch(seen -> seen.runs(Program.QUOIN))) {
-            return List.of();
-        }
-        return members.stream()
-                .flatMap(seen -> EtcdReleases.fault(run, seen).stream())
-                .toList();
-    }
-
-    /**
      * Returns the oldest etcd version among the members, as major.minor. A member that does not run etcd contributes
      * its storage version instead. If no member reports a known version, the result is 3.6.
      */

@@ -47,12 +47,6 @@ final class EtcdSpace {
         return metric.find() ? OptionalLong.of((long) Double.parseDouble(metric.group(1))) : OptionalLong.empty();
     }
 
-    /** Returns true if an etcd member has used more than 80% of its quota. etcd reports its quota since 3.6. */
-    static boolean isNearQuota(StatusResponse status) {
-        long quota = status.getDbSizeQuota() == 0 ? DEFAULT_QUOTA : status.getDbSizeQuota();
-        return quota > 0 && status.getDbSize() > quota - quota / 5;
-    }
-
     /** Returns the free space that the export of a Quoin member needs. Data of unknown size may fill the quota. */
     static long diskBytes(Run run, ClusterState survey, MemberState member) {
         long stated = run.flags().number(QUOTA_FLAG);

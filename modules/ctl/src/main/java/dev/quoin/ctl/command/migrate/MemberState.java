@@ -7,8 +7,6 @@ import dev.quoin.ctl.client.RpcException;
 import dev.quoin.ctl.client.TlsException;
 import dev.quoin.ctl.run.Run;
 import dev.quoin.protocol.method.EtcdMethods;
-import dev.quoin.protocol.rpc.AuthStatusRequest;
-import dev.quoin.protocol.rpc.AuthStatusResponse;
 import dev.quoin.protocol.rpc.HashKVRequest;
 import dev.quoin.protocol.rpc.HashKVResponse;
 import dev.quoin.protocol.rpc.Member;
@@ -143,13 +141,6 @@ record MemberState(Member member, String endpoint, @Nullable Program program, St
     HashKVResponse hash(Run run, long revision) throws NoResponseException {
         HashKVRequest request = HashKVRequest.newBuilder().setRevision(revision).build();
         return call(run, EtcdMethods.MAINTENANCE_HASH_KV, request, HashKVResponse.class, HashKVResponse::getHeader);
-    }
-
-    /** Returns true if authentication is enabled. */
-    boolean hasAuth(Run run) throws NoResponseException {
-        AuthStatusRequest request = AuthStatusRequest.getDefaultInstance();
-        return call(run, EtcdMethods.AUTH_STATUS, request, AuthStatusResponse.class, AuthStatusResponse::getHeader)
-                .getEnabled();
     }
 
     private <R extends Message> R call(

@@ -40,7 +40,6 @@ public final class MigrateClusterCommand {
                                 0,
                                 "with --to=etcd, the --quota-backend-bytes that etcd will run with; by default 2 GiB"),
                         Flag.bool("discard-v2-keys", "accept the loss of the keys of etcd's v2 API"),
-                        Flag.bool(EtcdReleases.ALLOW_FLAG, "accept etcd releases whose data can diverge from Quoin's"),
                         Flag.bool("check", "report blocking problems and the next step, then exit"),
                         Flag.duration("step-timeout", "1h", "how long to wait for one member"))
                 .does(arguments -> migrate(new Run(arguments)));
@@ -70,9 +69,6 @@ public final class MigrateClusterCommand {
             requireReady(survey.certificateFaults());
             if (wanted == Program.QUOIN && !discardV2) {
                 requireReady(survey.v2Faults(run));
-            }
-            if (wanted == Program.QUOIN && !run.flags().on(EtcdReleases.ALLOW_FLAG)) {
-                requireReady(survey.releaseFaults(run));
             }
             if (wanted == Program.ETCD) {
                 requireReady(EtcdSpace.quotaFaults(run, survey, run.flags().number(EtcdSpace.QUOTA_FLAG)));
