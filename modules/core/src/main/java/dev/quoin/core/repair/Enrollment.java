@@ -22,7 +22,6 @@ import java.net.URI;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiFunction;
@@ -55,8 +54,6 @@ public final class Enrollment implements AutoCloseable {
 
     /** Stays true once set, so that a member that has lost its data never reports that it is new. */
     private volatile boolean existed;
-
-    private volatile boolean hasSeenMajority;
 
     /** The members in the last lists. The initial cluster may be out of date. */
     private List<KnownMember> learned = List.of();
@@ -94,20 +91,6 @@ public final class Enrollment implements AutoCloseable {
         return result;
     }
 
-    /** Returns true if a majority of the voters has responded in any round. Thread-safe. */
-    public boolean hasSeenMajority() {
-        return hasSeenMajority;
-    }
-
-    private static boolean majorityResponds(KnownCluster cluster, Set<String> urls) {
-        List<KnownMember> voters =
-                cluster.members().stream().filter(member -> !member.isLearner()).toList();
-        long responding = voters.stream()
-                .filter(voter -> voter.peerUrls().stream().anyMatch(urls::contains))
-                .count();
-        return 2 * responding > voters.size();
-    }
-
     private void poll() {
         Stream<KnownMember> peers = Stream.concat(learned.stream(), applicant.others().stream());
         askAll(peers.flatMap(peer -> PeerDirectory.urls(peer).stream()), MembersRpc::query, lists -> {
@@ -132,12 +115,8 @@ public final class Enrollment implements AutoCloseable {
 
     private void act(Evidence.Empty round) {
         existed = !round.isNew();
-        Map<String, KnownCluster> lists = round.lists();
-        if (lists.values().stream().anyMatch(list -> majorityResponds(list, lists.keySet()))) {
-            hasSeenMajority = true;
-        }
-        if (!lists.isEmpty()) {
-            learned = lists.values().stream()
+        if (!round.lists().isEmpty()) {
+            learned = round.lists().values().stream()
                     .flatMap(list -> applicant.others(list).stream())
                     .toList();
         }

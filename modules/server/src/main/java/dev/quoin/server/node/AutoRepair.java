@@ -24,7 +24,7 @@ final class AutoRepair {
     private static final Logger LOG = LoggerFactory.getLogger(AutoRepair.class);
 
     private final NodeOptions options;
-    final ForcedStart forced;
+    private final ForcedStart forced;
     final CompletableFuture<?> stopSignal;
     final DamagedFiles files;
 
@@ -35,11 +35,6 @@ final class AutoRepair {
 
     /** Thrown if the node does not start, because it stays removed or the process received a stop signal. */
     static final class NotStarted extends RuntimeException {
-        private static final long serialVersionUID = 1L;
-    }
-
-    /** Thrown if no majority can repair the member, and {@code --force-new-cluster} must take effect instead. */
-    static final class NoQuorum extends RuntimeException {
         private static final long serialVersionUID = 1L;
     }
 
@@ -103,6 +98,7 @@ final class AutoRepair {
             return () -> adopt(bootstrap.plan());
         }
         unusable = reason;
+        forced.beforeRepair();
         try (DataDirectory directory = DataDirectory.open(files.dataDir())) {
             MemberIdentity former = formerIdentity(directory);
             if (!removed) {

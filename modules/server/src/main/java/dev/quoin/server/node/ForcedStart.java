@@ -12,7 +12,6 @@ import java.time.Duration;
 import java.util.Arrays;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -66,16 +65,17 @@ final class ForcedStart {
         return forces;
     }
 
-    /** Returns the time for which this start looks for its cluster before it forces, or null if it does not. */
-    @Nullable
-    Duration timeout() {
-        return waits ? options.timing().election().multipliedBy(WAIT_ELECTION_TIMEOUTS) : null;
-    }
-
-    /** Makes the next assembly force a new cluster, because no majority has responded within the timeout. */
-    void force() {
-        forces = true;
-        waits = false;
+    /**
+     * Explains that the flag has no effect on damaged data. Such a member knows only the peers in
+     * {@code --initial-cluster}, which may have been replaced, so their silence does not show a lost quorum.
+     */
+    void beforeRepair() {
+        if (waits) {
+            LOG.atWarn()
+                    .addKeyValue("file", marker)
+                    .log("--force-new-cluster has no effect, because it was already used at the last start and the"
+                            + " data is damaged; if the quorum is lost again, delete the file and restart");
+        }
     }
 
     /**

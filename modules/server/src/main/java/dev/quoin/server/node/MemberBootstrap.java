@@ -14,12 +14,10 @@ import dev.quoin.core.cluster.InitialMembers;
 import dev.quoin.core.repair.Enrollment;
 import dev.quoin.server.config.NodeOptions;
 import java.net.URI;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -78,12 +76,7 @@ record MemberBootstrap(
         try (PeerTransport transport = transports.get();
                 Enrollment enrollment = new Enrollment(
                         host, transport, applicant, () -> repair == null ? null : repair.files.lackOfSpace())) {
-            CompletableFuture<?> ended = CompletableFuture.anyOf(enrollment.result(), stop);
-            Duration timeout = repair == null ? null : repair.forced.timeout();
-            if (timeout != null) {
-                requireMajority(enrollment, ended, timeout);
-            }
-            ended.join();
+            CompletableFuture.anyOf(enrollment.result(), stop).join();
             if (stop.isDone()) {
                 throw new AutoRepair.NotStarted();
             }
@@ -91,23 +84,5 @@ record MemberBootstrap(
         } catch (CompletionException e) {
             throw e.getCause() instanceof RuntimeException cause ? cause : e;
         }
-    }
-
-    /** A repair also waits for reasons other than a lost quorum. Forcing would then split a healthy cluster. */
-    private static void requireMajority(Enrollment enrollment, CompletableFuture<?> ended, Duration timeout) {
-        LOG.atWarn()
-                .addKeyValue("timeout", timeout.toSeconds() + "s")
-                .log("--force-new-cluster was already used at the last start, and takes effect again only if no"
-                        + " majority responds within the timeout");
-        ended.copy()
-                .completeOnTimeout(null, timeout.toNanos(), TimeUnit.NANOSECONDS)
-                .join();
-        if (ended.isDone()) {
-            return;
-        }
-        if (!enrollment.hasSeenMajority()) {
-            throw new AutoRepair.NoQuorum();
-        }
-        LOG.warn("--force-new-cluster has no effect, because a majority of the voters has responded; remove the flag");
     }
 }

@@ -139,9 +139,6 @@ public final class NodeProcess {
                 if (ending != Ending.REPAIR) {
                     return ending == Ending.REMOVED;
                 }
-            } catch (AutoRepair.NoQuorum e) {
-                forced.force();
-                repair = repair(forced, signal);
             } catch (AutoRepair.NotStarted e) {
                 return end(signal) == Ending.REMOVED;
             } catch (RuntimeException e) {

@@ -89,7 +89,7 @@ class ForcedMemberIT {
     @ValueSource(booleans = {false, true})
     void flagThatIsLeftSetDoesNotForceAfterRepair(boolean startFails) throws IOException {
         try (Members members = Members.start(directory, 1)) {
-            Member survivor = recoverAndMarkAsDamaged(members, true);
+            Member survivor = recoverAndMarkAsDamaged(members);
             if (startFails) {
                 // The start fails after the member has recorded its new identity.
                 try (ServerSocket _ =
@@ -112,15 +112,16 @@ class ForcedMemberIT {
     }
 
     @Test
-    void damagedMemberIsForcedAgainOnlyWithoutQuorum() throws IOException {
+    void damagedMemberIsForcedAgainOnlyOnRequest() throws IOException {
         try (Members members = Members.start(directory, 1)) {
-            // The other members have a quorum, but never repair this one.
-            Member survivor = recoverAndMarkAsDamaged(members, false);
-            survivor.spec().flag("--heartbeat-interval", "20").flag("--election-timeout", "100");
-            survivor.launch();
-            Eventually.until("the timeout ends", () -> survivor.timesLogged("--force-new-cluster has no effect") > 0);
-
+            Member survivor = recoverAndMarkAsDamaged(members);
             members.all().forEach(Member::kill);
+            survivor.launch();
+            Eventually.until(
+                    "the member names the remedy", () -> survivor.timesLogged("--force-new-cluster has no effect") > 0);
+
+            survivor.kill();
+            Files.delete(survivor.spec().dataDir().resolve("member/forced"));
             survivor.start();
             try (MemberClient client = survivor.client()) {
                 assertThat(client.members()).hasSize(1);
@@ -130,7 +131,7 @@ class ForcedMemberIT {
     }
 
     /** Forces the only member, adds 2 others, and returns the first one, stopped and with the flag still set. */
-    private static Member recoverAndMarkAsDamaged(Members members, boolean othersRepair) throws IOException {
+    private static Member recoverAndMarkAsDamaged(Members members) throws IOException {
         Member survivor = members.leader();
         survivor.kill();
         survivor.spec().flag("--force-new-cluster", "true");
@@ -138,7 +139,7 @@ class ForcedMemberIT {
         for (int i = 1; i < SIZE; i++) {
             Member added = new Membership(members).add(false);
             members.joined(added);
-            added.spec().flag("--auto-repair", Boolean.toString(othersRepair));
+            added.spec().flag("--auto-repair", "true");
             added.start();
         }
         try (MemberClient client = survivor.client()) {
