@@ -28,7 +28,8 @@ public final class FreeSpace {
             FileStore volume = Files.getFileStore(path);
             // This includes the blocks that only root may use.
             long free = volume.getUnallocatedSpace() + written;
-            return free >= total || !EXACT_TYPES.contains(volume.type())
+            // A tmpfs without a limit reports no blocks at all.
+            return free >= total || volume.getTotalSpace() == 0 || !EXACT_TYPES.contains(volume.type())
                     ? Optional.empty()
                     : Optional.of("needs " + Math.ceilDiv(total, MIB) + " MiB, but its volume has " + free / MIB
                             + " MiB free");
