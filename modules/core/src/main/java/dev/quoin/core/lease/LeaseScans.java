@@ -59,7 +59,7 @@ public final class LeaseScans {
         /** Checks one key. */
         void requireRead(byte[] key);
 
-        /** Checks that the auth rules have not changed. Called after the view is opened, and before it is sent. */
+        /** Checks that the auth rules have not changed. Called before keys are sent. */
         void requireUnchanged();
     }
 
@@ -76,7 +76,6 @@ public final class LeaseScans {
      */
     public void list(Call call, Permission permission) {
         onReader(call, this::openOnReader, view -> {
-            permission.requireUnchanged();
             if (permission.isRestricted()) {
                 LeaseKeys.forEachLeased(view.backend(), key -> {
                     requireWanted(call);
