@@ -160,9 +160,9 @@ interface IdentityCases extends AuthCases {
             for (String token : alterations(Objects.requireNonNullElse(genuine.token(), ""))) {
                 Credentials forged = new Credentials(genuine.listener(), List.of(), token);
                 if (!known.containsKey(forged)) {
-                    assertThat(harness().authenticator().identify(forged).name())
-                            .as("the user of %s", token)
-                            .isNotEqualTo(user);
+                    assertThat(harness().authenticator().identify(forged).isKnown())
+                            .as("whether %s, which is derived from a token of %s, is accepted", token, user)
+                            .isFalse();
                 }
             }
         });
