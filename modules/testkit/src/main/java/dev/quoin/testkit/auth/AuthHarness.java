@@ -12,6 +12,7 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Assumptions;
 
 /** Runs one authenticator on a virtual-time host, with its files in a private directory. */
 public final class AuthHarness implements AutoCloseable {
@@ -67,6 +68,13 @@ public final class AuthHarness implements AutoCloseable {
 
     Map<Credentials, String> known() throws IOException {
         return subject.known(folder);
+    }
+
+    /** Returns the known credentials, and aborts a test that would check nothing without them. */
+    Map<Credentials, String> requireKnown() throws IOException {
+        Map<Credentials, String> known = known();
+        Assumptions.assumeFalse(known.isEmpty(), "known() returns no credentials");
+        return known;
     }
 
     /** Advances virtual time until the files have been reloaded. */

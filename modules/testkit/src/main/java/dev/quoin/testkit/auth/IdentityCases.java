@@ -47,8 +47,7 @@ interface IdentityCases extends AuthCases {
 
     @Test
     default void theKnownAreNamed() throws IOException {
-        Map<Credentials, String> known = harness().subject().known(harness().folder());
-        known.forEach((credentials, name) -> {
+        harness().requireKnown().forEach((credentials, name) -> {
             Identity identity = harness().authenticator().identify(credentials);
             assertThat(identity.name()).isEqualTo(name);
             assertThat(identity.isKnown()).isTrue();
@@ -63,7 +62,7 @@ interface IdentityCases extends AuthCases {
     @Test
     @Rule("identify must report the method CERTIFICATE exactly if the certificate identified the user.")
     default void whetherATokenOrACertificateNamesTheUserIsTold() throws IOException {
-        harness().subject().known(harness().folder()).keySet().stream()
+        harness().requireKnown().keySet().stream()
                 .filter(credentials -> credentials.token() == null
                         || credentials.certificates().isEmpty())
                 .forEach(credentials -> {
@@ -77,7 +76,7 @@ interface IdentityCases extends AuthCases {
     /** gRPC clients send the bare token; HTTP clients add a {@code Bearer} prefix in any letter case. */
     @Test
     default void aTokenIsKnownWithTheWordBearerBeforeItInAnyCase() throws IOException {
-        harness().subject().known(harness().folder()).forEach((credentials, name) -> {
+        harness().requireKnown().forEach((credentials, name) -> {
             String token = credentials.token();
             for (String word : token == null ? List.<String>of() : List.of("Bearer ", "bearer ", "BEARER  ")) {
                 Credentials spelled = new Credentials(credentials.listener(), credentials.certificates(), word + token);
@@ -204,7 +203,7 @@ interface IdentityCases extends AuthCases {
     default void aCertificateDoesNotChangeTheMeaningOfAToken() throws IOException {
         List<X509Certificate> chain = List.of(
                 Authority.named("ca").certificate("kit-certificate").issue().certificate());
-        harness().known().forEach((known, user) -> {
+        harness().requireKnown().forEach((known, user) -> {
             boolean byToken = known.certificates().isEmpty();
             Identity forged = harness()
                     .authenticator()

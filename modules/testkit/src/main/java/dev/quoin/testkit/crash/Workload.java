@@ -162,7 +162,7 @@ public final class Workload {
                         : syncMapping(
                                 thread, process, arguments[0], arguments[0] + Math.ceilDiv(arguments[1], PAGE) * PAGE);
             case SYNC -> proceedAfter(Event.Kind.SYNC_ALL);
-            case SYNCFS -> syncFails() ? EIO : proceedAfter(Event.Kind.SYNC_ALL);
+            case SYNCFS -> !isOnObservedVolume(file) ? 0 : syncFails() ? EIO : proceedAfter(Event.Kind.SYNC_ALL);
             case FTRUNCATE, RENAME, RENAMEAT, RENAMEAT2, UNLINK, UNLINKAT -> proceedAfter(Event.Kind.POINT);
             case IO_SETUP, IO_URING_SETUP -> proceedAfter(Event.Kind.ASYNCHRONOUS_IO);
         };
@@ -176,6 +176,14 @@ public final class Workload {
     private boolean isObserved(Path descriptor) throws IOException {
         try {
             return Files.readSymbolicLink(descriptor).startsWith(root);
+        } catch (NoSuchFileException closed) {
+            return false;
+        }
+    }
+
+    private boolean isOnObservedVolume(Path descriptor) throws IOException {
+        try {
+            return Files.getAttribute(descriptor, "unix:dev").equals(Files.getAttribute(root, "unix:dev"));
         } catch (NoSuchFileException closed) {
             return false;
         }
