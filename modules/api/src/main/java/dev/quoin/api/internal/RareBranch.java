@@ -19,7 +19,8 @@ public enum RareBranch {
     REQUEST_COMMITTED_IN_PARTS,
     MEMBER_CHANGE_VETOED,
     FILES_INSTALLED,
-    FILES_DISCARDED,
+    /** A shared log spools a snapshot first, so an interrupted transfer never reaches the store. */
+    RAFT_FILES_DISCARDED,
     RAFT_CHANGE_RETRIED,
     RAFT_REMOVED_MEMBER_WAITS,
     RAFT_COMMIT_INFERRED_AT_START,

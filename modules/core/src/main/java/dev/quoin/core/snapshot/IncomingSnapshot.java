@@ -120,7 +120,7 @@ public final class IncomingSnapshot implements SnapshotSink {
         }
         ended = true;
         if (state instanceof FileReceiver) {
-            RareBranch.FILES_DISCARDED.reached();
+            RareBranch.RAFT_FILES_DISCARDED.reached();
         }
         if (state != null) {
             state.abort();
