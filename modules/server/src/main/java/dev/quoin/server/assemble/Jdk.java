@@ -46,7 +46,10 @@ record Jdk(Path home) {
         // The tools run for only seconds, so C1 alone needs the least CPU time.
         words.add("-J-XX:TieredStopAtLevel=1");
         words.addAll(arguments);
-        return run(words.toArray(String[]::new));
+        ProcessBuilder command = new ProcessBuilder(words);
+        // An agent or a collector that is meant for members can conflict with a tool's own options.
+        command.environment().keySet().removeAll(List.of("JAVA_TOOL_OPTIONS", "_JAVA_OPTIONS"));
+        return run(command);
     }
 
     static String run(String... words) throws IOException {

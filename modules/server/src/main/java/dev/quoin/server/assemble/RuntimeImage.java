@@ -79,7 +79,20 @@ final class RuntimeImage {
         arguments.addAll(List.of("--no-man-pages", "--no-header-files"));
         arguments.addAll(List.of("--compress", uncompressed ? "zip-0" : "zip-6"));
         arguments.addAll(List.of("--output", home.resolve("runtime").toString()));
+        // The bytes of lib/modules depend on identity hash codes, and on the iteration order of Set.of, which has a
+        // random seed. hashCode=2 makes the former constant. The JVM fixes the latter only while it records for an AOT
+        // cache, so jlink makes a recording that is not used.
+        Path recording = home.resolve("jlink.record");
+        arguments.addAll(
+                0,
+                List.of(
+                        "-J-XX:+UnlockExperimentalVMOptions",
+                        "-J-XX:hashCode=2",
+                        "-J-XX:AOTMode=record",
+                        "-J-XX:AOTConfiguration=" + recording,
+                        "-J-Xlog:aot*=error"));
         jdk.run("jlink", arguments);
+        Files.deleteIfExists(recording);
     }
 
     /**

@@ -80,9 +80,9 @@ class RecipeIT {
         assertThat(first.exitCode()).as(first.errors()).isZero();
         assertThat(first.errors()).containsPattern("no licence is known for .*plugins/hello.jar");
         assertThat(one.resolve("licences/OLDAP-2.8.txt")).content().startsWith("The OpenLDAP Public License");
-        assertThat(assemble(RECIPE, two, "umask 077; export TZ=Asia/Tokyo QUOIN_BACKEND=mapdb")
-                        .exitCode())
-                .isZero();
+        String otherHashCodes = "JAVA_TOOL_OPTIONS='-XX:+UnlockExperimentalVMOptions -XX:hashCode=3'";
+        Outcome second = assemble(RECIPE, two, "umask 077; export TZ=Asia/Tokyo QUOIN_BACKEND=mapdb " + otherHashCodes);
+        assertThat(second.exitCode()).as(second.errors()).isZero();
         Map<String, String> files = describe(one);
         assertThat(describe(two)).isEqualTo(files);
 
