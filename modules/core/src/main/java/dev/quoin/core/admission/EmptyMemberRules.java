@@ -198,7 +198,12 @@ final class EmptyMemberRules {
             // One of these voters would belong to the majority that committed this member's attributes.
             return true;
         }
-        return missing(others, confirms.or(list -> list.id() == 0)).isEmpty();
+        // A peer that has joined a restore stays empty until there is a leader, whose quorum may need this member.
+        Predicate<KnownCluster> awaitsRestore = list -> cluster.restored()
+                && list.id() == cluster.id()
+                && list.members().isEmpty();
+        return missing(others, confirms.or(awaitsRestore).or(list -> list.id() == 0))
+                .isEmpty();
     }
 
     /** Admits the process under an unused ID. */

@@ -32,6 +32,8 @@ class AdmissionTest {
     enum Peer {
         SILENT,
         EMPTY,
+        /** Has joined, and has no member list yet. */
+        ADMITTED,
         FOUNDING,
         UNUSED,
         STARTED,
@@ -83,6 +85,8 @@ class AdmissionTest {
             FOUNDING | EMPTY   | NO_OPINION   | found                | join                 | wait NO_LEADER
             FOUNDING | SILENT  | NO_OPINION   | wait NO_LEADER       | wait NO_LEADER       | wait NO_LEADER
             RESTORED | EMPTY   | NO_OPINION   | join restore         | join restore         | wait NO_LEADER
+            RESTORED | ADMITTED | NO_OPINION  | join restore         | join restore         | wait NO_LEADER
+            FOUNDING | ADMITTED | NO_OPINION  | wait NO_LEADER       | wait NO_LEADER       | wait NO_LEADER
             """)
     void withRepair(Peer b, Peer c, Kind response, String ifNew, String ifExisting, String ifRemoved) {
         assertThat(State.values())
@@ -191,6 +195,7 @@ class AdmissionTest {
         return switch (peer) {
             case SILENT -> null;
             case EMPTY -> new KnownCluster(0, List.of(), false, false);
+            case ADMITTED -> new KnownCluster(SELF.clusterId(), List.of(), false, false);
             case FOREIGN -> new KnownCluster(7, members.subList(1, 3), false, false);
             case UNLISTED -> new KnownCluster(SELF.clusterId(), members.subList(1, 3), false, false);
             default -> new KnownCluster(SELF.clusterId(), members, restored, restored);
