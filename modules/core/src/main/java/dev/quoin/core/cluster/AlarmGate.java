@@ -28,6 +28,14 @@ public final class AlarmGate {
         return capacity;
     }
 
+    /** Throws the error with which the alarms in a view would reject a transaction that writes. Thread-safe. */
+    public static void requireOpen(StoreView view, TxnRequest request) {
+        AlarmGate gate = new AlarmGate();
+        gate.reload(view);
+        gate.requireNotCorrupt();
+        gate.requireSpaceFor(request);
+    }
+
     /** Reloads the alarms after they have changed. */
     public void reload(StoreView view) {
         noSpace = !Alarms.list(view.backend(), AlarmType.NOSPACE).isEmpty();

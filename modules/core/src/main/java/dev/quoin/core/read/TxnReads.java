@@ -100,12 +100,16 @@ public final class TxnReads {
      * <p>Such a transaction must not reach the log: etcd 3.5 and 3.6 skip its top-level ranges, and apply its writes.
      * The versions of the peers do not matter, because a member that is rolled back to etcd later replays the entry.
      *
+     * @param alarms throws the error of an active alarm, which takes precedence as it does when an entry is applied
      * @param admitted runs on that loop unless the call has failed; an exception fails the call
      */
-    public void admitRevisions(Call call, TxnRequest txn, Runnable admitted) {
+    public void admitRevisions(Call call, TxnRequest txn, BiConsumer<StoreView, TxnRequest> alarms, Runnable admitted) {
         boolean available;
         try (StoreView view = store.openView()) {
             available = TxnExecution.hasRevisions(view, txn);
+            if (!available) {
+                alarms.accept(view, txn);
+            }
         }
         if (available) {
             admitted.run();

@@ -181,7 +181,7 @@ public final class KvService {
         TxnRequest txn = received.txn();
         Runnable propose = () -> proposeTxn(call, caller, txn, ByteBuffer.wrap(txn.toByteArray()));
         Runnable next = received.namesRevision()
-                ? () -> reads.begin(call, () -> txnReads.admitRevisions(call, txn, propose))
+                ? () -> reads.begin(call, () -> txnReads.admitRevisions(call, txn, AlarmGate::requireOpen, propose))
                 : propose;
         run(call, scans == null ? next : () -> txnReads.admit(call, scans, next));
     }

@@ -7,6 +7,8 @@ import dev.quoin.core.fixture.RecordedCall;
 import dev.quoin.protocol.error.EtcdError;
 import dev.quoin.protocol.internal.InternalRaftRequest;
 import dev.quoin.protocol.method.EtcdMethods;
+import dev.quoin.protocol.rpc.AlarmRequest;
+import dev.quoin.protocol.rpc.AlarmType;
 import dev.quoin.protocol.rpc.CompactionRequest;
 import dev.quoin.protocol.rpc.Compare;
 import dev.quoin.protocol.rpc.PutRequest;
@@ -50,6 +52,19 @@ class TxnRevisionsTest {
     @CsvSource({"-1,COMPACTED", "1,COMPACTED", "4,FUTURE_REV"})
     void unavailableRevisionIsNotProposed(long revision, EtcdError error) {
         assertNotProposed(call(readAndPut(revision)), error);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"NOSPACE,NO_SPACE", "CORRUPT,CORRUPT"})
+    void alarmDecidesError(AlarmType alarm, EtcdError error) {
+        member.callSuccessfully(
+                EtcdMethods.MAINTENANCE_ALARM,
+                AlarmRequest.newBuilder()
+                        .setAction(AlarmRequest.AlarmAction.ACTIVATE)
+                        .setAlarm(alarm)
+                        .build());
+        member.log().commands.clear();
+        assertNotProposed(call(readAndPut(99)), error);
     }
 
     @Test
