@@ -65,11 +65,21 @@ final class FinalComparison {
 
     /** Checks that a snapshot has left the same state in memory as a start on the same store does. */
     private void compareWithRestart(ClusterMember member) {
+        List<Long> voters = List.copyOf(roster.voters());
         String installed = describe(member);
+        String installedMembers = describeMembers(member);
         member.stop();
         roster.start(member);
         world.simulation.runUntil(member.name() + " is ready again", member::isReady, TIMEOUT);
-        String restarted = describe(member);
+        requireEqual(member, installed, describe(member));
+        String restartedMembers = describeMembers(member);
+        // An automatic repair may promote its learner in the meantime.
+        if (voters.equals(roster.voters())) {
+            requireEqual(member, installedMembers, restartedMembers);
+        }
+    }
+
+    private void requireEqual(ClusterMember member, String installed, String restarted) {
         world.checks.require(
                 installed.equals(restarted),
                 () -> member.name() + " differs after a snapshot and after a restart: " + installed + "; " + restarted);
@@ -83,12 +93,15 @@ final class FinalComparison {
                 call(member, EtcdMethods.LEASE_LEASES)
                         .as(LeaseLeasesResponse.parser())
                         .getLeasesList(),
-                call(member, EtcdMethods.MEMBER_LIST)
-                        .as(MemberListResponse.parser())
-                        .getMembersList(),
                 call(member, EtcdMethods.QUOTAS_LIST).as(QuotaListResponse.parser()).getQuotasList().stream()
                         .map(quota -> List.of(quota.getRule(), quota.getUsedKeys(), quota.getUsedBytes()))
                         .toList()));
+    }
+
+    private String describeMembers(ClusterMember member) {
+        return Checks.oneLine(call(member, EtcdMethods.MEMBER_LIST)
+                .as(MemberListResponse.parser())
+                .getMembersList());
     }
 
     private Reply call(ClusterMember member, EtcdMethods method) {
