@@ -45,7 +45,7 @@ final class DirectoryArchive implements Archive {
 
     private final Path root;
 
-    /** Whether this client has synced the root's own name. Threads that race only repeat that sync. */
+    /** True once this client has synced the root's own name. Threads that race only repeat that sync. */
     private volatile boolean rootSynced;
 
     DirectoryArchive(Path root) {
