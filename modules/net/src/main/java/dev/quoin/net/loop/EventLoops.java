@@ -5,9 +5,12 @@ import io.netty.channel.Channel;
 import io.netty.channel.ChannelFactory;
 import io.netty.channel.ChannelInitializer;
 import io.netty.channel.EventLoop;
+import io.netty.channel.IoEventLoop;
+import io.netty.channel.IoEventLoopGroup;
 import io.netty.channel.IoHandlerFactory;
 import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.netty.channel.ServerChannel;
+import io.netty.channel.SingleThreadIoEventLoop;
 import io.netty.channel.epoll.EpollIoHandler;
 import io.netty.channel.epoll.EpollServerDomainSocketChannel;
 import io.netty.channel.epoll.EpollServerSocketChannel;
@@ -17,6 +20,7 @@ import io.netty.channel.socket.nio.NioServerSocketChannel;
 import io.netty.util.concurrent.EventExecutor;
 import io.netty.util.concurrent.FastThreadLocalThread;
 import java.util.IdentityHashMap;
+import java.util.concurrent.Executor;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -35,7 +39,12 @@ public final class EventLoops implements AutoCloseable {
     public EventLoops(String name, int count, boolean useEpoll) {
         epoll = useEpoll && NativeSockets.areAvailable();
         IoHandlerFactory io = epoll ? EpollIoHandler.newFactory() : NioIoHandler.newFactory();
-        group = new MultiThreadIoEventLoopGroup(count, threads(name), io);
+        group = new MultiThreadIoEventLoopGroup(count, threads(name), io) {
+            @Override
+            protected IoEventLoop newChild(Executor executor, IoHandlerFactory handlers, Object... arguments) {
+                return new ClosingLoop(this, executor, handlers);
+            }
+        };
         int loopsPerProcessor = Math.ceilDiv(count, Runtime.getRuntime().availableProcessors());
         for (EventExecutor executor : group) {
             EventLoop loop = (EventLoop) executor;
@@ -96,5 +105,23 @@ public final class EventLoops implements AutoCloseable {
     @Override
     public void close() {
         group.shutdownGracefully(0, 5, TimeUnit.SECONDS).awaitUninterruptibly(5, TimeUnit.SECONDS);
+    }
+
+    /**
+     * An event loop that closes its channels when it stops. Netty's own loop leaves them open if it is told to stop
+     * while it runs a task.
+     */
+    private static final class ClosingLoop extends SingleThreadIoEventLoop {
+        ClosingLoop(IoEventLoopGroup group, Executor executor, IoHandlerFactory handlers) {
+            super(group, executor, handlers);
+        }
+
+        @Override
+        protected void run() {
+            super.run();
+            if (isShuttingDown()) {
+                ioHandler().prepareToDestroy();
+            }
+        }
     }
 }

@@ -31,9 +31,7 @@ import java.net.UnixDomainSocketAddress;
 import java.net.UnknownHostException;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Set;
 import java.util.concurrent.ArrayBlockingQueue;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
@@ -55,11 +53,6 @@ public final class Dialler implements AutoCloseable {
     private final TlsContexts tls;
     private final PeerSettings settings;
     private final ThreadPoolExecutor resolvers;
-    /**
-     * The open channels. They are closed explicitly before the event loops stop, because a stopping event loop can
-     * leave a channel open.
-     */
-    private final Set<Channel> dialled = ConcurrentHashMap.newKeySet();
 
     private volatile boolean closed;
 
@@ -218,7 +211,6 @@ public final class Dialler implements AutoCloseable {
     public void close() {
         closed = true;
         resolvers.shutdownNow();
-        dialled.forEach(Channel::close);
     }
 
     private final class Setup extends ChannelInitializer<Channel> {
@@ -234,8 +226,6 @@ public final class Dialler implements AutoCloseable {
 
         @Override
         protected void initChannel(Channel channel) throws IOException {
-            dialled.add(channel);
-            channel.closeFuture().addListener(end -> dialled.remove(channel));
             if (closed) {
                 channel.close();
             }
