@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * reads no other account's counter, and a full budget does not affect it.
  */
 public final class HeapAccounts {
-    /** The budget divided by this number is set aside for each account. */
+    /** The budget divided by this number is set aside for each account name. */
     private static final int GUARANTEE_DIVISOR = 128;
 
     private static final String METRIC = "quoin_memory_account_bytes";
@@ -60,7 +60,8 @@ public final class HeapAccounts {
      * @param used returns the account's bytes; is called on any thread, and must take no lock
      */
     public Account open(String name, LongSupplier used) {
-        Account account = new Account(name, used);
+        boolean first = accounts.stream().noneMatch(other -> other.name.equals(name));
+        Account account = new Account(name, used, first ? guarantee : 0);
         accounts.add(account);
         meters.gauge(METRIC, HELP, () -> used(name), new Label("account", name));
         return account;
@@ -76,7 +77,7 @@ public final class HeapAccounts {
     private long committedExcept(@Nullable Account except) {
         long sum = 0;
         for (Account account : accounts) {
-            sum += account.equals(except) ? 0 : Math.max(guarantee, account.used.getAsLong());
+            sum += account.equals(except) ? 0 : Math.max(account.setAside, account.used.getAsLong());
         }
         return sum;
     }
@@ -85,10 +86,12 @@ public final class HeapAccounts {
     public final class Account {
         private final String name;
         private final LongSupplier used;
+        private final long setAside;
 
-        private Account(String name, LongSupplier used) {
+        private Account(String name, LongSupplier used, long setAside) {
             this.name = name;
             this.used = used;
+            this.setAside = setAside;
         }
 
         /** Returns true if the other accounts leave enough for this one to hold {@code total} bytes. */

@@ -29,6 +29,9 @@ public final class HeapLimit {
     private static final int GUARANTEE_DIVISOR = 32;
 
     private final long budget;
+    /** The part of the parent budget that these objects leave free, for new connections and for responses. */
+    private final long headroom;
+
     private final HeapAccounts parent;
     private final List<Resource> resources = new CopyOnWriteArrayList<>();
 
@@ -41,6 +44,7 @@ public final class HeapLimit {
     public HeapLimit(long heapBytes, long storeBytes, long eventBytes, Meters meters) {
         long others = Math.max(heapBytes / 4, storeBytes + eventBytes + IN_FLIGHT_BYTES);
         this.budget = Math.max(heapBytes / 4, heapBytes - others - BASE_BYTES);
+        this.headroom = heapBytes / 16;
         long shared = HeapSize.usable(heapBytes) - BASE_BYTES - Math.min(IN_FLIGHT_BYTES, heapBytes / 8) - storeBytes;
         this.parent = heapBytes == Long.MAX_VALUE
                 ? HeapAccounts.unlimited()
@@ -89,8 +93,8 @@ public final class HeapLimit {
         /** Returns null if the resource may grow by {@code bytes}, or else the message for the client. */
         public @Nullable String refusal(long bytes) {
             long total = usedBytes.getAsLong() + bytes;
-            boolean fits =
-                    total <= budget / GUARANTEE_DIVISOR || (usedBytes() + bytes <= budget && account.allows(total));
+            boolean fits = total <= budget / GUARANTEE_DIVISOR
+                    || (usedBytes() + bytes <= budget && account.allows(total + headroom));
             return fits ? null : refusal;
         }
 

@@ -91,7 +91,7 @@ final class Connections {
                     descriptors.excess() > 0
                             ? "; to allow more, raise the limit on open files (ulimit -n), which is "
                                     + Descriptors.limit()
-                            : "");
+                            : maxOpen() < maxOpen ? "; the heap is full, see quoin_memory_account_bytes" : "");
         }
         if (oldest == null) {
             return false;

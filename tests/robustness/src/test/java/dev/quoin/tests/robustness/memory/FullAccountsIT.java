@@ -8,6 +8,7 @@ import com.google.protobuf.Message;
 import dev.quoin.protocol.lock.LockRequest;
 import dev.quoin.protocol.method.EtcdMethods;
 import dev.quoin.protocol.rpc.DeleteRangeRequest;
+import dev.quoin.protocol.rpc.DeleteRangeResponse;
 import dev.quoin.protocol.rpc.LeaseGrantRequest;
 import dev.quoin.protocol.rpc.PutRequest;
 import dev.quoin.protocol.rpc.RangeRequest;
@@ -32,6 +33,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -61,7 +63,10 @@ class FullAccountsIT {
             try (ApiClient holder = node.client()) {
                 holder.call(EtcdMethods.MAINTENANCE_STATUS, StatusRequest.getDefaultInstance(), Message.class);
                 List<Runnable> fillers = List.of(
-                        () -> fillWatches(holder), () -> fillLocks(holder), this::fillHttp, this::fillConnections);
+                        () -> fillWatches(holder),
+                        () -> fillLocks(holder),
+                        this::fillHttp,
+                        () -> openIdleConnections(9000));
                 assertThatCode(() -> {
                             (reversed ? fillers.reversed() : fillers).forEach(Runnable::run);
                             for (int round = 0; round < 3; round++) {
@@ -85,6 +90,35 @@ class FullAccountsIT {
             assertThat(client.call(EtcdMethods.KV_RANGE, sorted().setLimit(5).build(), RangeResponse.class)
                             .getKvsCount())
                     .isEqualTo(5);
+        }
+    }
+
+    @Test
+    void watchesLeaveMemoryForConnectionsAndResponses() throws IOException {
+        NodeSpec spec = NodeSpec.of(ServerProgram.underTest(), directory).flag("--memory", "1GiB");
+        try (Node node = spec.start();
+                ApiClient holder = node.client()) {
+            port = node.ports().client();
+            write(holder);
+            try {
+                openIdleConnections(1000);
+                fillWatches(holder);
+                openIdleConnections(1000);
+                try (ApiClient operator = node.client()) {
+                    DeleteRangeRequest deletion = DeleteRangeRequest.newBuilder()
+                            .setKey(text("k1"))
+                            .setRangeEnd(text("k2"))
+                            .setPrevKv(true)
+                            .build();
+                    assertThat(operator.call(EtcdMethods.KV_DELETE_RANGE, deletion, DeleteRangeResponse.class)
+                                    .getPrevKvsCount())
+                            .isEqualTo(11);
+                }
+            } finally {
+                for (Socket socket : sockets) {
+                    socket.close();
+                }
+            }
         }
     }
 
@@ -141,8 +175,8 @@ class FullAccountsIT {
     }
 
     /** Opens idle HTTP/2 connections: the preface, and an empty SETTINGS frame. */
-    private void fillConnections() {
-        for (int i = 0; i < 9000; i++) {
+    private void openIdleConnections(int count) {
+        for (int i = 0; i < count; i++) {
             send("PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n\0\0\0\4\0\0\0\0\0");
         }
     }
