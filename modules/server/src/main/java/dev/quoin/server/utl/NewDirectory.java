@@ -6,6 +6,7 @@ import dev.quoin.server.data.DurableDirectories;
 import dev.quoin.server.data.FileOwner;
 import dev.quoin.server.data.FileTrees;
 import java.io.IOException;
+import java.io.InterruptedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -25,12 +26,13 @@ final class NewDirectory implements AutoCloseable {
 
     private final Path target;
     private final Path building;
-    private final Thread onExit = new Thread(this::remove, "remove-unfinished");
+    private final Thread onExit = new Thread(this::abandon, "remove-unfinished");
 
     /** The outermost directory that this object creates. */
     private final Path created;
 
     private boolean finished;
+    private boolean abandoned;
 
     private NewDirectory(Path target, Path building) {
         this.target = target;
@@ -86,7 +88,10 @@ final class NewDirectory implements AutoCloseable {
     }
 
     /** Durably moves the content to the target. */
-    void finish() throws IOException {
+    synchronized void finish() throws IOException {
+        if (abandoned) {
+            throw new InterruptedIOException("stopped by a signal");
+        }
         FileOwner.inherit(created);
         if (building.startsWith(target)) {
             for (Path file : FileTrees.children(building)) {
@@ -97,6 +102,12 @@ final class NewDirectory implements AutoCloseable {
             Fsync.rename(building, target);
         }
         finished = true;
+    }
+
+    /** Runs on a signal, while the main thread continues. That thread must not publish what is left of the content. */
+    synchronized void abandon() {
+        abandoned = true;
+        remove();
     }
 
     private void remove() {
@@ -112,7 +123,7 @@ final class NewDirectory implements AutoCloseable {
     }
 
     @Override
-    public void close() {
+    public synchronized void close() {
         if (building.startsWith(target)) {
             finished = false;
         }

@@ -43,6 +43,17 @@ class NewDirectoryTest {
         assertThat(names(dir)).isEmpty();
     }
 
+    @Test
+    void publishesNothingThatIsWrittenAfterSignal() throws IOException {
+        try (NewDirectory fresh = NewDirectory.at("--data-dir", dir.resolve("data"))) {
+            Files.writeString(fresh.path().resolve("first"), "content");
+            fresh.abandon();
+            Files.createDirectories(fresh.path().resolve("second"));
+            assertThatThrownBy(fresh::finish).hasMessage("stopped by a signal");
+        }
+        assertThat(names(dir)).isEmpty();
+    }
+
     /** The directory may be a mount point. */
     @Test
     void anEmptyFolderIsFilled() throws IOException {
