@@ -23,7 +23,7 @@ public final class Progress implements AutoCloseable {
     private final LongFunction<String> unit;
     private final boolean terminal;
     private final long pause;
-    private final long began = System.nanoTime();
+    private long began = System.nanoTime();
     private long shown = began;
     private @Nullable Timer ticker;
 
@@ -57,7 +57,7 @@ public final class Progress implements AutoCloseable {
         return new Progress(out, title, Long::toString, Long.MAX_VALUE);
     }
 
-    /** Creates a reporter that shows the elapsed time of work whose size is unknown, like {@link #bytes}. */
+    /** Creates a reporter like {@link #bytes} that shows the elapsed time until {@link #show} is first called. */
     public static Progress elapsed(PrintStream out, String title) {
         return bytes(out, title).ticking();
     }
@@ -98,6 +98,12 @@ public final class Progress implements AutoCloseable {
     /** Updates the progress. The total is 0 if it is unknown. This method is thread-safe. */
     public synchronized void show(long done, long total) {
         long now = System.nanoTime();
+        if (ticker != null) {
+            // The preparation does not count toward the rate.
+            close();
+            began = now;
+            shown = now;
+        }
         if (now - shown >= pause) {
             shown = now;
             print(done, total == 0 ? 0 : Math.max(done, total), (double) (now - began) / SECOND);

@@ -21,4 +21,14 @@ class ProgressTest {
         progress.tick();
         assertThat(bytes.size()).isZero();
     }
+
+    @Test
+    void stopsShowingElapsedTimeOnceThereIsProgress() {
+        try (Progress progress = Progress.elapsed(out, "working")) {
+            progress.show(1, 10);
+            bytes.reset();
+            progress.tick();
+            assertThat(bytes.size()).isZero();
+        }
+    }
 }

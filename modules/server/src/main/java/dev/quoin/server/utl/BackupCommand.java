@@ -140,7 +140,7 @@ final class BackupCommand {
                     scratch.backend(),
                     file,
                     null,
-                    Progress.bytes(input.with().messages(), "saving " + file),
+                    Progress.elapsed(input.with().messages(), "saving " + file),
                     input.with().out());
         }
     }

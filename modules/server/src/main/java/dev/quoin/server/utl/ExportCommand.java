@@ -92,7 +92,7 @@ final class ExportCommand {
         DurableDirectories.create(target.path().resolve("member").resolve("snap"));
         DurableDirectories.create(target.path().resolve("member").resolve("wal"));
         Sealing sealing = MemberFlags.sealing(given);
-        try (Progress progress = Progress.bytes(with.messages(), "exporting " + dataDir);
+        try (Progress progress = Progress.elapsed(with.messages(), "exporting " + dataDir);
                 StorageBackend store = NewMember.openForReading(source, backend, sealing, member.identity());
                 LogReader entries =
                         elsewhere ? new EmptyLogReader() : consensus.openLog(new FileDisk(true, sealing), log)) {

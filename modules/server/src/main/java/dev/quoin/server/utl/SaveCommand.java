@@ -59,7 +59,7 @@ final class SaveCommand {
                         replayed.state(),
                         file,
                         given.path("encrypt-with"),
-                        Progress.bytes(with.messages(), "saving " + dataDir),
+                        Progress.elapsed(with.messages(), "saving " + dataDir),
                         with.out());
             }
         });
@@ -72,10 +72,10 @@ final class SaveCommand {
         Sealing sealing = keys == null ? Sealing.NONE : KeySealing.on(KeySource.file(keys));
         // Scratch files are as confidential as the snapshot, so they get its encryption and a private directory.
         Path scratch = Files.createTempDirectory(file.toAbsolutePath().getParent(), "quoin-scratch");
-        try (Backup backup = Backup.of(store, new FileDisk(false, sealing), scratch)) {
-            try (progress) {
-                write(backup, part, sealing, progress);
-            }
+        try (progress;
+                Backup backup = Backup.of(store, new FileDisk(false, sealing), scratch)) {
+            write(backup, part, sealing, progress);
+            progress.erase();
             Fsync.rename(part, file);
             out.println("Snapshot saved at " + file + ", revision " + backup.revision());
         } finally {
