@@ -2,7 +2,7 @@ package dev.quoin.ctl.command.migrate;
 
 import java.util.List;
 
-/** The system that starts and stops members. The commands returned here match those in docs/migration.md. */
+/** The system that starts and stops members. The commands returned here match those in the migration guides. */
 enum Supervisor {
     /**
      * Separate services for etcd and Quoin, each with its own data directory. The {@code member} directory that is left
