@@ -60,6 +60,10 @@ final class Normalizer {
         names.put(Long.toString(number), "<" + name + ">");
         names.put(Long.toUnsignedString(number), "<" + name + ">");
         names.put(String.format("%016x", number), "<" + name + ">");
+        // Member lists omit leading zeros. A short number would also match unrelated text.
+        if (Long.toHexString(number).length() >= 12) {
+            names.put(Long.toHexString(number), "<" + name + ">");
+        }
     }
 
     List<String> normalize(String prefix, List<String> lines) {
