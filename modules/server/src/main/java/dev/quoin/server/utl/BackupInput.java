@@ -43,6 +43,7 @@ import dev.quoin.server.tool.ToolArguments;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.net.URI;
 import java.nio.ByteBuffer;
 import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
@@ -76,13 +77,16 @@ final class BackupInput {
 
     private final ToolContext with;
     private final ToolArguments given;
+    private final URI url;
     private final ObjectStore objects;
     private final Sealing sealing;
     private final Host host;
 
-    private BackupInput(ToolContext with, ToolArguments given, ObjectStore objects, Sealing sealing, Host host) {
+    private BackupInput(
+            ToolContext with, ToolArguments given, URI url, ObjectStore objects, Sealing sealing, Host host) {
         this.with = with;
         this.given = given;
+        this.url = url;
         this.objects = objects;
         this.sealing = sealing;
         this.host = host;
@@ -138,7 +142,8 @@ final class BackupInput {
         Sealing sealing = BackupKeys.sealing(settings.node(), EncryptionKeys.read(settings.node()));
         Host host = PluginCalls.host(choice.provider(), new ThreadHost());
         try (Archive archive = choice.open(settings)) {
-            BackupInput input = new BackupInput(with, given, new ObjectStore(archive, sealing), sealing, host);
+            BackupInput input =
+                    new BackupInput(with, given, choice.url(), new ObjectStore(archive, sealing), sealing, host);
             PluginCalls.in(choice.provider(), () -> {
                 FileWork.done(() -> tool.run(input));
                 return input;
@@ -181,6 +186,11 @@ final class BackupInput {
                 .filter(range -> wanted.isEmpty() || range.timeline().name().equals(wanted))
                 .toList();
         if (ranges.isEmpty()) {
+            // An archive lists a missing directory as empty, because a member creates it with the first upload.
+            if ("file".equals(url.getScheme()) && Files.notExists(Path.of(url.getPath()))) {
+                throw new IOException("the archive directory " + url.getPath() + " does not exist: check --"
+                        + BackupKeys.URL + ", and that its volume is mounted");
+            }
             throw new IOException(
                     wanted.isEmpty() ? "the archive holds no backup" : "the archive has no timeline " + wanted);
         }

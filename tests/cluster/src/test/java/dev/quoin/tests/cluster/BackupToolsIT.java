@@ -15,6 +15,7 @@ import dev.quoin.protocol.rpc.PutRequest;
 import dev.quoin.tests.harness.ApiClient;
 import dev.quoin.tests.harness.BackgroundCommand;
 import dev.quoin.tests.harness.Command;
+import dev.quoin.tests.harness.CommandResult;
 import dev.quoin.tests.harness.Node;
 import dev.quoin.tests.harness.NodeSpec;
 import dev.quoin.tests.harness.ServerProgram;
@@ -80,6 +81,22 @@ class BackupToolsIT {
         }
         inFlight.acquireUninterruptibly(IN_FLIGHT);
         assertThat(client.count(prefix, false)).isEqualTo(count);
+    }
+
+    @Test
+    void distinguishesAMissingDirectoryFromAnEmptyArchive() throws IOException {
+        Path root = directory.resolve("archive");
+        for (String tool : List.of("list", "verify", "base")) {
+            CommandResult missing = archive.run("quoinutl", "backup", tool);
+            assertThat(missing.errors()).contains("the archive directory " + root + " does not exist");
+            assertThat(missing.exitCode()).isEqualTo(1);
+        }
+        assertThat(root).doesNotExist();
+
+        Files.createDirectory(root);
+        CommandResult empty = archive.run("quoinutl", "backup", "list");
+        assertThat(empty.errors()).contains("the archive holds no backup");
+        assertThat(empty.exitCode()).isEqualTo(1);
     }
 
     @Test
