@@ -14,8 +14,9 @@ import java.io.PrintStream;
 import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
-/** Tests that {@code migrate-cluster} asks for the disk space and the quota that etcd needs. */
+/** Tests that {@code migrate-cluster} names the procedure, the disk space and the quota for a rollback. */
 class RollbackCheckTest {
     @ParameterizedTest
     @CsvSource(
@@ -58,6 +59,16 @@ class RollbackCheckTest {
                 flags,
                 passes,
                 text);
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "# If Quoin runs in the service etcd, follow \"Roll back to etcd\" in docs/migration.md.",
+                "# If it runs in the service quoin, run the commands below."
+            })
+    void namesTheProcedureForEachService(String note) throws IOException {
+        check(StatusResponse.newBuilder().setVersion("3.7.5"), "--to=etcd", true, note);
     }
 
     private static void check(StatusResponse.Builder status, String flags, boolean passes, String text)

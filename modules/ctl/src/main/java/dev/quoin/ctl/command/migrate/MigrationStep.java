@@ -36,7 +36,7 @@ final class MigrationStep {
         if (quota != 0) {
             out.println("  # Configure etcd with --quota-backend-bytes=" + quota + " first.");
         }
-        out.println("  # " + commands.preparation());
+        commands.notes().forEach(note -> out.println("  # " + note));
         out.println("  " + String.join(" &&\n  ", lines));
         if (survey.members().size() == 1) {
             out.println("The cluster is unavailable during this step, because it has no other member.");

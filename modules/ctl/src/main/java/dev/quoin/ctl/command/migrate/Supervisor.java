@@ -7,12 +7,18 @@ enum Supervisor {
     /**
      * Separate services for etcd and Quoin, each with its own data directory. The {@code member} directory that is left
      * behind is replaced by a file. Without that file, the old program could start with stale data or with none.
+     *
+     * <p>Quoin can also run in etcd's service. The API does not reveal a member's service, so the notes cover both
+     * cases.
      */
     SYSTEMD {
         @Override
         Commands toQuoin(String importFlags) {
             return new Commands(
-                    "Write /etc/quoin/member.env first, and replace /var/lib/etcd if etcd uses another directory.",
+                    List.of(
+                            "To run Quoin in the service etcd, follow \"Migrate the members\" in docs/migration.md.",
+                            "To move to the service quoin instead, run the commands below.",
+                            "Write /etc/quoin/member.env first, and replace /var/lib/etcd if etcd uses another directory."),
                     List.of("(cd / && set -a && . /etc/quoin/member.env && runuser -u quoin -- quoin config --check)"),
                     List.of(
                             "systemctl disable --now etcd",
@@ -26,7 +32,10 @@ enum Supervisor {
         @Override
         Commands toEtcd(String version) {
             return new Commands(
-                    "Replace /var/lib/etcd if etcd uses another directory.",
+                    List.of(
+                            "If Quoin runs in the service etcd, follow \"Roll back to etcd\" in docs/migration.md.",
+                            "If it runs in the service quoin, run the commands below.",
+                            "Replace /var/lib/etcd if etcd uses another directory."),
                     List.of(),
                     List.of(
                             "systemctl disable --now quoin",
@@ -47,7 +56,8 @@ enum Supervisor {
         @Override
         Commands toQuoin(String importFlags) {
             return new Commands(
-                    "Set the shell variable image to Quoin's image first, and name that image in kubeadm-config.",
+                    List.of(
+                            "Set the shell variable image to Quoin's image first, and name that image in kubeadm-config."),
                     List.of(
                             IMAGE_CHECK,
                             "quoin config --check $(sed -n 's/^ *- --/--/p' /etc/kubernetes/manifests/etcd.yaml)"
@@ -58,7 +68,8 @@ enum Supervisor {
         @Override
         Commands toEtcd(String version) {
             return new Commands(
-                    "Set the shell variable image to etcd's image first, and remove Quoin's image from kubeadm-config.",
+                    List.of(
+                            "Set the shell variable image to etcd's image first, and remove Quoin's image from kubeadm-config."),
                     List.of(IMAGE_CHECK),
                     replacePod("quoinutl export --data-dir /var/lib/etcd --to-etcd /var/lib/etcd.new --etcd-version "
                             + version));
@@ -83,11 +94,11 @@ enum Supervisor {
     /**
      * The shell commands that switch one member to the other program.
      *
-     * @param preparation what the operator must do first
+     * @param notes the comment lines that say when the commands apply, and how to prepare for them
      * @param checks commands that run while the member still serves
      * @param changes commands that stop, convert and start the member
      */
-    record Commands(String preparation, List<String> checks, List<String> changes) {}
+    record Commands(List<String> notes, List<String> checks, List<String> changes) {}
 
     /**
      * Returns the commands that switch a member to Quoin.
