@@ -4,8 +4,8 @@ import com.google.protobuf.CodedOutputStream;
 import com.google.protobuf.Descriptors.EnumValueDescriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Descriptors.OneofDescriptor;
-import com.google.protobuf.WireFormat;
 import java.io.ByteArrayOutputStream;
+import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Comparator;
 import java.util.Map;
@@ -27,7 +27,7 @@ final class MessageEncoder {
     }
 
     /** Sets a field, or appends to a repeated field. The value of a message field is its encoding. */
-    void add(FieldDescriptor field, Object value) {
+    void add(FieldDescriptor field, Object value) throws IOException {
         if (!field.isRepeated()) {
             fields.remove(field);
         }
@@ -45,21 +45,23 @@ final class MessageEncoder {
         }
     }
 
-    private void addBytes(FieldDescriptor field, byte[] bytes) {
+    private void addBytes(FieldDescriptor field, byte[] bytes) throws IOException {
         if (bytes.length > 0 || keepsDefault(field)) {
-            ByteArrayOutputStream out = output(field);
-            header(out, field, bytes.length);
-            out.writeBytes(bytes);
+            CodedOutputStream out = output(field);
+            out.writeByteArray(field.getNumber(), bytes);
+            out.flush();
         }
     }
 
-    private void addNumber(FieldDescriptor field, long number) {
+    private void addNumber(FieldDescriptor field, long number) throws IOException {
         if (number != 0 || keepsDefault(field)) {
-            ByteArrayOutputStream out = output(field);
-            if (!field.isPacked()) {
-                varint(out, field.getNumber() << 3 | WireFormat.WIRETYPE_VARINT);
+            CodedOutputStream out = output(field);
+            if (field.isPacked()) {
+                out.writeInt64NoTag(number);
+            } else {
+                out.writeInt64(field.getNumber(), number);
             }
-            varint(out, number);
+            out.flush();
         }
     }
 
@@ -67,36 +69,30 @@ final class MessageEncoder {
         return field.isRepeated() || field.hasPresence();
     }
 
-    private ByteArrayOutputStream output(FieldDescriptor field) {
-        return fields.computeIfAbsent(field, absent -> new ByteArrayOutputStream());
+    /** Returns a stream that appends to a field. It has the smallest buffer, so that large values bypass it. */
+    private CodedOutputStream output(FieldDescriptor field) {
+        return CodedOutputStream.newInstance(fields.computeIfAbsent(field, absent -> new ByteArrayOutputStream()), 0);
     }
 
-    byte[] toByteArray() {
+    byte[] toByteArray() throws IOException {
         int size = 0;
-        for (ByteArrayOutputStream field : fields.values()) {
-            size += field.size() + 2 * CodedOutputStream.computeUInt32SizeNoTag(-1);
-        }
-        ByteArrayOutputStream out = new ByteArrayOutputStream(size);
-        fields.forEach((field, encoded) -> {
-            if (field.isPacked()) {
-                header(out, field, encoded.size());
+        for (Map.Entry<FieldDescriptor, ByteArrayOutputStream> field : fields.entrySet()) {
+            int length = field.getValue().size();
+            size += length;
+            if (field.getKey().isPacked()) {
+                size += CodedOutputStream.computeUInt32Size(field.getKey().getNumber(), length);
             }
-            out.writeBytes(encoded.toByteArray());
-        });
-        return out.toByteArray();
-    }
-
-    private static void header(ByteArrayOutputStream out, FieldDescriptor field, int length) {
-        varint(out, field.getNumber() << 3 | WireFormat.WIRETYPE_LENGTH_DELIMITED);
-        varint(out, length);
-    }
-
-    private static void varint(ByteArrayOutputStream out, long value) {
-        long rest = value;
-        while ((rest & ~0x7fL) != 0) {
-            out.write((int) (rest & 0x7f) | 0x80);
-            rest >>>= 7;
         }
-        out.write((int) rest);
+        byte[] message = new byte[size];
+        CodedOutputStream out = CodedOutputStream.newInstance(message);
+        for (Map.Entry<FieldDescriptor, ByteArrayOutputStream> field : fields.entrySet()) {
+            byte[] encoded = field.getValue().toByteArray();
+            if (field.getKey().isPacked()) {
+                out.writeByteArray(field.getKey().getNumber(), encoded);
+            } else {
+                out.writeRawBytes(encoded);
+            }
+        }
+        return message;
     }
 }
