@@ -6,9 +6,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.quoin.testkit.auth.Authority;
 import dev.quoin.tests.harness.Command;
 import dev.quoin.tests.harness.CommandResult;
-import dev.quoin.tests.harness.Node;
 import dev.quoin.tests.harness.NodeSpec;
 import dev.quoin.tests.harness.Ports;
+import dev.quoin.tests.harness.ProcessCluster;
 import dev.quoin.tests.harness.ServerProgram;
 import java.io.InputStream;
 import java.net.URI;
@@ -44,36 +44,30 @@ class MemberNamesIT {
         Files.writeString(directory.resolve("ca.crt"), authority.pem());
         authority.certificate("member").hosts("*.cluster.test").issue().write(directory, "member");
         Files.writeString(directory.resolve("hosts"), HOSTS);
-        Ports first = Ports.free();
-        Ports second = Ports.free();
         Ports secure = Ports.free();
         String endpoint = "https://app_etcd.cluster.test:" + secure.client();
-        String cluster = "m0=" + url("m0", first) + ",m_1=" + url("m_1", second);
-        try (Node one = spec("m0", first, cluster)
-                        .flag("--transport", "grpc,http,console")
-                        .launch();
-                Node other = spec("m_1", second, cluster)
-                        .flag(
-                                "--listen-client-urls",
-                                second.clientUrl() + "," + SecureMembers.secure(secure.clientUrl()))
-                        .flag("--advertise-client-urls", endpoint)
-                        .launch()) {
-            one.awaitReady(START);
-            other.awaitReady(START);
+        try (ProcessCluster cluster = new ProcessCluster(ServerProgram.underTest(), "http", "https")) {
+            NodeSpec first = add(cluster, "m0").flag("--transport", "grpc,http,console");
+            NodeSpec second = add(cluster, "m_1").flag("--advertise-client-urls", endpoint);
+            second.flag(
+                    "--listen-client-urls",
+                    second.ports().clientUrl() + "," + SecureMembers.secure(secure.clientUrl()));
+            cluster.flag("--initial-cluster", ProcessCluster.initialCluster(cluster.specs().stream()));
+            cluster.launch().awaitReady(START);
             String members = ctl(endpoint, "member", "list").expectSuccess().text();
             String id = members.lines()
                     .filter(line -> line.contains("m_1"))
                     .findFirst()
                     .orElseThrow()
                     .split(",", 2)[0];
-            URLConnection console = URI.create(first.clientUrl() + "/console/member/" + id + "/metrics")
+            URLConnection console = URI.create(first.ports().clientUrl() + "/console/member/" + id + "/metrics")
                     .toURL()
                     .openConnection();
             console.setRequestProperty("x-quoin-console", "1");
             try (InputStream metrics = console.getInputStream()) {
                 assertThat(metrics).asString(UTF_8).contains("etcd_server_has_leader");
             }
-            ctl(endpoint, "member", "update", id, "--peer-urls=" + url("m_1", second))
+            ctl(endpoint, "member", "update", id, "--peer-urls=" + second.advertisedPeerUrl())
                     .expectSuccess();
         }
     }
@@ -95,19 +89,14 @@ class MemberNamesIT {
         return Command.javaOptionsWith("-Djdk.net.hosts.file=" + directory.resolve("hosts"));
     }
 
-    private static String url(String name, Ports ports) {
-        return "https://" + name + ".cluster.test:" + ports.peer();
-    }
-
-    private NodeSpec spec(String name, Ports ports, String cluster) {
-        return NodeSpec.on(ports, ServerProgram.underTest(), directory.resolve("data-" + name))
-                .environment("QUOIN_JAVA_OPTS", hostsOption())
+    private NodeSpec add(ProcessCluster cluster, String name) {
+        NodeSpec spec = cluster.add(name, directory.resolve("data-" + name));
+        return spec.environment("QUOIN_JAVA_OPTS", hostsOption())
                 .flag("--cert-file", directory.resolve("member.crt").toString())
                 .flag("--key-file", directory.resolve("member.key").toString())
-                .flag("--name", name)
-                .flag("--initial-cluster", cluster)
-                .flag("--listen-peer-urls", SecureMembers.secure(ports.peerUrl()))
-                .flag("--initial-advertise-peer-urls", url(name, ports))
+                .flag(
+                        "--initial-advertise-peer-urls",
+                        "https://" + name + ".cluster.test:" + spec.ports().peer())
                 .flag("--peer-cert-file", directory.resolve("member.crt").toString())
                 .flag("--peer-key-file", directory.resolve("member.key").toString())
                 .flag("--peer-trusted-ca-file", directory.resolve("ca.crt").toString())
