@@ -38,14 +38,13 @@ final class MemberSettings {
     private final Flags flags;
     private final Settings settings;
 
-    private MemberSettings(
-            ToolContext with, ToolArguments given, Map<String, String> variables, List<String> prefixes) {
+    private MemberSettings(ToolContext with, ToolArguments given, Map<String, String> variables) {
         this.with = with;
         this.given = given;
         this.flags = given.read().flags();
         String file = given.text(CONFIG_FILE.name());
         List<String> arguments = file.isEmpty() ? List.of() : List.of("--config-file=" + file);
-        this.settings = StartSettings.read(arguments, relevant(variables, prefixes), with.plugins());
+        this.settings = StartSettings.read(arguments, relevant(variables), with.plugins());
     }
 
     /**
@@ -57,7 +56,7 @@ final class MemberSettings {
         if (given.on("dry-run")) {
             return;
         }
-        MemberSettings member = new MemberSettings(with, given, variables, List.of("QUOIN_", "ETCD_"));
+        MemberSettings member = new MemberSettings(with, given, variables);
         member.applyFormat();
         if (member.isConfiguredMember()) {
             member.applyPlace();
@@ -86,7 +85,12 @@ final class MemberSettings {
      * Scripts for etcdutl rely on its default name and directory, even if they run in a member's environment.
      */
     static void applyLikeEtcdutl(ToolContext with, ToolArguments given, Map<String, String> variables) {
-        MemberSettings member = new MemberSettings(with, given, variables, List.of("QUOIN_"));
+        Map<String, String> kept = new HashMap<>(variables);
+        // etcdutl works even if etcd's own variables are invalid, or name a missing file.
+        Stream.of(PLACE, DISCOVERY, List.of(CONFIG_FILE.name()))
+                .flatMap(List::stream)
+                .forEach(key -> kept.remove("ETCD_" + variableName(key)));
+        MemberSettings member = new MemberSettings(with, given, kept);
         member.applyFormat();
         if (!given.text(CONFIG_FILE.name()).isEmpty()) {
             member.applyPlace();
@@ -94,19 +98,23 @@ final class MemberSettings {
     }
 
     /** Omits the other variables, so that an invalid one that does not matter here cannot stop a restore. */
-    private static Map<String, String> relevant(Map<String, String> variables, List<String> prefixes) {
+    private static Map<String, String> relevant(Map<String, String> variables) {
         List<String> others = List.of(CONFIG_FILE.name(), KEY_FILE, KEY_COMMAND, ENCRYPTION);
         Map<String, String> kept = new HashMap<>(variables);
         kept.keySet()
                 .retainAll(Stream.of(FORMAT, PLACE, DISCOVERY, others)
                         .flatMap(List::stream)
-                        .map(key -> key.replace('-', '_').toUpperCase(Locale.ROOT))
-                        .flatMap(name -> prefixes.stream().map(prefix -> prefix + name))
+                        .map(MemberSettings::variableName)
+                        .flatMap(name -> Stream.of("QUOIN_" + name, "ETCD_" + name))
                         .toList());
         if (variables.containsKey(DistributionDefaults.TRAINING)) {
             kept.put(DistributionDefaults.TRAINING, "true");
         }
         return kept;
+    }
+
+    private static String variableName(String key) {
+        return key.replace('-', '_').toUpperCase(Locale.ROOT);
     }
 
     private void applyFormat() {

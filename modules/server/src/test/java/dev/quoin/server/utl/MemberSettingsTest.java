@@ -73,6 +73,18 @@ class MemberSettingsTest {
         assertThat(given.text("encryption-key-file")).isEqualTo("/keys");
     }
 
+    /** In etcd's service, a restore would otherwise store the data unencrypted. */
+    @Test
+    void snapshotRestoreTakesTheFormatFromEtcdVariables() {
+        ToolArguments given = read("snapshot", "restore", "file");
+        MemberSettings.applyLikeEtcdutl(
+                with,
+                given,
+                Map.of("ETCD_BACKEND", "lmdb", "ETCD_ENCRYPTION_KEY_FILE", "/keys", "ETCD_CONFIG_FILE", "/missing"));
+        assertThat(given.text("backend")).isEqualTo("lmdb");
+        assertThat(given.text("encryption-key-file")).isEqualTo("/keys");
+    }
+
     @Test
     void importTakesTheDirectoriesFromTheFile(@TempDir Path directory) throws IOException {
         Path file = Files.writeString(
