@@ -47,6 +47,7 @@ class ManualIT {
     @Test
     void recovery() throws IOException {
         run(Page.of("cluster").section(BOOTSTRAP_SECTION));
+        run("m1", "quoinctl put greeting hello");
         run(Page.of("backup").section("Take a snapshot"));
         run(Page.of("revert").section("Read deleted keys"));
         Page restore = Page.of("restore");
@@ -54,7 +55,7 @@ class ManualIT {
         run(Page.of("recovery").steps());
     }
 
-    /** Uses a directory instead of S3, and the time before a deletion instead of the page's example. */
+    /** Uses a directory instead of S3, and the time before a deletion instead of the latest point. */
     @Test
     void restoreToTime() throws IOException {
         Page backup = Page.of("backup");
@@ -69,7 +70,8 @@ class ManualIT {
 
         Page restore = Page.of("restore");
         run(restore, "Stop the members");
-        List<Step> steps = edited(restore.section("Restore from the continuous backup"), "10m ago", time.toString());
+        List<Step> steps = edited(
+                restore.section("Restore from the continuous backup"), "--dry-run", "--dry-run --to-time=" + time);
         String point = run(machine("m1"), steps.getFirst()).replaceAll("(?s).*with: ([^\n]*).*", "$1");
         run(edited(steps.subList(1, steps.size()), "--timeline TIMELINE --to-index INDEX", point));
         run(restore, "Start the members");
