@@ -28,10 +28,22 @@ public final class HeapLimit {
     /** Each resource is guaranteed the budget divided by this number. */
     private static final int GUARANTEE_DIVISOR = 32;
 
+    /** The largest replication window of the consensus engine. */
+    private static final long MAX_WINDOW_BYTES = 16 << 20;
+    /** Reading and compressing an entry for a peer takes two more copies of the largest request. */
+    private static final long COPY_BYTES = 3 << 20;
+    /** Peers that keep up share their entries, so a larger cluster needs no larger reserve. */
+    private static final int MAX_RESERVED_PEERS = 3;
+
     private final long budget;
     /** The part of the parent budget that these objects leave free, for new connections and for responses. */
     private final long headroom;
 
+    private final long bytesPerPeer;
+    /** Leaves a quarter of the heap to clients, whatever the backend needs. */
+    private final long maxReplicationBytes;
+
+    private volatile long replicationBytes;
     private final HeapAccounts parent;
     private final List<Resource> resources = new CopyOnWriteArrayList<>();
 
@@ -46,9 +58,23 @@ public final class HeapLimit {
         this.budget = Math.max(heapBytes / 4, heapBytes - others - BASE_BYTES);
         this.headroom = heapBytes / 16;
         long shared = HeapSize.usable(heapBytes) - BASE_BYTES - Math.min(IN_FLIGHT_BYTES, heapBytes / 8) - storeBytes;
+        long spare = Math.max(0, shared - heapBytes / 4) + HeapSize.growth();
         this.parent = heapBytes == Long.MAX_VALUE
                 ? HeapAccounts.unlimited()
-                : new HeapAccounts(Math.max(shared, budget + heapBytes / 8) + HeapSize.growth(), meters);
+                : new HeapAccounts(heapBytes / 4 + spare, meters);
+        this.bytesPerPeer = Math.min(MAX_WINDOW_BYTES, heapBytes / 16) + COPY_BYTES;
+        this.maxReplicationBytes = heapBytes == Long.MAX_VALUE ? 0 : spare;
+        parent.open("replication", () -> replicationBytes);
+    }
+
+    /**
+     * Reserves heap for the entries on their way to and from other members. Replication cannot be refused, so the
+     * reserve counts as used even while it is empty.
+     */
+    public void reserveForPeers(int peers) {
+        // A follower holds the entries that it receives, and those that it applies.
+        int windows = peers == 0 ? 0 : Math.clamp(peers, 2, MAX_RESERVED_PEERS);
+        replicationBytes = Math.min(maxReplicationBytes, windows * bytesPerPeer);
     }
 
     /** Returns the budget that these objects share with requests, responses and events. */

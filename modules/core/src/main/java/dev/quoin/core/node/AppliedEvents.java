@@ -10,6 +10,7 @@ import dev.quoin.core.propose.Proposer;
 import dev.quoin.core.read.ConfirmedReads;
 import dev.quoin.core.store.RevisionEvents;
 import dev.quoin.core.store.StoreView;
+import dev.quoin.protocol.rpc.Member;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -123,11 +124,13 @@ final class AppliedEvents implements ApplyListener {
     /** Updates the transport's peers from the stored members, and detects this member's own removal. */
     private void updatePeers() {
         try (StoreView view = storage.store.openView()) {
-            directory.update(ClusterTable.members(view.backend()));
+            List<Member> members = ClusterTable.members(view.backend());
+            directory.update(members);
+            storage.heap.reserveForPeers(Math.max(0, members.size() - 1));
             List<Long> removed = ClusterTable.removed(view.backend());
             directory.removed(removed);
             if (removed.contains(ownId)) {
-                removal.applied(ClusterTable.members(view.backend()));
+                removal.applied(members);
             }
         }
     }

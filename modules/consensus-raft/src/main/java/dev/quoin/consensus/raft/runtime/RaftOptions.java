@@ -44,6 +44,8 @@ record RaftOptions(
         LogOptions log) {
     private static final long MAX_ELECTION_MILLIS = 50_000;
     private static final long MIN_HEARTBEATS_PER_ELECTION = 5;
+    private static final long MIN_WINDOW_BYTES = 2 << 20;
+    private static final long MAX_WINDOW_BYTES = 16 << 20;
 
     static ConfigSpec spec() {
         return ConfigSpec.builder()
@@ -161,6 +163,14 @@ record RaftOptions(
 
     private static int keptFiles(int maxWals) {
         return maxWals == 0 ? Integer.MAX_VALUE : maxWals;
+    }
+
+    /**
+     * Returns the limit on the entries that are in flight to one follower, and on those that are being applied. By
+     * default that is 1/16 of the heap, which the heap's budget reserves for each peer.
+     */
+    long windowBytes() {
+        return Math.clamp(maxUncommittedBytes / 4, MIN_WINDOW_BYTES, MAX_WINDOW_BYTES);
     }
 
     int electionTicks() {

@@ -14,6 +14,7 @@ import dev.quoin.protocol.rpc.PutRequest;
 import dev.quoin.protocol.rpc.RangeRequest;
 import dev.quoin.protocol.rpc.RangeResponse;
 import dev.quoin.protocol.rpc.StatusRequest;
+import dev.quoin.protocol.rpc.StatusResponse;
 import dev.quoin.protocol.rpc.WatchCreateRequest;
 import dev.quoin.protocol.rpc.WatchRequest;
 import dev.quoin.protocol.rpc.WatchResponse;
@@ -23,20 +24,27 @@ import dev.quoin.tests.harness.Metrics;
 import dev.quoin.tests.harness.Node;
 import dev.quoin.tests.harness.NodeSpec;
 import dev.quoin.tests.harness.Poll;
+import dev.quoin.tests.harness.ProcessCluster;
 import dev.quoin.tests.harness.ServerProgram;
+import dev.quoin.tests.harness.StoppedProcess;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Random;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Fills every account that clients can hold, all at once, on a member whose heap cannot grow. */
 class FullAccountsIT {
@@ -51,22 +59,23 @@ class FullAccountsIT {
     private int port;
 
     @ParameterizedTest
-    @CsvSource({"rocksdb,false", "lmdb,true"})
-    void refusesRequestsAndLives(String backend, boolean reversed) throws IOException {
-        NodeSpec spec = NodeSpec.of(ServerProgram.underTest(), directory)
+    @CsvSource({"rocksdb,false,false,18", "lmdb,true,false,18", "lmdb,false,true,4"})
+    void refusesRequestsAndLives(String backend, boolean reversed, boolean encrypted, long freeMebibytes)
+            throws IOException {
+        NodeSpec spec = NodeSpec.of(ServerProgram.underTest(), directory.resolve("data"))
                 .flag("--memory", "192MiB")
                 .flag("--backend", backend);
+        if (encrypted) {
+            Path keys = Files.writeString(directory.resolve("keys"), "k1 " + "A".repeat(43) + "=\n");
+            spec.flag("--encryption-key-file", keys.toString());
+        }
         try (Node node = spec.start();
                 ApiClient client = node.client()) {
             port = node.ports().client();
             write(client);
             try (ApiClient holder = node.client()) {
-                holder.call(EtcdMethods.MAINTENANCE_STATUS, StatusRequest.getDefaultInstance(), Message.class);
-                List<Runnable> fillers = List.of(
-                        () -> fillWatches(holder),
-                        () -> fillLocks(holder),
-                        this::fillHttp,
-                        () -> openIdleConnections(9000));
+                status(holder);
+                List<Runnable> fillers = fillers(holder);
                 assertThatCode(() -> {
                             (reversed ? fillers.reversed() : fillers).forEach(Runnable::run);
                             for (int round = 0; round < 3; round++) {
@@ -77,19 +86,97 @@ class FullAccountsIT {
                         .as(node::logTail)
                         .doesNotThrowAnyException();
             } finally {
-                for (Socket socket : sockets) {
-                    socket.close();
-                }
+                closeSockets();
             }
 
             Poll.untilSuccess(
                     "the accounts to empty",
                     TIMEOUT,
                     () -> assertThat(Metrics.of(port).sum("quoin_memory_account_bytes{account=\"free\""))
-                            .isGreaterThan(18L << 20));
+                            .isGreaterThan(freeMebibytes << 20));
             assertThat(client.call(EtcdMethods.KV_RANGE, sorted().setLimit(5).build(), RangeResponse.class)
                             .getKvsCount())
                     .isEqualTo(5);
+        }
+    }
+
+    /** Replication needs heap too: a leader's for a stopped follower, and a follower's while it catches up. */
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void replicatesPastAStoppedFollower(boolean fillsLeader) throws IOException {
+        try (ProcessCluster cluster = ProcessCluster.of(directory, 3)
+                .flag("--memory", "192MiB")
+                .flag("--election-timeout", "5000")
+                .launch()) {
+            cluster.awaitReady(TIMEOUT);
+            List<Node> nodes = cluster.nodes().stream()
+                    .sorted(Comparator.comparing(node -> !isLeader(node)))
+                    .toList();
+            Node full = nodes.get(fillsLeader ? 0 : 2);
+            port = full.ports().client();
+            try (ApiClient writer = nodes.get(1).client();
+                    ApiClient holder = full.client()) {
+                write(holder);
+                fillers(holder).forEach(Runnable::run);
+                try (StoppedProcess _ = StoppedProcess.of(nodes.get(2))) {
+                    writeLargeValues(writer, full);
+                }
+                writeLargeValues(writer, full);
+                closeSockets();
+                for (Node node : nodes) {
+                    Poll.untilSuccess(node.spec().name() + " to catch up", TIMEOUT, () -> {
+                        try (ApiClient reader = node.client()) {
+                            return assertThat(status(reader).getRaftAppliedIndex())
+                                    .isEqualTo(status(writer).getRaftAppliedIndex());
+                        }
+                    });
+                }
+            } catch (RuntimeException | AssertionError e) {
+                throw new AssertionError(full.logTail(), e);
+            } finally {
+                closeSockets();
+            }
+        }
+    }
+
+    /** Writes 100 MB, and retries the puts that are refused. */
+    private static void writeLargeValues(ApiClient writer, Node full) {
+        byte[] value = new byte[1_000_000];
+        new Random(1).nextBytes(value);
+        PutRequest put = PutRequest.newBuilder()
+                .setKey(text("large"))
+                .setValue(ByteString.copyFrom(value))
+                .build();
+        assertThat(Stream.generate(() -> Stream.generate(() -> writer.callAsync(EtcdMethods.KV_PUT, put))
+                                .limit(20)
+                                .toList())
+                        .limit(100)
+                        .takeWhile(_ -> full.isAlive())
+                        .flatMap(List::stream)
+                        .filter(call -> call.handle((_, error) -> error == null).join())
+                        .limit(100))
+                .hasSize(100);
+    }
+
+    private static boolean isLeader(Node node) {
+        try (ApiClient client = node.client()) {
+            StatusResponse status = status(client);
+            return status.getLeader() == status.getHeader().getMemberId();
+        }
+    }
+
+    private static StatusResponse status(ApiClient client) {
+        return client.call(EtcdMethods.MAINTENANCE_STATUS, StatusRequest.getDefaultInstance(), StatusResponse.class);
+    }
+
+    private List<Runnable> fillers(ApiClient holder) {
+        return List.of(
+                () -> fillWatches(holder), () -> fillLocks(holder), this::fillHttp, () -> openIdleConnections(9000));
+    }
+
+    private void closeSockets() throws IOException {
+        for (Socket socket : sockets) {
+            socket.close();
         }
     }
 
@@ -115,9 +202,7 @@ class FullAccountsIT {
                             .isEqualTo(11);
                 }
             } finally {
-                for (Socket socket : sockets) {
-                    socket.close();
-                }
+                closeSockets();
             }
         }
     }
