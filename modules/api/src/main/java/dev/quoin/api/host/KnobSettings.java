@@ -17,12 +17,8 @@ public final class KnobSettings implements Knobs {
     private static final String PROPERTY = "quoin.tuning";
 
     /** The knobs of removed optimizations. A member that sets one must still start after an upgrade. */
-    private static final Set<String> REMOVED = Set.of(
-            "core.share-views",
-            "rocksdb.direct-scan",
-            "server.preload-libraries",
-            "server.yield-micros",
-            "shared-log.gather-commands");
+    private static final Set<String> REMOVED =
+            Set.of("core.share-views", "rocksdb.direct-scan", "server.preload-libraries", "shared-log.gather-commands");
 
     private static @Nullable KnobSettings process;
 

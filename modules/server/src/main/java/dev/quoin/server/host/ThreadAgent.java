@@ -2,11 +2,15 @@ package dev.quoin.server.host;
 
 import dev.quoin.api.host.Agent;
 import dev.quoin.api.host.Clock;
+import dev.quoin.api.internal.CostlyBatchEnd;
 import java.util.concurrent.locks.LockSupport;
 
 /**
  * An agent with a dedicated platform thread, which parks only when it has no work. While the thread is awake,
  * submitting a task costs one compare-and-set and a few reads.
+ *
+ * <p>With a {@link CostlyBatchEnd}, the thread yields before parking and after waking. If CPU is scarce, other threads
+ * submit more tasks during the yield. If CPU is plentiful, the yield costs only about 1 microsecond.
  */
 final class ThreadAgent implements Agent {
     private final ThreadHost host;
@@ -14,6 +18,7 @@ final class ThreadAgent implements Agent {
     private final Inbox inbox;
     private final Timers timers = new Timers();
     private final Runnable afterBatch;
+    private final YieldStrategy yielding;
     private final Thread thread;
     private volatile boolean closing;
 
@@ -32,6 +37,8 @@ final class ThreadAgent implements Agent {
         this.clock = host.clock();
         this.inbox = new Inbox(capacity);
         this.afterBatch = afterBatch;
+        int yieldMicros = Tuning.of(host.knobs()).yieldMicros();
+        this.yielding = new YieldStrategy(clock, afterBatch instanceof CostlyBatchEnd ? yieldMicros : 0);
         this.thread = new Thread(this::run, name);
         thread.setDaemon(true);
     }
@@ -102,6 +109,7 @@ final class ThreadAgent implements Agent {
                 if (worked) {
                     afterBatch.run();
                 } else {
+                    yielding.maybeYield();
                     park();
                 }
             }
@@ -119,6 +127,9 @@ final class ThreadAgent implements Agent {
         long nanos = timers.nanosToNext(clock);
         if (inbox.isEmpty() && !closing && nanos > 0) {
             LockSupport.parkNanos(this, nanos);
+            // From here on, producers need not wake this thread.
+            asleep = false;
+            yielding.maybeYield();
         }
         asleep = false;
         // Clear the interrupt status. An interrupt has no meaning here, but it would keep this thread from parking, and

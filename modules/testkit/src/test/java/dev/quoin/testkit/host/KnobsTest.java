@@ -30,7 +30,6 @@ class KnobsTest {
                 "core.share-views",
                 "rocksdb.direct-scan",
                 "server.preload-libraries",
-                "server.yield-micros",
                 "shared-log.gather-commands"
             })
     void acceptsKnobOfRemovedOptimization(String name) {

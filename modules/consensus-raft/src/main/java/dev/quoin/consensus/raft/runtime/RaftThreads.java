@@ -5,6 +5,7 @@ import dev.quoin.api.consensus.Membership;
 import dev.quoin.api.host.Agent;
 import dev.quoin.api.host.Host;
 import dev.quoin.api.host.Meters;
+import dev.quoin.api.internal.CostlyBatchEnd;
 import dev.quoin.api.peer.ClusterException;
 import dev.quoin.api.peer.ClusterException.Reason;
 import dev.quoin.api.peer.Completion;
@@ -65,8 +66,6 @@ final class RaftThreads {
 
     private static final long MAX_MESSAGE_BYTES = 512 << 10;
     private static final int MAX_INFLIGHT_MESSAGES = 512;
-    private static final long MAX_INFLIGHT_BYTES = 32 << 20;
-    private static final long MAX_APPLYING_BYTES = 16 << 20;
     private static final long READ_RETRY_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
     private static final long SNAPSHOT_KEEP_NANOS = TimeUnit.SECONDS.toNanos(30);
 
@@ -133,7 +132,7 @@ final class RaftThreads {
         this.heartbeats = new HeartbeatMeter(host, tickNanos());
         // Without peers, the transport's thread saves no hand-off, and a thread of the host collects larger batches.
         raft = startsAlone(context)
-                ? host.startAgent("raft", RAFT_INBOX, this::endRound)
+                ? host.startAgent("raft", RAFT_INBOX, (CostlyBatchEnd) this::endRound)
                 : context.peers().startAgent(host, "raft", RAFT_INBOX, this::endRound);
         write = host.startAgent("raft-log", WORK_INBOX, this::endWrite);
         apply = host.startAgent("raft-apply", WORK_INBOX, this::endApply);
@@ -375,9 +374,9 @@ final class RaftThreads {
                 .heartbeatTick(1)
                 .asyncStorageWrites(true)
                 .maxSizePerMessage(MAX_MESSAGE_BYTES)
-                .maxCommittedSizePerReady(MAX_APPLYING_BYTES)
+                .maxCommittedSizePerReady(options.windowBytes())
                 .maxInflightMessages(MAX_INFLIGHT_MESSAGES)
-                .maxInflightBytes(MAX_INFLIGHT_BYTES)
+                .maxInflightBytes(options.windowBytes())
                 .stepDownOnRemoval(true)
                 .reduceMessages(tuning.spareMessages())
                 .randomInt(random::nextInt)
