@@ -143,7 +143,7 @@ public final class Backup implements AutoCloseable {
         return size;
     }
 
-    /** Returns the next chunk of the file, or null at its end. */
+    /** Returns the next chunk of the file, or null at its end. Only a client's chunk outlasts the next call. */
     public @Nullable ByteBuffer next() {
         long left = size() - TRAILER - returned;
         ClientViews.Hold held = hold;

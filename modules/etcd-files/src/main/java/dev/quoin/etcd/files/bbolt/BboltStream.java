@@ -65,7 +65,7 @@ public final class BboltStream implements AutoCloseable {
     }
 
     /**
-     * Returns the next chunk of the file, which consists of whole pages, or null at the end of the file.
+     * Returns the next whole pages, which are valid until the next call, or null at the end of the file.
      *
      * @throws IllegalStateException if a source exceeds its declared size bounds or its keys are not ascending
      */

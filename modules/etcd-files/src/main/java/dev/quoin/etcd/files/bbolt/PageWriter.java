@@ -12,6 +12,7 @@ final class PageWriter {
     private int[] valueSizes = new int[64];
     private long[] extras = new long[64];
     private int count;
+    private ByteBuffer reused = allocate(0);
 
     /** Adds an element of a leaf. */
     void row(int flags, ByteBuffer key, ByteBuffer value) {
@@ -75,6 +76,22 @@ final class PageWriter {
     /** Encodes a leaf of the given number of pages and resets this writer. */
     ByteBuffer leaf(long id, long pages) {
         return write(id, Format.LEAF, pages);
+    }
+
+    /** Encodes a leaf with only the given row, into a buffer that the next such call overwrites. */
+    @SuppressWarnings("ByteBufferBackingArray") // The buffer is allocated here.
+    ByteBuffer leafOf(long id, ByteBuffer key, ByteBuffer value) {
+        long pages = BucketSource.leafPages(key.remaining() + value.remaining());
+        int size = Math.toIntExact(pages * Format.PAGE_SIZE);
+        if (reused.capacity() < size) {
+            reused = allocate(pages);
+        }
+        header(reused.clear(), id, Format.LEAF, 1, pages);
+        reused.putInt(0).putInt(Format.ELEMENT).putInt(key.remaining()).putInt(value.remaining());
+        reused.put(key.duplicate()).put(value.duplicate());
+        // The padding must not reveal an earlier row.
+        Arrays.fill(reused.array(), reused.position(), size, (byte) 0);
+        return reused.slice(0, size).order(ByteOrder.LITTLE_ENDIAN);
     }
 
     /** Encodes a branch of the given number of pages and resets this writer. */

@@ -41,7 +41,7 @@ final class TreeWriter {
         this.nextPage = region.start();
     }
 
-    /** Returns the next chunk of the region, which consists of whole pages, or null at the end of the region. */
+    /** Returns the next whole pages, which are valid until the next call, or null at the end of the region. */
     @Nullable
     ByteBuffer next() {
         ByteBuffer made = ready.poll();
@@ -68,10 +68,8 @@ final class TreeWriter {
         if (!detached.next() || region.start() + detached.detachedAt() != nextPage) {
             throw otherDetachedRows();
         }
-        leaf.row(0, detached.key(), detached.value());
-        long pages = Region.pagesFor(Format.PAGE_HEADER + leaf.size());
-        ByteBuffer page = leaf.leaf(nextPage, pages);
-        nextPage += pages;
+        ByteBuffer page = leaf.leafOf(nextPage, detached.key(), detached.value());
+        nextPage += page.remaining() / Format.PAGE_SIZE;
         detachedWritten++;
         return page;
     }
