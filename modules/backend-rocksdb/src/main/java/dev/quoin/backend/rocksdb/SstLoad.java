@@ -106,6 +106,12 @@ final class SstLoad implements BulkLoad {
             this.family = store.families().of(table);
         }
 
+        /** With two threads, the caller fills the next block while another thread compresses the last. */
+        private void compressOn(int threads) throws RocksDBException {
+            String option = "{parallel_threads=" + threads + "}";
+            store.db().setOptions(family, NativeOptions.byName(Map.of("compression_opts", option)));
+        }
+
         void append(byte[] key, byte[] value) throws RocksDBException {
             if (key.length > MAX_KEY_BYTES || Arrays.compareUnsigned(key, lastKey) <= 0) {
                 throw new IllegalArgumentException(
@@ -124,7 +130,16 @@ final class SstLoad implements BulkLoad {
         }
 
         private SstFileWriter beginFile() throws RocksDBException {
+            // The Java library has no setter for this option, so it is copied from the table. A table that fits into
+            // one file is not worth a thread.
+            boolean isParallel = !paths.isEmpty();
+            if (isParallel) {
+                compressOn(2);
+            }
             ColumnFamilyOptions current = natives.add(family.getDescriptor().getOptions());
+            if (isParallel) {
+                compressOn(1);
+            }
             maxFileBytes = current.targetFileSizeBase();
             usesBlobs = current.enableBlobFiles();
             keyBytesInFile = 0;
