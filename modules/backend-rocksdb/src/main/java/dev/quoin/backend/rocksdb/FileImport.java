@@ -5,6 +5,7 @@ import dev.quoin.api.storage.FileTransfer;
 import dev.quoin.api.storage.StorageBackendContext;
 import dev.quoin.backend.support.StorageErrors;
 import java.io.IOException;
+import java.io.InterruptedIOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
@@ -13,6 +14,9 @@ import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
+import java.util.concurrent.FutureTask;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -30,6 +34,9 @@ final class FileImport implements FileTransfer.Import {
     private final Path directory;
     private final List<Path> blobFiles = new ArrayList<>();
     private @Nullable FileChannel file;
+    /** Syncs and closes the previous file while the next one arrives. */
+    private @Nullable Future<?> syncing;
+
     private @Nullable String manifest;
 
     /** Empties the directory of a closed store. */
@@ -74,9 +81,37 @@ final class FileImport implements FileTransfer.Import {
     }
 
     private void endFile() throws IOException {
-        if (file != null) {
-            file.force(true);
-            close();
+        FileChannel ended = file;
+        if (ended == null) {
+            return;
+        }
+        awaitSync();
+        FutureTask<Boolean> sync = new FutureTask<>(() -> {
+            try (ended) {
+                ended.force(true);
+                return true;
+            }
+        });
+        try {
+            Thread.ofPlatform().daemon().name("rocksdb-import-sync").start(sync);
+        } catch (OutOfMemoryError e) {
+            // The process has reached its limit on threads.
+            sync.run();
+        }
+        syncing = sync;
+        file = null;
+    }
+
+    private void awaitSync() throws IOException {
+        try {
+            if (syncing != null) {
+                syncing.get();
+            }
+        } catch (ExecutionException e) {
+            throw e.getCause() instanceof IOException cause ? cause : new IOException(e.getCause());
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new InterruptedIOException("interrupted while a file was synced");
         }
     }
 
@@ -87,6 +122,7 @@ final class FileImport implements FileTransfer.Import {
         }
         try {
             endFile();
+            awaitSync();
             Fsync.file(Files.writeString(directory.resolve("CURRENT"), manifest + "\n"));
         } catch (IOException e) {
             throw StorageErrors.of(directory, e);

@@ -25,6 +25,9 @@ import java.util.function.Consumer;
 public final class Http2Setup {
     private static final int STREAM_WINDOW = 1 << 20;
     private static final int CONNECTION_WINDOW = 16 << 20;
+    /** Holds a whole part of a snapshot, whose receiver reads one frame at a time. */
+    private static final int MAX_FRAME_BYTES = 256 << 10;
+
     private static final int MAX_STREAMS = 1024;
     private static final int MAX_HEADER_BYTES = 16 << 10;
     private static final int PINGS_A_TIMEOUT = 3;
@@ -55,8 +58,10 @@ public final class Http2Setup {
             Duration idle,
             ChannelHandler streams,
             Consumer<Throwable> failed) {
-        Http2Settings settings =
-                Http2Settings.defaultSettings().initialWindowSize(STREAM_WINDOW).maxHeaderListSize(MAX_HEADER_BYTES);
+        Http2Settings settings = Http2Settings.defaultSettings()
+                .initialWindowSize(STREAM_WINDOW)
+                .maxFrameSize(MAX_FRAME_BYTES)
+                .maxHeaderListSize(MAX_HEADER_BYTES);
         if (codec.isServer()) {
             settings.maxConcurrentStreams(MAX_STREAMS);
         } else {
