@@ -61,7 +61,7 @@ final class GrpcJavaTransport implements ClientTransport {
         boolean unix = address.listen().unix();
         NettyServerBuilder builder = NettyServerBuilder.forAddress(address.resolve())
                 .channelFactory(() ->
-                        DescriptorLimit.addTo(unix ? new NioServerDomainSocketChannel() : new NioServerSocketChannel()))
+                        ConnectionLimit.addTo(unix ? new NioServerDomainSocketChannel() : new NioServerSocketChannel()))
                 .withOption(ChannelOption.SO_BACKLOG, BACKLOG)
                 .bossEventLoopGroup(loops.group())
                 .workerEventLoopGroup(loops.group())

@@ -100,6 +100,30 @@ class FullAccountsIT {
         }
     }
 
+    @Test
+    void grpcJavaRefusesConnectionsAndLives() throws IOException {
+        NodeSpec spec = NodeSpec.of(ServerProgram.underTest(), directory)
+                .flag("--memory", "192MiB")
+                .flag("--transport", "grpcjava");
+        try (Node node = spec.start();
+                ApiClient holder = node.client()) {
+            port = node.ports().client();
+            try {
+                fillWatches(holder);
+                openIdleConnections(9000);
+                assertThatCode(() -> write(holder)).as(node::logTail).doesNotThrowAnyException();
+            } finally {
+                closeSockets();
+            }
+
+            Poll.untilSuccess("a new connection", TIMEOUT, () -> {
+                try (ApiClient client = node.client()) {
+                    return status(client);
+                }
+            });
+        }
+    }
+
     /** Replication needs heap too: a leader's for a stopped follower, and a follower's while it catches up. */
     @ParameterizedTest
     @ValueSource(booleans = {true, false})

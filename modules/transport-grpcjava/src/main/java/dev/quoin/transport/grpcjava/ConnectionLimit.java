@@ -1,0 +1,61 @@
+package dev.quoin.transport.grpcjava;
+
+import dev.quoin.api.internal.Descriptors;
+import dev.quoin.api.internal.HeapAccounts;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelInboundHandlerAdapter;
+import io.netty.channel.ServerChannel;
+import java.util.concurrent.atomic.AtomicLong;
+
+/**
+ * Closes accepted connections that exceed the heap budget, or the clients' share of the file descriptors. One per
+ * listening channel.
+ */
+final class ConnectionLimit extends ChannelInboundHandlerAdapter {
+    private static final System.Logger LOG = System.getLogger(ConnectionLimit.class.getName());
+    private static final long WARNING_INTERVAL_NANOS = 10_000_000_000L;
+
+    /** The heap that an idle connection uses. */
+    private static final long CONNECTION_BYTES = 7500;
+
+    private final AtomicLong usedBytes = new AtomicLong();
+    private final HeapAccounts.Account account = HeapAccounts.ofProcess().open("connections", usedBytes::get);
+    private long warnedAt = System.nanoTime() - WARNING_INTERVAL_NANOS;
+
+    /** Adds the limit to a new listening channel, and returns the channel. */
+    static ServerChannel addTo(ServerChannel channel) {
+        channel.pipeline().addLast(new ConnectionLimit());
+        return channel;
+    }
+
+    @Override
+    public void channelRead(ChannelHandlerContext context, Object message) {
+        Channel accepted = (Channel) message;
+        Descriptors.CLIENTS.take();
+        boolean hasHeap = account.allows(usedBytes.addAndGet(CONNECTION_BYTES));
+        if (hasHeap && Descriptors.CLIENTS.excess() <= 0) {
+            accepted.closeFuture().addListener(closed -> release());
+            context.fireChannelRead(accepted);
+            return;
+        }
+        // The channel has no event loop yet, which close() needs.
+        accepted.unsafe().closeForcibly();
+        release();
+        if (System.nanoTime() - warnedAt >= WARNING_INTERVAL_NANOS) {
+            warnedAt = System.nanoTime();
+            LOG.log(
+                    System.Logger.Level.WARNING,
+                    hasHeap
+                            ? "too many connections (limit " + Descriptors.CLIENTS.size()
+                                    + "); to allow more, raise the limit on open files (ulimit -n), which is "
+                                    + Descriptors.limit()
+                            : "too many connections; the heap is full, see quoin_memory_account_bytes");
+        }
+    }
+
+    private void release() {
+        usedBytes.addAndGet(-CONNECTION_BYTES);
+        Descriptors.CLIENTS.release();
+    }
+}
