@@ -43,6 +43,9 @@ public final class HeapLimit {
     /** Leaves a quarter of the heap to clients, whatever the backend needs. */
     private final long maxReplicationBytes;
 
+    /** The most that these objects and the reserve for replication may hold together. */
+    private final long maxHeldBytes;
+
     private volatile long replicationBytes;
     private final HeapAccounts parent;
     private final List<Resource> resources = new CopyOnWriteArrayList<>();
@@ -57,14 +60,16 @@ public final class HeapLimit {
         long others = Math.max(heapBytes / 4, storeBytes + eventBytes + IN_FLIGHT_BYTES);
         this.budget = Math.max(heapBytes / 4, heapBytes - others - BASE_BYTES);
         this.headroom = heapBytes / 16;
-        long shared = HeapSize.usable(heapBytes) - BASE_BYTES - Math.min(IN_FLIGHT_BYTES, heapBytes / 8) - storeBytes;
+        long fixed = Math.min(BASE_BYTES, heapBytes / 3) + Math.min(IN_FLIGHT_BYTES, heapBytes / 8);
+        long shared = HeapSize.usable(heapBytes) - fixed - storeBytes;
         long spare = Math.max(0, shared - heapBytes / 4) + HeapSize.growth();
-        this.parent = heapBytes == Long.MAX_VALUE
-                ? HeapAccounts.unlimited()
-                : new HeapAccounts(heapBytes / 4 + spare, meters);
+        long limit = heapBytes / 4 + spare;
+        this.parent = heapBytes == Long.MAX_VALUE ? HeapAccounts.unlimited() : new HeapAccounts(limit, meters);
+        // The accounts' set-asides take about 1/8 of the parent budget.
+        this.maxHeldBytes = limit - limit / 8 - headroom;
         this.bytesPerPeer = Math.min(MAX_WINDOW_BYTES, heapBytes / 16) + COPY_BYTES;
         this.maxReplicationBytes = heapBytes == Long.MAX_VALUE ? 0 : spare;
-        parent.open("replication", () -> replicationBytes);
+        parent.open("replication", this::reservedBytes);
     }
 
     /**
@@ -75,6 +80,12 @@ public final class HeapLimit {
         // A follower holds the entries that it receives, and those that it applies.
         int windows = peers == 0 ? 0 : Math.clamp(peers, 2, MAX_RESERVED_PEERS);
         replicationBytes = Math.min(maxReplicationBytes, windows * bytesPerPeer);
+    }
+
+    /** Objects that were admitted before the member had peers shrink the reserve, and do not lock out clients. */
+    private long reservedBytes() {
+        long wanted = replicationBytes;
+        return wanted == 0 ? 0 : Math.clamp(maxHeldBytes - usedBytes(), 0, wanted);
     }
 
     /** Returns the budget that these objects share with requests, responses and events. */
@@ -119,9 +130,12 @@ public final class HeapLimit {
         /** Returns null if the resource may grow by {@code bytes}, or else the message for the client. */
         public @Nullable String refusal(long bytes) {
             long total = usedBytes.getAsLong() + bytes;
-            boolean fits = total <= budget / GUARANTEE_DIVISOR
-                    || (usedBytes() + bytes <= budget && account.allows(total + headroom));
-            return fits ? null : refusal;
+            if (total <= budget / GUARANTEE_DIVISOR) {
+                return null;
+            }
+            long objects = usedBytes() + bytes;
+            boolean keepsReserve = replicationBytes == 0 || objects + replicationBytes <= maxHeldBytes;
+            return objects <= budget && keepsReserve && account.allows(total + headroom) ? null : refusal;
         }
 
         /**

@@ -75,8 +75,7 @@ public final class RangeServer {
             rules.requireRead(call, query.range());
             RangeRead read = new RangeRead(view, query, headers.encode(view.revision()), call::allocate, heap);
             // A scan at a past revision has to step over deleted keys, so it can do a lot of work even if it returns
-            // few
-            // keys.
+            // few keys.
             boolean isBounded = query.range().single() || view.isHead(view.checkRevision(query.revision()));
             if (isBounded && tuning.loopKeys() > 0 && stepOnLoop(read)) {
                 finish(call, query, read, begun);

@@ -83,7 +83,8 @@ final class Ring {
      * @param wanted whether any watch is behind
      */
     void trim(boolean wanted) {
-        long limit = wanted ? Math.min(maxBytes, account.allowance()) : idleBytes;
+        // The ring is only a cache, so it leaves half of a scarce budget to connections and responses.
+        long limit = wanted ? Math.min(maxBytes, account.allowance() / 2) : idleBytes;
         while (size > maxRevisions || bytes > limit) {
             int oldest = slot(first());
             bytes -= Objects.requireNonNull(slots[oldest]).footprint();

@@ -2,6 +2,7 @@ package dev.quoin.core.watch;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.quoin.api.host.Meters;
 import dev.quoin.api.internal.HeapAccounts;
 import dev.quoin.core.store.Event;
 import dev.quoin.core.store.RevisionEvents;
@@ -17,6 +18,16 @@ class RingTest {
     private static void add(Ring ring, long number, int bytes) {
         ring.add(new SharedRevision(revision(number, bytes)));
         ring.trim(true);
+    }
+
+    @Test
+    void leavesPartOfAScarceBudgetToOthers() {
+        HeapAccounts parent = new HeapAccounts(100_000, Meters.NONE);
+        Ring ring = new Ring(1000, 1 << 20, 1000, parent);
+        for (long number = 1; number <= 100; number++) {
+            add(ring, number, 5000);
+        }
+        assertThat(parent.open("connections", () -> 0).allowance()).isBetween(50_000L, 70_000L);
     }
 
     @Test
