@@ -1,5 +1,6 @@
 package dev.quoin.server.utl;
 
+import dev.quoin.api.config.ConfigException;
 import dev.quoin.api.config.ConfigValues;
 import dev.quoin.cli.command.Flag;
 import dev.quoin.cli.command.Flags;
@@ -23,6 +24,7 @@ final class MemberSettings {
     static final Flag CONFIG_FILE =
             Flag.string("config-file", "", "the member's configuration file, for the flags that are not given");
 
+    private static final String ETCD_CONFIG_FILE = "ETCD_CONFIG_FILE";
     private static final String KEY_FILE = "encryption-key-file";
     private static final String KEY_COMMAND = "encryption-key-command";
     private static final String ENCRYPTION = "encryption";
@@ -86,11 +88,19 @@ final class MemberSettings {
      */
     static void applyLikeEtcdutl(ToolContext with, ToolArguments given, Map<String, String> variables) {
         Map<String, String> kept = new HashMap<>(variables);
-        // etcdutl works even if etcd's own variables are invalid, or name a missing file.
-        Stream.of(PLACE, DISCOVERY, List.of(CONFIG_FILE.name()))
-                .flatMap(List::stream)
-                .forEach(key -> kept.remove("ETCD_" + variableName(key)));
-        MemberSettings member = new MemberSettings(with, given, kept);
+        // etcdutl works even if etcd's own variables are invalid, or name an unusable file.
+        Stream.concat(PLACE.stream(), DISCOVERY.stream()).forEach(key -> kept.remove("ETCD_" + variableName(key)));
+        MemberSettings member;
+        try {
+            member = new MemberSettings(with, given, kept);
+        } catch (ConfigException | UsageException e) {
+            // If the error has another cause, this attempt throws it again.
+            kept.remove(ETCD_CONFIG_FILE);
+            member = new MemberSettings(with, given, kept);
+            with.messages()
+                    .println("warning: taking no backend or encryption keys from " + ETCD_CONFIG_FILE + ": "
+                            + e.getMessage());
+        }
         member.applyFormat();
         if (!given.text(CONFIG_FILE.name()).isEmpty()) {
             member.applyPlace();

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.quoin.server.plugin.PluginCatalog;
 import dev.quoin.server.tool.ToolArguments;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.PrintStream;
@@ -83,6 +84,27 @@ class MemberSettingsTest {
                 Map.of("ETCD_BACKEND", "lmdb", "ETCD_ENCRYPTION_KEY_FILE", "/keys", "ETCD_CONFIG_FILE", "/missing"));
         assertThat(given.text("backend")).isEqualTo("lmdb");
         assertThat(given.text("encryption-key-file")).isEqualTo("/keys");
+    }
+
+    @Test
+    void snapshotRestoreTakesTheFormatFromEtcdConfigFile(@TempDir Path directory) throws IOException {
+        Path file = Files.writeString(directory.resolve("etcd.yaml"), "name: m1\nencryption-key-file: /keys\n");
+        ToolArguments given = read("snapshot", "restore", "file");
+        MemberSettings.applyLikeEtcdutl(with, given, Map.of("ETCD_CONFIG_FILE", file + "\r"));
+        assertThat(given.text("encryption-key-file")).isEqualTo("/keys");
+        assertThat(given.text("name")).isEqualTo("default");
+    }
+
+    @Test
+    void snapshotRestoreWarnsOfAnInvalidEtcdConfigFile(@TempDir Path directory) throws IOException {
+        Path file = Files.writeString(directory.resolve("etcd.yaml"), "foo: 1\n");
+        ByteArrayOutputStream messages = new ByteArrayOutputStream();
+        PrintStream printed = new PrintStream(messages, true, StandardCharsets.UTF_8);
+        MemberSettings.applyLikeEtcdutl(
+                new ToolContext(plugins, printed, printed),
+                read("snapshot", "restore", "file"),
+                Map.of("ETCD_CONFIG_FILE", file.toString()));
+        assertThat(messages.toString(StandardCharsets.UTF_8)).contains("ETCD_CONFIG_FILE", "unknown key: foo");
     }
 
     @Test
