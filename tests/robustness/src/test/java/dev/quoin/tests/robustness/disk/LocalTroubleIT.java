@@ -7,6 +7,7 @@ import dev.quoin.tests.harness.Metrics;
 import dev.quoin.tests.harness.Node;
 import dev.quoin.tests.harness.NodeSpec;
 import dev.quoin.tests.harness.Poll;
+import dev.quoin.tests.harness.ProcessCluster;
 import dev.quoin.tests.harness.ServerProgram;
 import java.io.IOException;
 import java.net.URI;
@@ -16,7 +17,6 @@ import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Assumptions;
@@ -114,14 +114,8 @@ class LocalTroubleIT {
     }
 
     private List<NodeSpec> cluster(Path firstDataDir) {
-        List<NodeSpec> specs = new ArrayList<>();
-        List<String> members = new ArrayList<>();
-        for (int i = 0; i < 3; i++) {
-            Path data = i == 0 ? firstDataDir : directory.resolve("m" + i);
-            specs.add(NodeSpec.of(ServerProgram.underTest(), data).flag("--name", "m" + i));
-            members.add("m" + i + "=" + specs.get(i).ports().peerUrl());
-        }
-        specs.forEach(spec -> spec.flag("--initial-cluster", String.join(",", members)));
-        return specs;
+        ProcessCluster cluster = ProcessCluster.of(directory, 3);
+        cluster.reconfigure("m0", ServerProgram.underTest(), firstDataDir);
+        return cluster.specs();
     }
 }
