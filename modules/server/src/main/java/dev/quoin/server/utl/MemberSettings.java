@@ -11,6 +11,9 @@ import dev.quoin.server.config.Settings;
 import dev.quoin.server.config.UsageException;
 import dev.quoin.server.node.StartSettings;
 import dev.quoin.server.tool.ToolArguments;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
@@ -94,6 +97,9 @@ final class MemberSettings {
         try {
             member = new MemberSettings(with, given, kept);
         } catch (ConfigException | UsageException e) {
+            if (mentionsEncryption(kept.getOrDefault(ETCD_CONFIG_FILE, "").strip())) {
+                throw e;
+            }
             // If the error has another cause, this attempt throws it again.
             kept.remove(ETCD_CONFIG_FILE);
             member = new MemberSettings(with, given, kept);
@@ -104,6 +110,14 @@ final class MemberSettings {
         member.applyFormat();
         if (!given.text(CONFIG_FILE.name()).isEmpty()) {
             member.applyPlace();
+        }
+    }
+
+    private static boolean mentionsEncryption(String file) {
+        try {
+            return Files.readString(Path.of(file), StandardCharsets.ISO_8859_1).contains("encryption-key");
+        } catch (IOException e) {
+            return false;
         }
     }
 

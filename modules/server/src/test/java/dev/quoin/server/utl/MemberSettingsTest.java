@@ -108,6 +108,14 @@ class MemberSettingsTest {
     }
 
     @Test
+    void snapshotRestoreRefusesAnInvalidEtcdConfigFileWithKeys(@TempDir Path directory) throws IOException {
+        Path file = Files.writeString(directory.resolve("etcd.yaml"), "foo: 1\nencryption-key-file: /keys\n");
+        assertThatThrownBy(() -> MemberSettings.applyLikeEtcdutl(
+                        with, read("snapshot", "restore", "file"), Map.of("ETCD_CONFIG_FILE", file.toString())))
+                .hasMessageContaining("unknown key: foo");
+    }
+
+    @Test
     void importTakesTheDirectoriesFromTheFile(@TempDir Path directory) throws IOException {
         Path file = Files.writeString(
                 directory.resolve("quoin.yaml"),
