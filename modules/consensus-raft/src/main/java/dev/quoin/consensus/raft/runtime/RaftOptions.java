@@ -7,6 +7,7 @@ import dev.quoin.api.config.ConfigType;
 import dev.quoin.api.config.ConfigValues;
 import dev.quoin.api.config.MemoryPart;
 import dev.quoin.api.config.MemoryShare;
+import dev.quoin.api.internal.HeapSize;
 import dev.quoin.consensus.raft.wal.LogOptions;
 import java.util.List;
 
@@ -166,11 +167,12 @@ record RaftOptions(
     }
 
     /**
-     * Returns the limit on the entries that are in flight to one follower, and on those that are being applied. By
-     * default that is 1/16 of the heap, which the heap's budget reserves for each peer.
+     * Returns the limit on the entries that are in flight to one follower, and on those that are being applied. That is
+     * at most 1/15 of the usable heap, which the heap's budget reserves for each peer.
      */
     long windowBytes() {
-        return Math.clamp(maxUncommittedBytes / 4, MIN_WINDOW_BYTES, MAX_WINDOW_BYTES);
+        return Math.clamp(
+                Math.min(maxUncommittedBytes / 4, HeapSize.usable() / 15), MIN_WINDOW_BYTES, MAX_WINDOW_BYTES);
     }
 
     int electionTicks() {
