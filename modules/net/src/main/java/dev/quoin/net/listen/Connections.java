@@ -20,6 +20,8 @@ final class Connections {
 
     /** The heap that an idle HTTP/2 connection uses. */
     private static final long CONNECTION_BYTES = 3500;
+    /** The additional heap for its TLS session. */
+    private static final long TLS_BYTES = 3500;
 
     private final int maxOpen;
     private final HeapAccounts.Account account;
@@ -33,6 +35,7 @@ final class Connections {
 
     private final AtomicBoolean full = new AtomicBoolean();
     private volatile boolean stopped;
+    private volatile long bytesEach = CONNECTION_BYTES;
 
     /**
      * Creates an empty set of connections.
@@ -44,9 +47,14 @@ final class Connections {
         this.descriptors = descriptors;
         // Peers and probes must be able to connect while clients fill the heap.
         HeapAccounts parent = descriptors == Descriptors.CLIENTS ? HeapAccounts.ofProcess() : HeapAccounts.unlimited();
-        this.account = parent.open("connections", () -> openCount.get() * CONNECTION_BYTES);
+        this.account = parent.open("connections", () -> openCount.get() * bytesEach);
         this.maxOpen = maxOpen;
         this.maxPending = maxPending;
+    }
+
+    /** Charges every connection for a TLS session. */
+    void expectTls() {
+        bytesEach = CONNECTION_BYTES + TLS_BYTES;
     }
 
     /**
@@ -101,7 +109,7 @@ final class Connections {
     }
 
     private long maxOpen() {
-        return Math.min(maxOpen, account.allowance() / CONNECTION_BYTES);
+        return Math.min(maxOpen, account.allowance() / bytesEach);
     }
 
     private void remove(Channel channel) {

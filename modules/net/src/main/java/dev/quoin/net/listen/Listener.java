@@ -204,6 +204,9 @@ public final class Listener implements AutoCloseable {
         ConnectionSetup(boolean encrypted, boolean clearToo) {
             this.encrypted = encrypted;
             this.clearToo = clearToo;
+            if (encrypted) {
+                connections.expectTls();
+            }
         }
 
         @Override

@@ -1,6 +1,8 @@
 package dev.quoin.transport.grpcjava;
 
 import dev.quoin.api.transport.StatusCode;
+import io.grpc.InternalMetadata;
+import io.grpc.Metadata;
 import io.grpc.ServerCall;
 import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
@@ -9,11 +11,42 @@ import org.jspecify.annotations.Nullable;
 abstract class CallEvents extends ServerCall.Listener<ByteBuffer> {
     private static final System.Logger LOG = System.getLogger(CallEvents.class.getName());
 
+    /** The heap of a call without its headers. */
+    private static final int CALL_BYTES = 2048;
+
+    private static final int ARRAY_OVERHEAD = 32;
+
     final JavaCall call;
+    private final CallMemory.Charge callCharge;
+    private final CallMemory.Charge requestCharge;
     private @Nullable ByteBuffer single;
 
-    CallEvents(JavaCall call) {
+    CallEvents(JavaCall call, CallMemory memory) {
         this.call = call;
+        this.callCharge = memory.new Charge();
+        this.requestCharge = memory.new Charge();
+    }
+
+    /** Charges the call and its headers. If the heap has no space for them, ends the call and returns false. */
+    final boolean admit(Metadata headers) {
+        long bytes = CALL_BYTES;
+        for (byte[] nameOrValue : InternalMetadata.serialize(headers)) {
+            bytes += nameOrValue.length + ARRAY_OVERHEAD;
+        }
+        return chargeOrEnd(callCharge, bytes);
+    }
+
+    private boolean chargeOrEnd(CallMemory.Charge charge, long bytes) {
+        if (charge.add(bytes)) {
+            return true;
+        }
+        call.endFromOutside(StatusCode.RESOURCE_EXHAUSTED, "etcdserver: too many requests", this::onCancel);
+        return false;
+    }
+
+    private void release() {
+        callCharge.release();
+        requestCharge.release();
     }
 
     /** Starts the call, so that requests can be received. */
@@ -35,8 +68,9 @@ abstract class CallEvents extends ServerCall.Listener<ByteBuffer> {
     final void keep(ByteBuffer message) {
         if (single != null) {
             malformed("more than one request");
+        } else if (chargeOrEnd(requestCharge, message.remaining())) {
+            single = message;
         }
-        single = message;
     }
 
     /**
@@ -44,6 +78,8 @@ abstract class CallEvents extends ServerCall.Listener<ByteBuffer> {
      */
     final @Nullable ByteBuffer take() {
         ByteBuffer message = single;
+        single = null;
+        requestCharge.release();
         if (message == null) {
             malformed("no request");
         }
@@ -56,6 +92,7 @@ abstract class CallEvents extends ServerCall.Listener<ByteBuffer> {
 
     @Override
     public final void onCancel() {
+        release();
         if (!call.isCancelled()) {
             boolean notifyHandler = !call.isEnded();
             call.cancelled();
@@ -72,6 +109,7 @@ abstract class CallEvents extends ServerCall.Listener<ByteBuffer> {
 
     @Override
     public final void onComplete() {
+        release();
         call.over();
     }
 }

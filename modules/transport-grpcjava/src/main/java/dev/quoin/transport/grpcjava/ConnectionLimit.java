@@ -18,14 +18,21 @@ final class ConnectionLimit extends ChannelInboundHandlerAdapter {
 
     /** The heap that an idle connection uses. */
     private static final long CONNECTION_BYTES = 7500;
+    /** The additional heap for its TLS session. */
+    private static final long TLS_BYTES = 3500;
 
+    private final long bytesEach;
     private final AtomicLong usedBytes = new AtomicLong();
     private final HeapAccounts.Account account = HeapAccounts.ofProcess().open("connections", usedBytes::get);
     private long warnedAt = System.nanoTime() - WARNING_INTERVAL_NANOS;
 
+    private ConnectionLimit(boolean tls) {
+        bytesEach = CONNECTION_BYTES + (tls ? TLS_BYTES : 0);
+    }
+
     /** Adds the limit to a new listening channel, and returns the channel. */
-    static ServerChannel addTo(ServerChannel channel) {
-        channel.pipeline().addLast(new ConnectionLimit());
+    static ServerChannel addTo(ServerChannel channel, boolean tls) {
+        channel.pipeline().addLast(new ConnectionLimit(tls));
         return channel;
     }
 
@@ -33,7 +40,7 @@ final class ConnectionLimit extends ChannelInboundHandlerAdapter {
     public void channelRead(ChannelHandlerContext context, Object message) {
         Channel accepted = (Channel) message;
         Descriptors.CLIENTS.take();
-        boolean hasHeap = account.allows(usedBytes.addAndGet(CONNECTION_BYTES));
+        boolean hasHeap = account.allows(usedBytes.addAndGet(bytesEach));
         if (hasHeap && Descriptors.CLIENTS.excess() <= 0) {
             accepted.closeFuture().addListener(closed -> release());
             context.fireChannelRead(accepted);
@@ -55,7 +62,7 @@ final class ConnectionLimit extends ChannelInboundHandlerAdapter {
     }
 
     private void release() {
-        usedBytes.addAndGet(-CONNECTION_BYTES);
+        usedBytes.addAndGet(-bytesEach);
         Descriptors.CLIENTS.release();
     }
 }

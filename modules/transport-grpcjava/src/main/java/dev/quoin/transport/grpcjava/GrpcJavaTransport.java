@@ -60,8 +60,9 @@ final class GrpcJavaTransport implements ClientTransport {
     private Server server(ListenAddress address) {
         boolean unix = address.listen().unix();
         NettyServerBuilder builder = NettyServerBuilder.forAddress(address.resolve())
-                .channelFactory(() ->
-                        ConnectionLimit.addTo(unix ? new NioServerDomainSocketChannel() : new NioServerSocketChannel()))
+                .channelFactory(() -> ConnectionLimit.addTo(
+                        unix ? new NioServerDomainSocketChannel() : new NioServerSocketChannel(),
+                        address.listen().tls()))
                 .withOption(ChannelOption.SO_BACKLOG, BACKLOG)
                 .bossEventLoopGroup(loops.group())
                 .workerEventLoopGroup(loops.group())

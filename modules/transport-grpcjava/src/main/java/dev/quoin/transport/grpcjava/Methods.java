@@ -32,6 +32,7 @@ final class Methods extends HandlerRegistry {
         // Streams have their own budget, so that stalled watches cannot cause unary responses to be refused.
         ResponseMemory unary = new ResponseMemory(responseBytes);
         ResponseMemory streams = new ResponseMemory(responseBytes / 2);
+        CallMemory calls = new CallMemory();
         for (ApiMethod method : api.methods()) {
             String name = method.path().substring(1);
             methods.put(
@@ -39,7 +40,7 @@ final class Methods extends HandlerRegistry {
                     define(
                             name,
                             type(method.kind()),
-                            new Opener(method, method instanceof ApiMethod.Unary ? unary : streams)));
+                            new Opener(method, method instanceof ApiMethod.Unary ? unary : streams, calls)));
             services.add(String.valueOf(MethodDescriptor.extractFullServiceName(name)));
         }
     }

@@ -11,15 +11,20 @@ import java.util.List;
 import java.util.Optional;
 
 /** Opens the calls of one method. */
-record Opener(ApiMethod method, ResponseMemory budget) implements ServerCallHandler<ByteBuffer, List<ByteBuffer>> {
+record Opener(ApiMethod method, ResponseMemory budget, CallMemory memory)
+        implements ServerCallHandler<ByteBuffer, List<ByteBuffer>> {
     @Override
     public ServerCall.Listener<ByteBuffer> startCall(ServerCall<ByteBuffer, List<ByteBuffer>> call, Metadata headers) {
         JavaCall opened = new JavaCall(method, call, headers, budget);
         CallEvents events = switch (method) {
-            case ApiMethod.Unary unary -> new UnaryEvents(opened, unary.handler());
-            case ApiMethod.Streaming streaming -> new StreamEvents(opened, streaming.kind(), streaming.handler());
+            case ApiMethod.Unary unary -> new UnaryEvents(opened, memory, unary.handler());
+            case ApiMethod.Streaming streaming ->
+                new StreamEvents(opened, memory, streaming.kind(), streaming.handler());
         };
         opened.onBudget(events::onReady, events::onCancel);
+        if (!events.admit(headers)) {
+            return events;
+        }
         opened.watchDeadline(events::onCancel);
         Optional<String> refusal =
                 opened.client().refusal().toCompletableFuture().getNow(null);

@@ -13,8 +13,8 @@ final class StreamEvents extends CallEvents {
     private @Nullable CallListener listener;
     private boolean halfClosed;
 
-    StreamEvents(JavaCall call, MethodKind kind, StreamHandler handler) {
-        super(call);
+    StreamEvents(JavaCall call, CallMemory memory, MethodKind kind, StreamHandler handler) {
+        super(call, memory);
         this.kind = kind;
         this.handler = handler;
     }

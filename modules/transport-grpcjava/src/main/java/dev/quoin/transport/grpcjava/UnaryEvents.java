@@ -7,8 +7,8 @@ import java.nio.ByteBuffer;
 final class UnaryEvents extends CallEvents {
     private final UnaryHandler handler;
 
-    UnaryEvents(JavaCall call, UnaryHandler handler) {
-        super(call);
+    UnaryEvents(JavaCall call, CallMemory memory, UnaryHandler handler) {
+        super(call, memory);
         this.handler = handler;
     }
 

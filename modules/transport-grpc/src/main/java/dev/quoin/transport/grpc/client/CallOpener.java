@@ -33,7 +33,12 @@ final class CallOpener implements StreamOpener {
 
     private static final AsciiString AUTHORIZATION = AsciiString.cached("authorization");
 
+    private static final String TOO_MANY_REQUESTS = "etcdserver: too many requests";
+    /** Headers up to this size are part of a call's fixed cost, because calls share them through the HPACK table. */
+    private static final int USUAL_HEADER_BYTES = 1536;
+
     private final CallService service;
+    private final CallMemory memory;
     private final Connection client;
     private final @Nullable ConnectionProtocol http;
     private final String remoteAddress;
@@ -51,6 +56,7 @@ final class CallOpener implements StreamOpener {
         this.client = client;
         this.http = http;
         this.service = service;
+        this.memory = new CallMemory(service.calls());
         this.remoteAddress = client.remoteAddress();
         this.certificates = client.certificates();
     }
@@ -112,6 +118,29 @@ final class CallOpener implements StreamOpener {
 
     @Override
     public Http2Stream open(Http2Connection connection, int streamId, RequestHeaders headers) {
+        int bytes = CallMemory.CALL_BYTES + Math.max(0, headers.heapBytes() - USUAL_HEADER_BYTES);
+        if (!memory.take(bytes)) {
+            int status = isGrpc(headers) ? 200 : 429;
+            return refuse(connection, streamId, status, StatusCode.RESOURCE_EXHAUSTED, TOO_MANY_REQUESTS);
+        }
+        int charged = 0;
+        try {
+            Http2Stream stream = create(connection, streamId, headers);
+            // The core counts the fixed cost of a streaming call.
+            charged = stream instanceof StreamingCall ? bytes - CallMemory.CALL_BYTES : bytes;
+            stream.setChargedBytes(charged);
+            return stream;
+        } finally {
+            memory.release(bytes - charged);
+        }
+    }
+
+    @Override
+    public void ended(Http2Stream stream) {
+        memory.release(stream.chargedBytes());
+    }
+
+    private Http2Stream create(Http2Connection connection, int streamId, RequestHeaders headers) {
         ConnectionProtocol other = http;
         boolean grpc = isGrpc(headers);
         if (other != null && !grpc) {
@@ -144,8 +173,7 @@ final class CallOpener implements StreamOpener {
             return new RefusedCall(connection, streamId, Responses.unsupportedEncoding(why));
         }
         if (connection.isOverloaded() || service.small().refusesCall()) {
-            String why = "etcdserver: too many requests";
-            return refuse(connection, streamId, 200, StatusCode.RESOURCE_EXHAUSTED, why);
+            return refuse(connection, streamId, 200, StatusCode.RESOURCE_EXHAUSTED, TOO_MANY_REQUESTS);
         }
         CallHead head = new CallHead(method.path(), headers, deadline, gzip);
         // Avoid pattern switches here and on the response path: the JVM generates a class for each one, which slows

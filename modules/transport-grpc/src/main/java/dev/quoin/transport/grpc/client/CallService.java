@@ -3,6 +3,7 @@ package dev.quoin.transport.grpc.client;
 import dev.quoin.api.auth.Authenticator;
 import dev.quoin.api.internal.ResponseMemory;
 import dev.quoin.api.transport.TransportLimits;
+import dev.quoin.net.protocol.HeldMemory;
 
 /**
  * The state that all connections of a transport share.
@@ -10,6 +11,7 @@ import dev.quoin.api.transport.TransportLimits;
  * @param responses the budget for unread responses, which come from {@code chunks}
  * @param events the budget for unread messages on the heap: events, and the responses to writes
  * @param small the budget for unread responses that are too small for the other two
+ * @param calls the budget for open calls and their headers
  */
 record CallService(
         MethodTable methods,
@@ -19,4 +21,5 @@ record CallService(
         ResponseMemory responses,
         ResponseMemory events,
         ResponseMemory small,
-        RequestMemory requests) {}
+        RequestMemory requests,
+        HeldMemory calls) {}

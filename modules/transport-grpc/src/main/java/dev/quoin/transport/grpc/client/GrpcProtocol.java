@@ -2,6 +2,7 @@ package dev.quoin.transport.grpc.client;
 
 import dev.quoin.api.host.KnobSettings;
 import dev.quoin.api.internal.HeapAccounts;
+import dev.quoin.api.internal.HeapSize;
 import dev.quoin.api.internal.ResponseMemory;
 import dev.quoin.api.transport.ClientTransportContext;
 import dev.quoin.net.loop.EventLoops;
@@ -43,7 +44,8 @@ public final class GrpcProtocol implements CarriesHttp {
                 new ResponseMemory(config.maxResponseBytes() / 4 * 3),
                 new ResponseMemory(HeapAccounts.ofProcess(), "grpc-unread", config.maxEventBytes()),
                 new ResponseMemory(options.maxQueuedBytes(), SmallResponses.STALL),
-                new RequestMemory(config.maxHeldBytes()));
+                new RequestMemory(config.maxHeldBytes()),
+                new HeldMemory(HeapAccounts.ofProcess(), "calls", HeapSize.usable() / 2));
         memory = new HeldMemory(config.maxHeldBytes());
     }
 

@@ -198,7 +198,9 @@ public final class Http2Connection extends ByteToMessageDecoder implements Flush
     }
 
     void forget(Http2Stream stream) {
-        streams.remove(stream.id());
+        if (streams.remove(stream.id()) != null) {
+            opener.ended(stream);
+        }
         if (streams.isEmpty()) {
             drain.idle();
         }

@@ -19,6 +19,7 @@ public abstract class Http2Stream {
     private int sendWindow;
     private boolean remoteEnded;
     private boolean closed;
+    private int chargedBytes;
     private boolean inLine;
     private @Nullable ArrayDeque<ByteBuf> chunks;
     private long pending;
@@ -229,6 +230,15 @@ public abstract class Http2Stream {
             connection.output().reset(id, Http2Error.NO_ERROR);
         }
         close();
+    }
+
+    /** Records the heap that the opener has charged for this stream. */
+    public final void setChargedBytes(int bytes) {
+        chargedBytes = bytes;
+    }
+
+    public final int chargedBytes() {
+        return chargedBytes;
     }
 
     /** Aborts the stream after a client reset or a connection loss. */

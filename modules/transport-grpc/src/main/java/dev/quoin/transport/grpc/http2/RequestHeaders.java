@@ -16,9 +16,11 @@ public final class RequestHeaders extends EmptyHeaders<CharSequence, CharSequenc
         implements Http2Headers {
     private static final AsciiString METHOD = AsciiString.cached(":method");
     private static final AsciiString PATH = AsciiString.cached(":path");
+    private static final int FIELD_OVERHEAD = 96;
 
     private CharSequence[] fields = new CharSequence[20];
     private int size;
+    private int bytes;
     private @Nullable CharSequence method;
     private @Nullable CharSequence path;
 
@@ -29,6 +31,7 @@ public final class RequestHeaders extends EmptyHeaders<CharSequence, CharSequenc
         }
         fields[size++] = name;
         fields[size++] = value;
+        bytes += name.length() + value.length() + FIELD_OVERHEAD;
         if (!name.isEmpty() && name.charAt(0) == ':') {
             pseudo(name, value);
         }
@@ -75,6 +78,11 @@ public final class RequestHeaders extends EmptyHeaders<CharSequence, CharSequenc
             }
         }
         return null;
+    }
+
+    /** Returns the heap that the headers use if they share no string with another request. */
+    public int heapBytes() {
+        return bytes;
     }
 
     /** Visits all headers in order. */
