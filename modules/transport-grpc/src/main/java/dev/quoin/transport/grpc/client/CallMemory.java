@@ -7,23 +7,24 @@ import dev.quoin.net.protocol.HeldMemory;
  * It reserves a little more than it uses, so that most calls do not touch the counter that all loops share.
  */
 final class CallMemory {
-    /** The heap of a call with the usual headers. */
-    static final int CALL_BYTES = 640;
-
+    private static final int FEW_CALLS_BYTES = 8 << 10;
     private static final int MAX_SPARE_BYTES = 8 << 10;
 
     private final HeldMemory.Share share;
+    private final HeldMemory.Share overdraft;
+    private long overdrawn;
     private long used;
     private long reserved;
 
-    CallMemory(HeldMemory all) {
+    CallMemory(HeldMemory all, HeldMemory fewCalls) {
+        overdraft = fewCalls.share();
         share = all.share();
     }
 
-    /** Returns false if the budget is full. One usual call always fits, so that no client locks out the others. */
+    /** Returns false if the budget is full. A few calls may exceed it, so that one client locks out no other. */
     boolean take(int bytes) {
         used += bytes;
-        if (used <= reserved || reserve() || used <= CALL_BYTES) {
+        if (used <= reserved || reserve() || (used <= FEW_CALLS_BYTES && overdraw(bytes))) {
             return true;
         }
         used -= bytes;
@@ -34,9 +35,20 @@ final class CallMemory {
 
     void release(int bytes) {
         used -= bytes;
+        if (overdrawn > 0) {
+            overdrawn = Math.max(0, overdrawn - bytes);
+            overdraft.hold(overdrawn);
+        }
         if (reserved > used + 2 * spare()) {
             reserve();
         }
+    }
+
+    private boolean overdraw(int bytes) {
+        boolean fits = overdraft.hold(overdrawn + bytes);
+        overdrawn += fits ? bytes : 0;
+        overdraft.hold(overdrawn);
+        return fits;
     }
 
     private boolean reserve() {

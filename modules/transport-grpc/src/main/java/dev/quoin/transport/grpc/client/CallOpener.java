@@ -34,8 +34,12 @@ final class CallOpener implements StreamOpener {
     private static final AsciiString AUTHORIZATION = AsciiString.cached("authorization");
 
     private static final String TOO_MANY_REQUESTS = "etcdserver: too many requests";
-    /** Headers up to this size are part of a call's fixed cost, because calls share them through the HPACK table. */
-    private static final int USUAL_HEADER_BYTES = 1536;
+    /** The heap of a call whose own headers have at most {@link #USUAL_HEADER_BYTES}. */
+    private static final int CALL_BYTES = 640;
+
+    private static final int USUAL_HEADER_BYTES = 192;
+    /** A request of another protocol has its own channel and pipeline. */
+    private static final int HTTP_STREAM_BYTES = 4096;
 
     private final CallService service;
     private final CallMemory memory;
@@ -46,6 +50,10 @@ final class CallOpener implements StreamOpener {
     private @Nullable Identity connectionIdentity;
     private @Nullable Intake intake;
     private @Nullable SmallResponses unread;
+    /** The headers of the latest stream, while it is open. The next one usually shares their strings. */
+    private @Nullable RequestHeaders latestHeaders;
+
+    private int latestId;
 
     /**
      * Creates the opener for a connection.
@@ -56,7 +64,7 @@ final class CallOpener implements StreamOpener {
         this.client = client;
         this.http = http;
         this.service = service;
-        this.memory = new CallMemory(service.calls());
+        this.memory = new CallMemory(service.calls(), service.fewCalls());
         this.remoteAddress = client.remoteAddress();
         this.certificates = client.certificates();
     }
@@ -118,16 +126,21 @@ final class CallOpener implements StreamOpener {
 
     @Override
     public Http2Stream open(Http2Connection connection, int streamId, RequestHeaders headers) {
-        int bytes = CallMemory.CALL_BYTES + Math.max(0, headers.heapBytes() - USUAL_HEADER_BYTES);
+        boolean grpc = isGrpc(headers);
+        int bytes = grpc
+                ? CALL_BYTES + Math.max(0, headers.heapBytes(latestHeaders) - USUAL_HEADER_BYTES)
+                : HTTP_STREAM_BYTES + 2 * headers.heapBytes(null);
         if (!memory.take(bytes)) {
-            int status = isGrpc(headers) ? 200 : 429;
+            int status = grpc ? 200 : 429;
             return refuse(connection, streamId, status, StatusCode.RESOURCE_EXHAUSTED, TOO_MANY_REQUESTS);
         }
+        latestHeaders = headers;
+        latestId = streamId;
         int charged = 0;
         try {
-            Http2Stream stream = create(connection, streamId, headers);
+            Http2Stream stream = create(connection, streamId, headers, grpc);
             // The core counts the fixed cost of a streaming call.
-            charged = stream instanceof StreamingCall ? bytes - CallMemory.CALL_BYTES : bytes;
+            charged = stream instanceof StreamingCall ? bytes - CALL_BYTES : bytes;
             stream.setChargedBytes(charged);
             return stream;
         } finally {
@@ -138,11 +151,13 @@ final class CallOpener implements StreamOpener {
     @Override
     public void ended(Http2Stream stream) {
         memory.release(stream.chargedBytes());
+        if (stream.id() == latestId) {
+            latestHeaders = null;
+        }
     }
 
-    private Http2Stream create(Http2Connection connection, int streamId, RequestHeaders headers) {
+    private Http2Stream create(Http2Connection connection, int streamId, RequestHeaders headers, boolean grpc) {
         ConnectionProtocol other = http;
-        boolean grpc = isGrpc(headers);
         if (other != null && !grpc) {
             return new HttpStream(connection, streamId, client, other, headers);
         }

@@ -12,6 +12,7 @@ import dev.quoin.net.protocol.HeldMemory;
  * @param events the budget for unread messages on the heap: events, and the responses to writes
  * @param small the budget for unread responses that are too small for the other two
  * @param calls the budget for open calls and their headers
+ * @param fewCalls the amount by which connections with few calls may exceed that budget
  */
 record CallService(
         MethodTable methods,
@@ -22,4 +23,5 @@ record CallService(
         ResponseMemory events,
         ResponseMemory small,
         RequestMemory requests,
-        HeldMemory calls) {}
+        HeldMemory calls,
+        HeldMemory fewCalls) {}

@@ -45,7 +45,8 @@ public final class GrpcProtocol implements CarriesHttp {
                 new ResponseMemory(HeapAccounts.ofProcess(), "grpc-unread", config.maxEventBytes()),
                 new ResponseMemory(options.maxQueuedBytes(), SmallResponses.STALL),
                 new RequestMemory(config.maxHeldBytes()),
-                new HeldMemory(HeapAccounts.ofProcess(), "calls", HeapSize.usable() / 2));
+                new HeldMemory(HeapAccounts.ofProcess(), "calls", HeapSize.usable() / 2),
+                new HeldMemory(HeapSize.usable() / 32));
         memory = new HeldMemory(config.maxHeldBytes());
     }
 

@@ -141,7 +141,7 @@ public abstract class Http2Stream {
 
     // ---- for the connection
 
-    final int id() {
+    public final int id() {
         return id;
     }
 

@@ -16,11 +16,10 @@ public final class RequestHeaders extends EmptyHeaders<CharSequence, CharSequenc
         implements Http2Headers {
     private static final AsciiString METHOD = AsciiString.cached(":method");
     private static final AsciiString PATH = AsciiString.cached(":path");
-    private static final int FIELD_OVERHEAD = 96;
+    private static final int STRING_OVERHEAD = 40;
 
     private CharSequence[] fields = new CharSequence[20];
     private int size;
-    private int bytes;
     private @Nullable CharSequence method;
     private @Nullable CharSequence path;
 
@@ -31,7 +30,6 @@ public final class RequestHeaders extends EmptyHeaders<CharSequence, CharSequenc
         }
         fields[size++] = name;
         fields[size++] = value;
-        bytes += name.length() + value.length() + FIELD_OVERHEAD;
         if (!name.isEmpty() && name.charAt(0) == ':') {
             pseudo(name, value);
         }
@@ -80,8 +78,14 @@ public final class RequestHeaders extends EmptyHeaders<CharSequence, CharSequenc
         return null;
     }
 
-    /** Returns the heap that the headers use if they share no string with another request. */
-    public int heapBytes() {
+    /** Returns the heap that the headers use beyond the strings that they share with an earlier request. */
+    public int heapBytes(@Nullable RequestHeaders earlier) {
+        int bytes = fields.length * Integer.BYTES;
+        for (int i = 0; i < size; i++) {
+            if (earlier == null || i >= earlier.size || earlier.fields[i] != fields[i]) {
+                bytes += fields[i].length() + STRING_OVERHEAD;
+            }
+        }
         return bytes;
     }
 

@@ -44,6 +44,8 @@ class OpenCallsIT {
     @ParameterizedTest
     @CsvSource({
         "grpc,/etcdserverpb.KV/Range,0,0,200",
+        "grpc,/etcdserverpb.KV/Range,850,0,200",
+        "'grpc,http',/v3/kv/range,0,0,50",
         "grpc,/etcdserverpb.Watch/Watch,15000,0,20",
         "grpcjava,/etcdserverpb.KV/Range,0,0,200",
         "grpcjava,/etcdserverpb.Watch/Watch,15000,0,20",
@@ -66,6 +68,9 @@ class OpenCallsIT {
                 }
                 assertThat(refused).isTrue();
                 assertThat(sockets).hasSizeGreaterThan(20);
+                if (!transport.equals("grpcjava")) {
+                    assertThat(serves(node, new Metadata())).as(node::logTail).isTrue();
+                }
             } finally {
                 for (Socket socket : sockets) {
                     socket.close();
@@ -121,8 +126,9 @@ class OpenCallsIT {
         ByteArrayOutputStream headers = new ByteArrayOutputStream();
         header(headers, ":method", "POST");
         header(headers, ":scheme", "http");
+        header(headers, ":authority", "localhost");
         header(headers, ":path", method);
-        header(headers, "content-type", "application/grpc");
+        header(headers, "content-type", method.startsWith("/v3/") ? "application/json" : "application/grpc");
         header(headers, "te", "trailers");
         header(headers, "padding", "p".repeat(headerBytes));
         for (int stream = 1; stream < 2 * count; stream += 2) {
