@@ -50,8 +50,7 @@ final class Machine implements AutoCloseable {
         this.pathMapper = pathMapper;
         this.services = new Services(pathMapper, name);
         Path root = Files.createDirectories(pathMapper.root(name));
-        for (String directory :
-                List.of("etc/default", "etc/systemd/system", "opt", "usr/local/bin", "var/lib/quoin", "../backup")) {
+        for (String directory : List.of("etc/default", "etc/systemd/system", "opt", "usr/local/bin", "var/lib/quoin")) {
             Files.createDirectories(root.resolve(directory));
         }
         new Command(List.of(LAYOUT.toString(), root.toString()))
