@@ -215,7 +215,7 @@ public final class ClusterRun {
         // Requests in flight may still change the cluster until they time out.
         world.simulation.runFor(Duration.ofSeconds(3));
         awaitAgreement();
-        if (roster.hasLostMajority()) {
+        if (roster.hasLostMajority() || roster.needsUnconfirmedVoter()) {
             // Together, wiped disks and operators have gone beyond the failure model. Only the safety checks apply.
             return;
         }
@@ -281,6 +281,9 @@ public final class ClusterRun {
         long deadline = world.simulation.now() + TIMEOUT.toNanos();
         while (!agree() && !roster.hasLostMajority()) {
             if (world.simulation.now() > deadline) {
+                if (roster.needsUnconfirmedVoter()) {
+                    return;
+                }
                 throw new AssertionError("the members do not agree in time" + roster.describe());
             }
             world.simulation.runFor(Duration.ofMillis(7));

@@ -90,6 +90,20 @@ final class Roster {
         return !lostVoters().isEmpty() && lostVoters().size() * 2 >= voters().size();
     }
 
+    /**
+     * Returns true if a wiped disk makes the quorum depend on a voter that has never started, while the survivors list
+     * different voters. That voter must wait: by the longer list, it could have started and lost its data.
+     */
+    boolean needsUnconfirmedVoter() {
+        int lost = lostVoters().size();
+        long unstarted = voters().stream().filter(id -> world.byId(id) == null).count();
+        return lost > 0
+                && (lost + unstarted) * 2 >= voters().size()
+                && members().stream()
+                        .filter(ClusterMember::isRunning)
+                        .anyMatch(member -> member.storedMembership().voters().size() > voters().size());
+    }
+
     /** Returns the address of a current member, or null. */
     @Nullable
     KnownPeer peer(long id) {
