@@ -9,6 +9,9 @@ import java.util.List;
 
 /** Prints the commands that migrate one member. An operator or a script runs them on that member's machine. */
 final class MigrationStep {
+    /** The space that a Quoin member needs beside its imported store, mostly for its log. */
+    private static final long SPARE_BYTES = 96L << 20;
+
     private MigrationStep() {}
 
     /** Joins the commands with {@code &&}, so that a shell stops at the first failure even if they are pasted. */
@@ -16,7 +19,7 @@ final class MigrationStep {
         List<String> lines = new ArrayList<>();
         long diskBytes = member.runs(Program.QUOIN)
                 ? EtcdSpace.diskBytes(run, survey, member)
-                : member.status().getDbSize();
+                : member.status().getDbSize() + SPARE_BYTES;
         lines.add(freeSpaceCheck(diskBytes));
         lines.addAll(commands.checks());
         if (member.isLeader() && survey.members().size() > 1) {
