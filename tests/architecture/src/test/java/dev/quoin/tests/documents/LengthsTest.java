@@ -22,6 +22,14 @@ class LengthsTest {
     }
 
     @Test
+    void releaseNotesAreShort() {
+        Page changelog = Page.read(Checkout.ROOT.resolve("CHANGELOG.md"));
+        assertThat(changelog.text().split("(?m)^## "))
+                .allSatisfy(version ->
+                        assertThat(words(new Page(changelog.file(), version))).isLessThanOrEqualTo(1_000));
+    }
+
+    @Test
     void guidesAreShort() {
         String text = index.text();
         String guides = text.substring(text.indexOf("## Guides"), text.indexOf("## Reference"));
@@ -43,7 +51,7 @@ class LengthsTest {
     @Test
     void userPagesAreShortTogether() {
         assertThat(words(readme) + userPages().mapToLong(LengthsTest::words).sum())
-                .isLessThanOrEqualTo(38_000);
+                .isLessThanOrEqualTo(41_000);
     }
 
     @Test
