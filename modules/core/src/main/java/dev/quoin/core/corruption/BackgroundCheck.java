@@ -9,9 +9,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The state of an initial corruption check that runs after the start. While it is due, the member sends no snapshot. It
- * stays due as long as the voters' hashes differ without a majority. After {@link #begin}, only the member's shared
- * agent uses it.
+ * Holds the {@link CheckState} of an initial corruption check that runs after the start, and keeps the snapshot gate
+ * consistent with it. After {@link #begin}, only the member's shared agent uses it.
  */
 public final class BackgroundCheck {
     private static final Logger LOG = LoggerFactory.getLogger(BackgroundCheck.class);
@@ -23,10 +22,8 @@ public final class BackgroundCheck {
     private final SnapshotGate snapshots;
     private final BackendHome home;
     private final String name;
-    private volatile boolean isDue;
+    private volatile CheckState state = CheckState.IDLE;
     private int misses;
-    /** True if a voter has contradicted this member during the check, and that is not settled. */
-    private boolean isDisputed;
 
     /** Creates a check that is not due. */
     public BackgroundCheck(SnapshotGate snapshots, BackendHome home, long ownId) {
@@ -37,22 +34,21 @@ public final class BackgroundCheck {
 
     void begin() {
         LOG.info("starting initial corruption check in the background, because the store is large");
-        isDue = true;
-        snapshots.hold();
+        moveTo(CheckState.UNCHECKED);
     }
 
-    boolean isDue() {
-        return isDue;
+    CheckState state() {
+        return state;
     }
 
     /** Returns true if a snapshot waits for this check, and nothing suggests that the data is wrong. */
     boolean isAwaited() {
-        return isDue && !isDisputed && !snapshots.waiting().isEmpty();
+        return state == CheckState.UNCHECKED && !snapshots.waiting().isEmpty();
     }
 
     /** Skips the members that are themselves waiting for this check, and ends the check if no other voter responds. */
     void skipWaiting(HashRound round, Set<Long> voters, boolean isHashing) {
-        if (isDue && isHashing) {
+        if (state.isDue() && isHashing) {
             round.retrySilent();
         }
         List<Long> waiting = snapshots.waiting();
@@ -88,33 +84,28 @@ public final class BackgroundCheck {
         snapshots.cancelDelayed();
     }
 
-    void contradicted() {
-        isDisputed |= isDue;
-    }
-
-    /**
-     * Returns true if the check passed after a dispute, whose alarm this member must clear. It sent no snapshot
-     * meanwhile, so its majority does not consist of copies of its own data.
-     */
-    boolean isSettling() {
-        return isDisputed && !isDue;
+    /** Enters the state that a comparison has led to. */
+    void compared(CheckState next, Findings found) {
+        if (state.isDue() && !next.holdsSnapshots()) {
+            LOG.atInfo()
+                    .addKeyValue("local-member-id", name)
+                    .log(
+                            found.hasDifference()
+                                    ? "initial corruption check confirmed this member's data, but other members differ"
+                                    : "initial corruption checking passed; no corruption");
+        }
+        moveTo(next);
+        if (!found.isScan() && !found.isContradicted()) {
+            inconclusive(found.missedRunningMember());
+        }
     }
 
     void settled() {
-        isDisputed = false;
+        moveTo(CheckState.CONFIRMED);
     }
 
-    void passed(boolean othersDiffer) {
-        LOG.atInfo()
-                .addKeyValue("local-member-id", name)
-                .log(
-                        othersDiffer
-                                ? "initial corruption check confirmed this member's data, but other members differ"
-                                : "initial corruption checking passed; no corruption");
-        end();
-    }
-
-    void failed() {
+    /** Keeps this member from starting again until a majority confirms its hash. */
+    void markDiverged() {
         home.setDiverged(true);
     }
 
@@ -123,21 +114,26 @@ public final class BackgroundCheck {
      * not end a dispute, because the silent voter may be the one with the right data.
      */
     void inconclusive(boolean missedRunningMember) {
-        if (isDue && isDisputed) {
+        if (state == CheckState.DISPUTED) {
             LOG.atWarn()
                     .addKeyValue("local-member-id", name)
                     .log("the voter whose hash differs does not respond; start it, or restart this member"
                             + " if its own data is right");
-        } else if (isDue && (!missedRunningMember || ++misses >= MAX_MISSES)) {
+        } else if (state == CheckState.UNCHECKED && (!missedRunningMember || ++misses >= MAX_MISSES)) {
             LOG.atWarn()
                     .addKeyValue("local-member-id", name)
                     .log("initial corruption check ended without a result; too few voters returned a hash");
-            end();
+            moveTo(CheckState.SKIPPED);
         }
     }
 
-    private void end() {
-        isDue = false;
-        snapshots.release();
+    private void moveTo(CheckState next) {
+        CheckState previous = state;
+        state = previous.to(next);
+        if (next.holdsSnapshots() && !previous.holdsSnapshots()) {
+            snapshots.hold();
+        } else if (previous.holdsSnapshots() && !next.holdsSnapshots()) {
+            snapshots.release();
+        }
     }
 }

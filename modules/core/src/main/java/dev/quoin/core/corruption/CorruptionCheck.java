@@ -1,18 +1,16 @@
 package dev.quoin.core.corruption;
 
 import dev.quoin.api.consensus.ConsensusNode;
+import dev.quoin.api.consensus.ConsensusStatus;
 import dev.quoin.api.host.Agent;
 import dev.quoin.api.host.Clock;
 import dev.quoin.api.peer.PeerTransport;
 import dev.quoin.core.cluster.AlarmRaiser;
 import dev.quoin.core.cluster.MemberContext;
-import dev.quoin.core.cluster.StateRules;
 import dev.quoin.core.corruption.HashReply.State;
 import dev.quoin.core.peer.PeerDirectory;
 import dev.quoin.core.store.Store;
-import dev.quoin.core.store.StoreView;
 import java.net.URI;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -26,8 +24,9 @@ import org.slf4j.LoggerFactory;
  * hash, unless a repair waits for the result. With automatic repair, a member that a majority of the voters contradicts
  * is told to stop instead.
  *
- * <p>If {@link HashPolicy} prefers it, the members first compare the much cheaper scan checksum, and compute hashes
- * only if the checksums differ. A member without peers scans too, because that reveals damaged files.
+ * <p>This class drives the comparisons. {@link CheckSchedule} chooses their points, {@link HashRound} gathers the
+ * hashes, and {@link CorruptionRules} decides what follows. A member without peers scans too, because that reveals
+ * damaged files.
  *
  * <p>A member with a large store also runs its {@linkplain BackgroundCheck initial check} here, whatever its role.
  */
@@ -59,29 +58,28 @@ public final class CorruptionCheck {
     private final BackgroundCheck initial;
     private final HashKeeper hashes;
     private final long ownId;
-    private final CorruptionOptions options;
-    private final HashPolicy policy;
-    private final StateRules rules;
+    private final CheckSchedule schedule;
     private final Clock clock;
     private final Agent agent;
     private final long pollNanos;
-    private @Nullable HashRound round;
-    private HashPoint complete = new HashPoint(-1, -1);
-    private long lastAtCompaction;
-    private long lastAtPresent;
-    /** This member's part of the current round. */
-    private HashReply own = HashReply.PENDING;
-    /** The time at which the current round was {@linkplain HashRound#isDecided decided}, or null. */
-    private @Nullable Long decidedAt;
-
-    private boolean roundIsAtPresent;
+    private @Nullable Comparison running;
     private boolean confirmationWanted;
-    /** True if the last scan found a difference or missed a member, so that the next comparison needs hashes. */
-    private boolean isHashDue;
-    /** The members whose checksum differed, until their hashes have been compared. ID 0 stands for all members. */
-    private List<Long> suspects = List.of();
     /** The time at which a majority of the voters last had this leader's current hash, or null. */
     private @Nullable Long confirmedAt;
+
+    /** A comparison in progress. */
+    private static final class Comparison {
+        private final HashRound round;
+        private final boolean isAtPresent;
+        private HashReply own = HashReply.PENDING;
+        /** The time at which the round was {@linkplain HashRound#isDecided decided}, or null. */
+        private @Nullable Long decidedAt;
+
+        Comparison(HashRound round, boolean isAtPresent) {
+            this.round = round;
+            this.isAtPresent = isAtPresent;
+        }
+    }
 
     /**
      * Creates a check that runs on the member's shared agent. The agent only polls and sends requests; it never
@@ -94,9 +92,7 @@ public final class CorruptionCheck {
             DivergentMembers divergent,
             BackgroundCheck initial,
             HashKeeper hashes,
-            CorruptionOptions options,
-            HashPolicy policy,
-            StateRules rules) {
+            CheckSchedule schedule) {
         this.agent = context.agent();
         this.clock = context.clock();
         this.store = context.store();
@@ -107,20 +103,10 @@ public final class CorruptionCheck {
         this.divergent = divergent;
         this.initial = initial;
         this.hashes = hashes;
-        this.options = options;
-        this.policy = policy;
-        this.rules = rules;
+        this.schedule = schedule;
         this.pollNanos = divergent.isEnabled()
                 ? TICK
-                : Math.clamp(shortestPeriod(options) / TICKS_PER_PERIOD, TICK, MAX_TICK_NANOS);
-    }
-
-    private static long shortestPeriod(CorruptionOptions options) {
-        return Math.min(orNever(options.atCompactions()), orNever(options.atPresent()));
-    }
-
-    private static long orNever(Duration period) {
-        return period.isZero() ? Long.MAX_VALUE : period.toNanos();
+                : Math.clamp(schedule.shortestPeriod() / TICKS_PER_PERIOD, TICK, MAX_TICK_NANOS);
     }
 
     /**
@@ -134,14 +120,13 @@ public final class CorruptionCheck {
         if (maxBytes > 0 && store.inUseBytes() > maxBytes) {
             initial.begin();
         }
-        return initial.isDue();
+        return initial.state().isDue();
     }
 
     /** Starts the periodic check. */
     public void start() {
         agent.offer(() -> {
-            lastAtCompaction = now();
-            lastAtPresent = now();
+            schedule.restartPeriods();
             tick();
         });
     }
@@ -156,302 +141,191 @@ public final class CorruptionCheck {
     }
 
     private void tick() {
-        agent.schedule(round == null ? pollNanos : TICK, this::tick);
-        boolean leader = consensus.status().leader();
-        if (!leader) {
-            confirmedAt = null;
-            confirmationWanted = false;
+        if (initial.state() == CheckState.DIVERGED) {
+            return;
         }
-        if (!leader && initial.isDue() && consensus.needsQuorum()) {
-            initial.notLeading();
-        }
-        if (initial.isSettling() && !results.hasClusterAlarm()) {
+        agent.schedule(running == null ? pollNanos : TICK, this::tick);
+        if (initial.state() == CheckState.SETTLING && !results.hasClusterAlarm()) {
             initial.settled();
         }
-        if (!judges()) {
-            forgetScan();
+        boolean leader = consensus.status().leader();
+        if (!leader) {
+            follow();
         }
-        boolean isUrgent = confirmationWanted || isStarting() || (!leader && divergent.hasReport());
-        if (round != null) {
-            proceed(round);
-        } else if (pause.isOver(now(), isUrgent) || initial.isAwaited()) {
-            if (isUrgent) {
-                beginUrgent();
-            } else if (leader) {
-                beginIfDue();
+        boolean isUrgent = confirmationWanted || initial.state().isRunning() || (!leader && divergent.hasReport());
+        if (running != null) {
+            proceed(running);
+        } else if ((isUrgent || leader) && (pause.isOver(now(), isUrgent) || initial.isAwaited())) {
+            CheckSchedule.Plan plan = isUrgent ? planUrgent(leader) : schedule.periodic();
+            if (plan != null) {
+                begin(plan);
             }
         }
     }
 
-    /** Returns true if this member acts on the differences of all members, and not only on its own. */
-    private boolean judges() {
-        return isStarting() || consensus.status().leader();
+    /** Drops the state that only a leader needs. */
+    private void follow() {
+        confirmedAt = null;
+        confirmationWanted = false;
+        if (initial.state().isDue() && consensus.needsQuorum()) {
+            initial.notLeading();
+        }
+        if (!initial.state().isRunning()) {
+            schedule.forgetScan();
+        }
     }
 
-    private boolean isStarting() {
-        return initial.isDue() || initial.isSettling();
-    }
-
-    /** Begins a comparison for a repair, for the initial check, or of a report that this member's hash is wrong. */
-    private void beginUrgent() {
+    /** Plans a comparison for a repair, for the initial check, or of a report that this member's hash is wrong. */
+    private CheckSchedule.@Nullable Plan planUrgent(boolean leader) {
         // A report may be outdated, or not come from the leader.
-        HashPoint reported = judges() ? null : divergent.takeReport();
+        HashPoint reported = leader || initial.state().isRunning() ? null : divergent.takeReport();
         if (reported == null && consensus.status().leaderId() == 0) {
-            return;
+            return null;
         }
         pause.urgentAttemptBegan();
         confirmationWanted = false;
-        roundIsAtPresent = reported == null;
-        lastAtPresent = now();
-        if (reported != null) {
-            begin(reported);
-        } else {
-            begin(
-                    policy.prefersScan() && !isHashDue && !isCompacting()
-                            ? present().ofScan()
-                            : present());
-        }
+        return reported == null ? schedule.urgent() : new CheckSchedule.Plan(reported, false);
     }
 
-    private boolean isCompacting() {
-        return store.compactedDone() < store.compacted();
-    }
-
-    private void beginIfDue() {
-        if (isHashDue) {
-            roundIsAtPresent = true;
-            begin(present());
-            return;
-        }
-        if (policy.prefersScan()) {
-            beginScanIfDue();
-            return;
-        }
-        if (isDue(options.atCompactions().toNanos(), lastAtCompaction)) {
-            lastAtCompaction = now();
-            HashPoint compaction = compaction();
-            if (compaction.revision() > 0 && !compaction.equals(complete)) {
-                roundIsAtPresent = false;
-                begin(compaction);
-                return;
-            }
-        }
-        if (isDue(options.atPresent().toNanos(), lastAtPresent)) {
-            roundIsAtPresent = true;
-            lastAtPresent = now();
-            begin(present());
-        }
-    }
-
-    private void beginScanIfDue() {
-        boolean isCompacted =
-                isDue(options.atCompactions().toNanos(), lastAtCompaction) && store.compacted() > complete.compacted();
-        if (isCompacted || isDue(options.atPresent().toNanos(), lastAtPresent)) {
-            lastAtCompaction = now();
-            lastAtPresent = now();
-            roundIsAtPresent = true;
-            begin(present().ofScan());
-        }
-    }
-
-    /**
-     * Returns the hash point for the last compaction. This is normally the point that was captured when the compaction
-     * began. The captured point cannot be used if this member has restarted since then, or if some members do not
-     * capture such points. In those two cases, this method returns the point just after the compaction. The hashes of
-     * etcd members cannot be compared at that later point.
-     */
-    private HashPoint compaction() {
-        HashPoint found = rules.isEtcdCompatible() ? hashes.lastCompaction() : null;
-        return found == null ? new HashPoint(store.compacted(), store.compacted()) : found;
-    }
-
-    /**
-     * Returns the current hash point. Reads both of its revisions from one view, because a compaction could run between
-     * two separate reads of the store.
-     */
-    private HashPoint present() {
-        try (StoreView view = store.openView()) {
-            return new HashPoint(view.revision(), view.compacted());
-        }
-    }
-
-    private boolean isDue(long every, long last) {
-        return every > 0 && now() - last >= every;
-    }
-
-    private void begin(HashPoint point) {
+    private void begin(CheckSchedule.Plan plan) {
         Map<Long, List<URI>> others = PeerDirectory.others(store, ownId);
-        if (!others.isEmpty() || point.isScan() || initial.isDue()) {
-            HashRound begun = new HashRound(point, now(), others);
-            round = begun;
-            own = HashReply.PENDING;
-            decidedAt = null;
-            proceed(begun);
+        if (!others.isEmpty() || plan.point().isScan() || initial.state().isDue()) {
+            running = new Comparison(new HashRound(plan.point(), now(), others), plan.isAtPresent());
+            proceed(running);
         } else {
-            forgetScan();
+            schedule.forgetScan();
         }
     }
 
-    private void proceed(HashRound current) {
-        boolean isScan = current.point().isScan();
-        if (own.state() != State.KNOWN) {
-            own = hashes.query(current.point());
+    private void proceed(Comparison current) {
+        HashRound round = current.round;
+        if (current.own.state() != State.KNOWN) {
+            current.own = hashes.query(round.point());
         }
-        Set<Long> voters = consensus.status().membership().voters();
-        initial.skipWaiting(current, voters, own.state() != State.KNOWN);
-        current.query(peers);
-        boolean late = !hashes.isComputing() && now() - current.begunNanos() > TIMEOUT_NANOS + 2 * hashes.lastNanos();
-        if (own.state() != State.KNOWN) {
-            // A scan waits for the end of a compaction, which never comes if compactions overlap. A hash does not.
-            if (own.state() == State.GONE
-                    || late
-                    || (isScan && (confirmationWanted || initial.isDue()) && isCompacting() && !hashes.isComputing())) {
-                end();
-                isHashDue |= isScan;
-                if (!isScan) {
-                    initial.inconclusive(true);
-                }
+        ConsensusStatus status = consensus.status();
+        initial.skipWaiting(round, status.membership().voters(), current.own.state() != State.KNOWN);
+        round.query(peers);
+        boolean isLate = !hashes.isComputing() && now() - round.begunNanos() > TIMEOUT_NANOS + 2 * hashes.lastNanos();
+        if (current.own.state() == State.KNOWN) {
+            awaitPeers(current, status, isLate);
+        } else if (current.own.state() == State.GONE || isLate || isBlockedScan(round.point())) {
+            end();
+            if (round.point().isScan()) {
+                schedule.scanAbandoned();
+            } else {
+                initial.inconclusive(true);
             }
-            return;
         }
-        if (!current.contradicts(own.hash(), voters)) {
+    }
+
+    /** A scan waits for the end of a compaction, which never comes if compactions overlap. A hash does not. */
+    private boolean isBlockedScan(HashPoint point) {
+        return point.isScan()
+                && (confirmationWanted || initial.state().isDue())
+                && schedule.isCompacting()
+                && !hashes.isComputing();
+    }
+
+    private void awaitPeers(Comparison current, ConsensusStatus status, boolean isLate) {
+        HashRound round = current.round;
+        Set<Long> voters = status.membership().voters();
+        int ownHash = current.own.hash();
+        if (!round.findings(ownId, ownHash, voters).isContradicted()) {
             // After a difference, the stalled voter may be the one that completes a majority.
-            initial.skipStalled(current, consensus.status(), now(), hashes.lastNanos());
+            initial.skipStalled(round, status, now(), hashes.lastNanos());
         }
         // Responses arrive on other threads, so test for the end before reading them.
-        boolean isOver = late || current.isOver();
-        boolean isDecided = current.isDecided(ownId, own.hash(), voters);
-        List<Long> outvoted = HashVerdict.outvoted(current.hashes(ownId, own.hash()), voters);
-        boolean isConfirmed = outvoted != null && !outvoted.contains(ownId);
-        if (isDecided && decidedAt == null) {
-            decidedAt = now();
-            if (isConfirmed && roundIsAtPresent) {
-                confirmedAt = now();
-                confirmationWanted = false;
-                if (!initial.isSettling()) {
-                    pause.confirmed();
-                }
+        boolean isOver = isLate || round.isOver();
+        boolean isDecided = round.isDecided(ownId, ownHash, voters);
+        Findings found = round.findings(ownId, ownHash, voters);
+        if (isDecided && current.decidedAt == null) {
+            current.decidedAt = now();
+            if (found.isConfirmed() && current.isAtPresent) {
+                confirmed();
             }
         }
-        if (!isConfirmed && (isDecided || isOver)) {
+        if (!found.isConfirmed() && (isDecided || isOver)) {
             confirmedAt = null;
         }
-        if (isOver || skipsSlowMembers(current)) {
+        if (isOver || skipsSlowMembers(current.decidedAt, status, found)) {
             end();
-            if (isScan) {
-                endScan(current, voters);
-            } else {
-                endHash(current, voters, outvoted);
-            }
-            if (current.contradicts(own.hash(), voters)) {
-                initial.contradicted();
-            } else if (initial.isSettling()
-                    && outvoted != null
-                    && outvoted.isEmpty()
-                    && !current.missedRunningMember()) {
-                results.clearClusterAlarm(() -> {
-                    // If the proposal fails, the next comparison repeats it.
-                });
-            }
-            if (initial.isDue() && isConfirmed && (!isScan || suspects.isEmpty())) {
-                initial.passed(!List.of().equals(outvoted));
-            } else if (!isScan && !current.contradicts(own.hash(), voters)) {
-                initial.inconclusive(current.missedRunningMember());
-            }
+            conclude(round, status, found);
+        }
+    }
+
+    private void confirmed() {
+        confirmedAt = now();
+        confirmationWanted = false;
+        if (initial.state() != CheckState.SETTLING) {
+            pause.confirmed();
         }
     }
 
     /** Only a leader's routine comparison without a difference waits until the timeout for a stalled member. */
-    private boolean skipsSlowMembers(HashRound current) {
-        boolean isRoutine = consensus.status().leader()
-                && !initial.isDue()
-                && Set.copyOf(current.hashes(ownId, own.hash()).values()).size() == 1;
+    private boolean skipsSlowMembers(@Nullable Long decidedAt, ConsensusStatus status, Findings found) {
+        boolean isRoutine = status.leader() && !initial.state().isDue() && !found.hasDifference();
         return decidedAt != null
                 && (confirmationWanted || (!isRoutine && now() - decidedAt > GRACE_NANOS + hashes.lastNanos()));
     }
 
-    private void endHash(HashRound over, Set<Long> voters, @Nullable List<Long> outvoted) {
-        suspects = suspects.stream()
-                .filter(id -> id == 0 || id == ownId || over.members().contains(id))
-                .toList();
-
-        if (outvoted != null
-                && !outvoted.isEmpty()
-                && (divergent.isEnabled() || (isStarting() && divergent.canStop()))) {
-            Runnable stop = divergent.isEnabled()
-                    ? () -> stopOutvoted(over, outvoted)
-                    : () -> stopIfOutvoted(over.point(), outvoted);
-            if (initial.isDue()
-                    && outvoted.equals(List.of(ownId))
-                    && !over.missedRunningMember()
-                    && results.hasClusterAlarm()) {
-                // The other members may have no initial check that would clear the alarm.
-                results.clearClusterAlarm(() -> agent.offer(stop));
-            } else {
-                stop.run();
-            }
-        } else if (judges()) {
-            judge(over, over.verdict(ownId, own.hash(), voters));
-        }
-        // A suspect that did not respond is compared again.
-        if (over.hashes(ownId, own.hash()).keySet().containsAll(suspects) || suspects.contains(0L)) {
-            forgetScan();
-        }
-    }
-
-    /** Ends a comparison of checksums. Only etcd's hash decides which member is corrupt. */
-    private void endScan(HashRound over, Set<Long> voters) {
-        HashVerdict verdict = over.verdict(ownId, own.hash(), voters);
-        if (verdict.corrupt().isEmpty()) {
-            judge(over, verdict); // An etcd member is silent in a scan, and may not have reported its version yet.
-            isHashDue = over.missedRunningMember() || (initial.isDue() && !verdict.complete());
-        } else if (judges()) {
-            results.checksumsDiffer(over.point());
-            suspects = verdict.corrupt();
-            isHashDue = true;
-            pause.skip();
-        }
-    }
-
-    private void forgetScan() {
-        isHashDue = false;
-        suspects = List.of();
-    }
-
     private void end() {
-        round = null;
+        running = null;
         pause.begin(now(), hashes.lastNanos());
     }
 
-    /** Stops the members that a majority of the voters contradicts. */
-    private void stopOutvoted(HashRound over, List<Long> outvoted) {
-        HashPoint point = over.point();
-        for (long member : outvoted) {
-            if (judges()) {
-                divergent.tell(member, over.urls(member), point, () -> agent.offer(() -> results.raise(member, point)));
-            } else if (member == ownId) {
-                divergent.diverge(point);
+    private void conclude(HashRound round, ConsensusStatus status, Findings found) {
+        CorruptionRules.Self self =
+                new CorruptionRules.Self(status.leader(), status.learner(), divergent.isEnabled(), divergent.canStop());
+        CorruptionRules.Decision decision = CorruptionRules.decide(initial.state(), self, found);
+        List<Long> suspects = schedule.ended(round, found, initial.state().isDue());
+        Runnable act = () -> act(decision.action(), round, found, suspects);
+        if (decision.clearsAlarm() && results.hasClusterAlarm()) {
+            // Unlike an offer, a timer is never refused. A lost task would leave a diverged member running.
+            results.clearClusterAlarm(() -> agent.schedule(0, act));
+        } else {
+            act.run();
+        }
+        initial.compared(decision.next(), found);
+    }
+
+    private void act(CorruptionRules.Action action, HashRound round, Findings found, List<Long> suspects) {
+        HashPoint point = round.point();
+        switch (action) {
+            case NONE -> {}
+            case REPORT -> results.report(round, found.verdict(), suspects);
+            case COMPARE_HASHES -> {
+                results.checksumsDiffer(point);
+                pause.skip();
+            }
+            case WARN -> logDifference(found);
+            case REPAIR_OUTVOTED -> {
+                for (long id : found.outvoted()) {
+                    divergent.tell(id, round.urls(id), point, () -> agent.offer(() -> results.raise(id, point)));
+                }
+            }
+            case REPAIR_SELF -> divergent.diverge(point);
+            case EXIT -> {
+                logDifference(found);
+                initial.markDiverged();
+                if (found.outvoted().isEmpty()) {
+                    divergent.yieldToVoter(point);
+                } else {
+                    divergent.diverge(point);
+                }
             }
         }
     }
 
-    /** Raises no alarm, because one member's start must not stop the writes of all. */
-    private void stopIfOutvoted(HashPoint point, List<Long> outvoted) {
-        LOG.atError()
-                .addKeyValue(
-                        "member-ids", outvoted.stream().map(Long::toHexString).toList())
-                .log("initial corruption check found members whose hash differs from that of the majority");
-        if (outvoted.contains(ownId)) {
-            initial.failed();
-            divergent.diverge(point);
+    private static void logDifference(Findings found) {
+        if (found.outvoted().isEmpty()) {
+            LOG.error("initial corruption check found different hashes, and no majority agrees");
+        } else {
+            LOG.atError()
+                    .addKeyValue(
+                            "member-ids",
+                            found.outvoted().stream().map(Long::toHexString).toList())
+                    .log("initial corruption check found members whose hash differs from that of the majority");
         }
-    }
-
-    private void judge(HashRound over, HashVerdict verdict) {
-        if (verdict.complete() && verdict.corrupt().isEmpty()) {
-            complete = over.point();
-        }
-        results.report(over, verdict, suspects);
     }
 
     private long now() {

@@ -29,6 +29,7 @@ public final class DivergentMembers {
     private final CompletableFuture<String> diverged = new CompletableFuture<>();
     private final AtomicReference<@Nullable HashPoint> reported = new AtomicReference<>();
     private volatile boolean canStop;
+    private volatile boolean isOutvoted;
 
     /**
      * Registers the RPC handler and the metric.
@@ -110,8 +111,19 @@ public final class DivergentMembers {
         return reported.getAndSet(null);
     }
 
+    /** Returns true if a majority of the voters has contradicted this member. */
+    public boolean isOutvoted() {
+        return isOutvoted;
+    }
+
+    /** Stops this learner, although no majority has shown whether its hash or the voter's is wrong. */
+    void yieldToVoter(HashPoint point) {
+        diverged.complete("a voter has a different hash at revision " + point.revision());
+    }
+
     /** Stops this member, because its own comparison has shown that its hash is wrong. */
     void diverge(HashPoint point) {
+        isOutvoted = true;
         diverged.complete("a majority of the voters has a different hash at revision " + point.revision());
     }
 }

@@ -121,13 +121,6 @@ final class HashRound {
                 && replies.getOrDefault(id, HashReply.SILENT).state() == State.SILENT;
     }
 
-    /** Returns true if another voter has returned a different hash. */
-    synchronized boolean contradicts(int ownHash, Set<Long> voters) {
-        return voters.stream()
-                .map(id -> replies.getOrDefault(id, HashReply.SILENT))
-                .anyMatch(reply -> reply.state() == State.KNOWN && reply.hash() != ownHash);
-    }
-
     /** Returns true if every peer has a final response. */
     synchronized boolean isOver() {
         return replies.size() == others.size();
@@ -140,7 +133,7 @@ final class HashRound {
     }
 
     /** Returns true if a peer has no hash, although it responds. */
-    synchronized boolean missedRunningMember() {
+    private boolean missedRunningMember() {
         return !isOver() || replies.values().stream().anyMatch(reply -> reply.state() == State.GONE);
     }
 
@@ -159,9 +152,10 @@ final class HashRound {
         return Map.copyOf(replies);
     }
 
-    /** Returns the verdict, given this member's own hash. */
-    synchronized HashVerdict verdict(long ownId, int ownHash, Set<Long> voters) {
-        return HashVerdict.of(hashes(ownId, ownHash), others.size() + 1, voters);
+    /** Returns the result so far, given this member's own hash. */
+    synchronized Findings findings(long ownId, int ownHash, Set<Long> voters) {
+        return new Findings(
+                ownId, point.isScan(), hashes(ownId, ownHash), others.size() + 1, voters, missedRunningMember());
     }
 
     /** Returns the known hashes by member ID, including this member's own. */

@@ -19,6 +19,7 @@ import dev.quoin.core.cluster.AlarmRaiser;
 import dev.quoin.core.cluster.MemberChanges;
 import dev.quoin.core.cluster.MemberContext;
 import dev.quoin.core.corruption.BackgroundCheck;
+import dev.quoin.core.corruption.CheckSchedule;
 import dev.quoin.core.corruption.CorruptionCheck;
 import dev.quoin.core.corruption.DivergentMembers;
 import dev.quoin.core.corruption.RestoreCheck;
@@ -204,9 +205,7 @@ final class ConsensusParts {
                 divergent,
                 new BackgroundCheck(peers.snapshots(), environment.home(), ownId),
                 storage.hashes,
-                options.corruption(),
-                storage.hashPolicy,
-                storage.rules);
+                new CheckSchedule(context, storage.hashes, options.corruption(), storage.hashPolicy, storage.rules));
         RepairSteps steps = new RepairSteps(
                 context, peers, changes, alarms, storage.rules, cluster, storage.peerVersions, host.meters());
         repairs = new RepairCoordinator(context, peers, reads, steps, corruption, cluster, host.meters());

@@ -162,7 +162,7 @@ public final class Node implements AutoCloseable {
 
     /**
      * Runs a task when a majority of the voters contradicts this member's hash, in the initial check or with automatic
-     * repair. The caller must then stop the member.
+     * repair. In the initial check of a learner, one voter suffices. The caller must then stop the member.
      *
      * @param task receives a one-line reason; must not block
      */
@@ -172,6 +172,11 @@ public final class Node implements AutoCloseable {
                 task.accept(reason);
             }
         });
+    }
+
+    /** Returns true if a majority has contradicted this member. Only then may a repair replace its diverged data. */
+    public boolean isOutvoted() {
+        return log.divergent.isOutvoted();
     }
 
     /**

@@ -175,7 +175,7 @@ public final class NodeProcess {
         }
         awaitAny(removed, diverged, signal.received());
         if (diverged.isDone()) {
-            if (repair == null) {
+            if (repair == null || !node.node().isOutvoted()) {
                 throw new ConfigException(
                         Long.toHexString(node.memberId()) + " found data inconsistency with peers: " + diverged.join());
             }

@@ -57,6 +57,32 @@ class LargeStoreCheckTest {
     }
 
     @Test
+    void learnerThatTheOnlyVoterContradictsExitsWithoutAnAlarm() {
+        cluster = new RepairingCluster(1, ClusterOptions.DEFAULT);
+        cluster.knobs = "core.scan-above-bytes=1,core.check-after-start-bytes=1";
+        cluster.checks = NEVER;
+        leader = cluster.start().leader();
+        leader.put("key", "value").response();
+        follower = cluster.new Machine("learner", ClusterOptions.DEFAULT);
+        MemberAddRequest add = MemberAddRequest.newBuilder()
+                .addPeerURLs(follower.url.toString())
+                .setIsLearner(true)
+                .build();
+        leader.call(EtcdMethods.MEMBER_ADD, add).response();
+        follower.startEmpty();
+        cluster.runUntil("the learner is ready", () -> follower.ready);
+        follower.alter("key", "value", 'X');
+
+        restartWithInitialCheck();
+        cluster.run(Duration.ofSeconds(40));
+
+        assertThat(alarms()).isEmpty();
+        assertThat(follower.ready).isFalse();
+        assertThat(follower.data.isDiverged()).isTrue();
+        write();
+    }
+
+    @Test
     void initialCheckStopsOnlyTheDivergedMember() {
         start(ClusterOptions.DEFAULT, NEVER);
         follower.alter("key", "value", 'X');
@@ -373,7 +399,8 @@ class LargeStoreCheckTest {
     void stalledReplicaDoesNotDelayRepair(boolean isWiped) {
         start(REPAIR, PERIODIC);
         Machine replica = cluster
-        .new Machine("replica", new ClusterOptions(2, true, Duration.ofSeconds(1), 0, LeaderPriority.MAX, true));
+        .new Machine(
+                "replica", new ClusterOptions(2, true, Duration.ofSeconds(1), 0, LeaderPriority.MAX, true));
         leader.call(
                         EtcdMethods.MEMBER_ADD,
                         MemberAddRequest.newBuilder()
