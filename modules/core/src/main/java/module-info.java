@@ -30,5 +30,6 @@ module dev.quoin.core {
     exports dev.quoin.core.rpc;
     exports dev.quoin.core.snapshot;
     exports dev.quoin.core.maintenance;
+    exports dev.quoin.core.view;
     exports dev.quoin.core.watch;
 }

@@ -8,7 +8,8 @@ import java.util.List;
  * <p>Thread: the engine calls the methods on its apply thread, which is a single agent. There are two exceptions.
  * First, the engine may call {@link #appliedIndex} and {@link #membership} as early as {@link ConsensusProvider#open},
  * before it applies anything. Second, these methods document their own threading rules: {@link #leaderChanged},
- * {@link #progress}, {@link #restoreId}, {@link #stagesSnapshots}, {@link #contextForEtcd} and {@link #commandForEtcd}.
+ * {@link #progress}, {@link #chooseSuccessor}, {@link #restoreId}, {@link #stagesSnapshots}, {@link #contextForEtcd}
+ * and {@link #commandForEtcd}.
  *
  * <p>Blocks: every method may, except {@link #leaderChanged}. While a method blocks, the engine applies nothing.
  *
@@ -54,6 +55,19 @@ public interface StateMachine {
      */
     default long progress() {
         return 0;
+    }
+
+    /**
+     * Chooses the voter to which this member should transfer leadership, after the engine has decided to give it up. If
+     * that voter does not take over, the engine offers the other candidates before it offers the same one again.
+     *
+     * <p>Thread: any. Blocks: no, even while the disk or {@link #apply} hangs.
+     *
+     * @param candidates the IDs of the other voters that can take over, in the engine's order of preference; not empty
+     * @return one of the candidates. The engine treats any other value as the first candidate.
+     */
+    default long chooseSuccessor(List<Long> candidates) {
+        return candidates.getFirst();
     }
 
     /**

@@ -185,6 +185,11 @@ public final class Applier implements StateMachine {
     }
 
     @Override
+    public long chooseSuccessor(List<Long> candidates) {
+        return listener.chooseSuccessor(candidates);
+    }
+
+    @Override
     public long progress() {
         return store.progress();
     }

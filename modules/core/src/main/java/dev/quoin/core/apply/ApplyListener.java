@@ -28,6 +28,9 @@ public interface ApplyListener {
     /** Called on the apply thread after a membership change is applied. */
     void memberChanged(MemberChange change);
 
+    /** Returns the candidate that should lead instead of this stalled member. Called on any thread. */
+    long chooseSuccessor(List<Long> candidates);
+
     /** Derives all state in memory from the store. Called at startup, and on the apply thread after each snapshot. */
     void load();
 

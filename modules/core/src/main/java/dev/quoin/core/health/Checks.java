@@ -4,6 +4,7 @@ import dev.quoin.api.consensus.ConsensusNode;
 import dev.quoin.api.consensus.Priority;
 import dev.quoin.core.cluster.Alarms;
 import dev.quoin.core.membership.MemberRole;
+import dev.quoin.core.membership.VolumeStatus;
 import dev.quoin.core.read.LinearizableReads;
 import dev.quoin.core.store.Store;
 import dev.quoin.core.store.StoreView;
@@ -12,7 +13,6 @@ import dev.quoin.protocol.rpc.AlarmType;
 import java.util.List;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** The individual checks of the health endpoints. Thread-safe. */
@@ -21,7 +21,6 @@ final class Checks {
     private final ConsensusNode consensus;
     private final LinearizableReads reads;
     private final MemberRole role;
-    private volatile Supplier<String> localTrouble = () -> "";
 
     /** A health check. Its result is null on success, or else a one-line reason. */
     @FunctionalInterface
@@ -35,10 +34,6 @@ final class Checks {
         this.store = store;
         this.consensus = consensus;
         this.reads = reads;
-    }
-
-    void failWhile(Supplier<String> trouble) {
-        localTrouble = trouble;
     }
 
     List<AlarmMember> alarms() {
@@ -58,8 +53,7 @@ final class Checks {
 
     /** Checks that a linearizable read succeeds. */
     void linearizableRead(Executor loop, Consumer<@Nullable String> reply) {
-        String local = localTrouble.get();
-        String trouble = local.isEmpty() ? consensus.trouble() : local;
+        String trouble = role.isAside() ? VolumeStatus.FULL : consensus.trouble();
         if (!trouble.isEmpty()) {
             reply.accept(trouble);
             return;

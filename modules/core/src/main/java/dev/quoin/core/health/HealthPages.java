@@ -15,7 +15,6 @@ import dev.quoin.core.store.StoreView;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.function.Consumer;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -121,10 +120,5 @@ public final class HealthPages implements Pages {
                 Map.of(),
                 "{\"etcdserver\":\"" + apiVersion + "\",\"etcdcluster\":\"" + cluster + "\",\"storage\":\"" + storage
                         + "\"}");
-    }
-
-    /** Makes the member unready, but leaves it live, while {@code trouble} returns a reason that is not empty. */
-    public void unreadyWhile(Supplier<String> trouble) {
-        checks.failWhile(trouble);
     }
 }

@@ -2,6 +2,7 @@ package dev.quoin.core.maintenance;
 
 import dev.quoin.api.consensus.ConsensusNode;
 import dev.quoin.core.cluster.AlarmRaiser;
+import dev.quoin.core.membership.VolumeStatus;
 import dev.quoin.core.response.RequestException;
 import dev.quoin.core.store.Store;
 import dev.quoin.protocol.error.EtcdError;
@@ -12,7 +13,7 @@ import org.slf4j.LoggerFactory;
 /**
  * Enforces the storage quota and the capacity of the volumes. The quota counts the size of live records, not of files.
  *
- * <p>A member raises the NOSPACE alarm if it exceeds the quota, or if {@link VolumePolicy} requires it. Until the alarm
+ * <p>A member raises the NOSPACE alarm if it exceeds the quota, or if {@link VolumeAlarm} requires it. Until the alarm
  * is cleared, every member refuses requests that add data. The member that raised the alarm clears it once space is
  * available again. Space can become available through a compaction, deletions, a restart with a larger quota, or free
  * space on the volume. An operator may also clear the alarm. An alarm that an operator raised is never cleared
@@ -28,7 +29,7 @@ public final class Quota {
     private final AlarmRaiser alarms;
     private final long memberId;
     private final QuotaSize size;
-    private final VolumePolicy volumes;
+    private final VolumeAlarm volumes;
     private final DeletionSpace deletions;
     private volatile boolean exceeded;
     private volatile boolean proposed;
@@ -39,7 +40,7 @@ public final class Quota {
     public Quota(
             Store store,
             ConsensusNode consensus,
-            VolumePolicy volumes,
+            VolumeAlarm volumes,
             AlarmRaiser alarms,
             long memberId,
             QuotaSize size) {
@@ -135,7 +136,7 @@ public final class Quota {
     }
 
     private void propose(boolean raise, boolean large, long used, Runnable seen) {
-        String why = large ? "the store exceeds its quota" : "a volume of this member is nearly full";
+        String why = large ? "the store exceeds its quota" : VolumeStatus.FULL;
         LOG.atWarn()
                 .addKeyValue("quota-size-bytes", bytes())
                 .addKeyValue("in-use-bytes", used)

@@ -14,6 +14,8 @@ import dev.quoin.core.cluster.MemberContext;
 import dev.quoin.core.cluster.MemberVeto;
 import dev.quoin.core.response.ConsensusErrors;
 import dev.quoin.core.response.RequestException;
+import dev.quoin.core.view.ClusterView;
+import dev.quoin.core.view.MemberMonitor;
 import dev.quoin.protocol.error.EtcdError;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -24,8 +26,11 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ChangeQueue {
     private static final long RETRY = 50_000_000L;
+    /** The wait for the reports of the voters. */
+    private static final long REFRESH_NANOS = 1_000_000_000L;
 
     private final ConsensusNode consensus;
+    private final MemberMonitor monitor;
     private final Agent agent;
     private final Clock clock;
     private final long timeoutNanos;
@@ -36,7 +41,8 @@ public final class ChangeQueue {
      * @param context provides the engine, and the agent that runs the retries
      * @param timeoutNanos the timeout of a change
      */
-    public ChangeQueue(MemberContext context, long timeoutNanos) {
+    public ChangeQueue(MemberContext context, MemberMonitor monitor, long timeoutNanos) {
+        this.monitor = monitor;
         this.consensus = context.consensus();
         this.agent = context.agent();
         this.clock = context.clock();
@@ -46,19 +52,11 @@ public final class ChangeQueue {
     /**
      * Submits a change.
      *
+     * @param guard receives a fresh view before each attempt, because a pending change alters the membership; refuses
+     *     with a {@link RequestException}
      * @param done receives null after this member has applied the change, or else the error; called on any thread
      */
-    public void make(MemberChange change, Consumer<@Nullable EtcdError> done) {
-        make(change, () -> {}, done);
-    }
-
-    /**
-     * Submits a change that is safe only for some memberships.
-     *
-     * @param guard runs before each attempt, because a pending change alters the membership; refuses with a
-     *     {@link RequestException}
-     */
-    public void make(MemberChange change, Runnable guard, Consumer<@Nullable EtcdError> done) {
+    public void make(MemberChange change, Consumer<ClusterView> guard, Consumer<@Nullable EtcdError> done) {
         Attempt attempt = new Attempt(change, guard, done, clock.nanoTime() + timeoutNanos);
         if (!agent.offer(attempt)) {
             done.accept(EtcdError.REQUEST_TOO_MANY_REQUESTS);
@@ -67,11 +65,11 @@ public final class ChangeQueue {
 
     private final class Attempt implements Runnable, Completion<Membership> {
         private final MemberChange change;
-        private final Runnable guard;
+        private final Consumer<ClusterView> guard;
         private final Consumer<@Nullable EtcdError> done;
         private final long deadline;
 
-        Attempt(MemberChange change, Runnable guard, Consumer<@Nullable EtcdError> done, long deadline) {
+        Attempt(MemberChange change, Consumer<ClusterView> guard, Consumer<@Nullable EtcdError> done, long deadline) {
             this.change = change;
             this.guard = guard;
             this.done = done;
@@ -80,8 +78,12 @@ public final class ChangeQueue {
 
         @Override
         public void run() {
+            monitor.refresh(change.memberId(), REFRESH_NANOS, this::submit);
+        }
+
+        private void submit(ClusterView view) {
             try {
-                guard.run();
+                guard.accept(view);
             } catch (RequestException e) {
                 done.accept(e.error());
                 return;

@@ -9,7 +9,7 @@ import java.time.Duration;
  * @param strictReconfig whether membership changes that endanger the quorum are rejected
  * @param electionTimeout how long members wait for a leader before they campaign
  * @param repairAttempts the limit on a series of automatic repairs of one member; 0 disables automatic repair
- * @param leaderPriority this member's priority for leadership, from 0 to {@link LeaderPriority#MAX}
+ * @param leaderPriority this member's priority for leadership, from 0 to {@link #MAX_PRIORITY}
  * @param readReplica whether this member serves all requests while it is a learner
  */
 public record ClusterOptions(
@@ -19,12 +19,15 @@ public record ClusterOptions(
         int repairAttempts,
         int leaderPriority,
         boolean readReplica) {
+    /** The highest leader priority. It is also the priority of members that do not report one. */
+    public static final int MAX_PRIORITY = 100;
+
     /** etcd's defaults. */
     public static final ClusterOptions DEFAULT = new ClusterOptions(1, true, Duration.ofSeconds(1));
 
     /** Creates options with etcd's features only. */
     public ClusterOptions(int maxLearners, boolean strictReconfig, Duration electionTimeout) {
-        this(maxLearners, strictReconfig, electionTimeout, 0, LeaderPriority.MAX, false);
+        this(maxLearners, strictReconfig, electionTimeout, 0, MAX_PRIORITY, false);
     }
 
     /** Returns true if automatic repair is enabled. */

@@ -17,17 +17,17 @@ public final class MemberRole {
     private static final int MAX_SILENT_TIMEOUTS = 3;
 
     private final MemberContext context;
+    private final VolumeStatus volumes;
     private final boolean readReplica;
     private final long electionNanos;
 
     private volatile long confirmedAt;
     private volatile boolean probing;
     private volatile boolean cutOff;
-    private volatile boolean stuck;
-    private volatile Runnable whileStuck = () -> {};
 
     /** Creates the role of a member. */
-    public MemberRole(MemberContext context, ClusterOptions options) {
+    public MemberRole(MemberContext context, ClusterOptions options, VolumeStatus volumes) {
+        this.volumes = volumes;
         this.context = context;
         this.readReplica = options.readReplica();
         this.electionNanos = options.electionTimeout().toNanos();
@@ -53,20 +53,17 @@ public final class MemberRole {
 
     /** Returns true if a full volume keeps this member from following the others, which continue without it. */
     public boolean isStuck() {
-        return stuck;
+        return volumes.isStuck();
     }
 
-    /** Sets the result of {@link #isStuck}. Called several times a second. */
-    public void setStuck(boolean isStuck) {
-        stuck = isStuck;
-        if (isStuck) {
-            whileStuck.run();
-        }
+    /** Returns true if this member's volume is full, and it is a learner or a majority of the voters has space. */
+    public boolean isAside() {
+        return volumes.isAside();
     }
 
     /** Sets the task that runs repeatedly while this member is stuck. It must not block. */
     public void whileStuck(Runnable task) {
-        whileStuck = task;
+        volumes.whileStuck(task);
     }
 
     private void tick() {

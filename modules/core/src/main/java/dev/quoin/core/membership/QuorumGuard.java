@@ -1,129 +1,115 @@
 package dev.quoin.core.membership;
 
 import dev.quoin.api.consensus.ConsensusStatus;
-import dev.quoin.api.peer.PeerTransport;
-import dev.quoin.core.response.RequestException;
+import dev.quoin.core.view.ClusterView;
+import dev.quoin.core.view.MemberState;
 import dev.quoin.protocol.error.EtcdError;
 import dev.quoin.protocol.rpc.Member;
 import java.time.Duration;
 import java.util.List;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
+import java.util.Optional;
+import java.util.function.Predicate;
 
 /**
- * Rejects membership changes that would endanger the quorum. The decision depends on which members have started, and on
- * which members have been connected to this member for at least 5 seconds. The rules and their order match etcd's.
+ * Decides whether a membership change endangers the quorum. The rules and their order match etcd's, except that a full
+ * or stalled voter counts as down: it stays connected, whereas a full etcd member exits. All methods are pure
+ * functions.
+ *
+ * @param members the stored member list
+ * @param strict if false, only the removal of the last started voter and the promotion of a lagging learner are
+ *     rejected
  */
-public final class QuorumGuard {
-    private static final Logger LOG = LoggerFactory.getLogger(QuorumGuard.class);
-    private static final long HEALTHY_NANOS = Duration.ofSeconds(5).toNanos();
+public record QuorumGuard(ClusterView view, List<Member> members, boolean strict) {
+    /** A voter counts only after it has been connected for this time. */
+    private static final long STABLE_NANOS = Duration.ofSeconds(5).toNanos();
+
     private static final int READY_PERCENT = 90;
 
-    private final PeerTransport peers;
-    private final long ownId;
-    private final boolean strict;
-
-    /**
-     * Creates a guard.
-     *
-     * @param strict if false, only the removal of the last started voter and the promotion of a lagging learner are
-     *     rejected
-     */
-    public QuorumGuard(PeerTransport peers, long ownId, boolean strict) {
-        this.peers = peers;
-        this.ownId = ownId;
-        this.strict = strict;
-    }
-
-    /**
-     * Checks an addition.
-     *
-     * @throws RequestException if a member cannot be added safely now
-     */
-    public void mayAdd(List<Member> members, boolean learner) {
+    /** Returns the error with which an addition is refused, if any. */
+    public Optional<EtcdError> checkAdd(boolean learner) {
         if (!strict) {
-            return;
+            return Optional.empty();
         }
-        List<Member> voters = voters(members);
+        List<Member> voters = voters();
         long started = started(voters);
         // A cluster with a single voter may always add a second one, because restoring a cluster starts from one
         // member.
         boolean restoring = started == 1 && voters.size() == 1;
         if (!learner && !restoring && started < quorum(voters.size() + 1)) {
-            throw refused("member add", EtcdError.MEMBER_NOT_ENOUGH_STARTED);
+            return Optional.of(EtcdError.MEMBER_NOT_ENOUGH_STARTED);
         }
-        if (voters.size() > 1 && healthy(voters) < quorum(voters.size() + 1)) {
-            throw refused("member add", EtcdError.UNHEALTHY);
-        }
+        return refuseIf(
+                voters.size() > 1 && stable(voters, MemberState::isUp) < quorum(voters.size() + 1),
+                EtcdError.UNHEALTHY);
     }
 
-    /**
-     * Checks a removal.
-     *
-     * @throws RequestException if the member cannot be removed safely now
-     */
-    public void mayRemove(List<Member> members, long id) {
+    /** Returns the error with which a removal is refused, if any. */
+    public Optional<EtcdError> checkRemove(long id) {
         boolean learner = members.stream().anyMatch(member -> member.getID() == id && member.getIsLearner());
-        List<Member> voters = voters(members);
+        List<Member> voters = voters();
         List<Member> rest =
                 voters.stream().filter(member -> member.getID() != id).toList();
         if (learner || !strict && started(rest) > 0) {
-            return;
+            return Optional.empty();
         }
         if (started(rest) < quorum(rest.size())) {
-            throw refused("member remove", EtcdError.MEMBER_NOT_ENOUGH_STARTED);
+            return Optional.of(EtcdError.MEMBER_NOT_ENOUGH_STARTED);
         }
-        // A member that is down does not contribute to the quorum, so removing it is safe.
-        boolean down = id != ownId && peers.activeNanos(id) < 0;
-        if (!down && healthy(voters) - 1 < 1 + (voters.size() - 1) / 2) {
-            throw refused("member remove", EtcdError.UNHEALTHY);
+        MemberState removed = view.member(id);
+        if (!removed.isConnected()) {
+            // A member that is down does not contribute to the quorum, so removing it is safe.
+            return Optional.empty();
         }
+        // An impaired voter may still store entries, so the others must be able to commit without it. They may be full
+        // too, or none of several full voters could be removed.
+        long remaining = removed.isUp()
+                ? stable(voters, MemberState::isUp) - 1
+                : stable(rest, member -> !member.health().stalled());
+        return refuseIf(remaining < quorum(voters.size() - 1), EtcdError.UNHEALTHY);
     }
 
-    /**
-     * Checks a promotion. Must be called on the leader.
-     *
-     * @throws RequestException if the learner cannot be promoted now
-     */
-    public void mayPromote(List<Member> members, ConsensusStatus status, long id) {
+    /** Returns the error with which a promotion is refused, if any. The view must be the leader's. */
+    public Optional<EtcdError> checkPromote(long id) {
+        ConsensusStatus status = view.status();
         // Not every engine tracks the progress of followers.
         boolean untracked = status.matchIndex().isEmpty() && members.stream().anyMatch(member -> member.getID() == id);
-        if (id != ownId && !untracked) {
-            requireReady(status, id);
+        if (id != view.ownId() && !untracked) {
+            Long match = status.matchIndex().get(id);
+            if (match == null) {
+                return Optional.of(EtcdError.MEMBER_NOT_FOUND);
+            }
+            if (match * 100 < status.lastIndex() * READY_PERCENT
+                    || (strict && view.health(id).isImpaired())) {
+                return Optional.of(EtcdError.LEARNER_NOT_READY);
+            }
         }
-        List<Member> voters = voters(members);
-        if (strict && started(voters) + 1 < quorum(voters.size() + 1)) {
-            throw refused("member promote", EtcdError.MEMBER_NOT_ENOUGH_STARTED);
-        }
+        List<Member> voters = voters();
+        return refuseIf(strict && started(voters) + 1 < quorum(voters.size() + 1), EtcdError.MEMBER_NOT_ENOUGH_STARTED);
     }
 
-    private static void requireReady(ConsensusStatus status, long id) {
-        Long match = status.matchIndex().get(id);
-        if (match == null) {
-            throw new RequestException(EtcdError.MEMBER_NOT_FOUND);
-        }
-        if (match * 100 < status.lastIndex() * READY_PERCENT) {
-            throw refused("member promote", EtcdError.LEARNER_NOT_READY);
-        }
+    /** Returns true if a majority of the other voters is up, so that a repair may remove a member. */
+    public static boolean hasQuorumWithout(ClusterView view, long removedId) {
+        List<Long> rest = view.voters().stream().filter(id -> id != removedId).toList();
+        return rest.stream().filter(id -> view.member(id).isUp()).count() >= quorum(rest.size());
     }
 
-    private static RequestException refused(String what, EtcdError why) {
-        LOG.atWarn().addKeyValue("error", why.text()).log("rejecting {} request", what);
-        return new RequestException(why);
+    private static Optional<EtcdError> refuseIf(boolean condition, EtcdError error) {
+        return condition ? Optional.of(error) : Optional.empty();
     }
 
-    private static List<Member> voters(List<Member> members) {
+    private List<Member> voters() {
         return members.stream().filter(member -> !member.getIsLearner()).toList();
     }
 
     /** Counts the started members. A member publishes its name when it starts. */
-    private static long started(List<Member> members) {
-        return members.stream().filter(member -> !member.getName().isEmpty()).count();
+    private static long started(List<Member> voters) {
+        return voters.stream().filter(member -> !member.getName().isEmpty()).count();
     }
 
-    private long healthy(List<Member> members) {
-        return members.stream()
-                .filter(member -> member.getID() == ownId || peers.activeNanos(member.getID()) > HEALTHY_NANOS)
+    private long stable(List<Member> voters, Predicate<MemberState> condition) {
+        return voters.stream()
+                .map(voter -> view.member(voter.getID()))
+                .filter(member -> member.connectedNanos() > STABLE_NANOS && condition.test(member))
                 .count();
     }
 

@@ -12,6 +12,7 @@ import dev.quoin.core.store.RevisionEvents;
 import dev.quoin.core.store.StoreView;
 import dev.quoin.protocol.rpc.Member;
 import java.util.List;
+import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
 /** Forwards the state machine's events to the other components of the member. */
@@ -21,6 +22,7 @@ final class AppliedEvents implements ApplyListener {
     private final PeerDirectory directory;
     private final Removal removal;
     private final ConfirmedReads reads;
+    private final ToLongFunction<List<Long>> successors;
     private final long ownId;
     private volatile @Nullable Proposer proposer;
     private volatile long leaderChanges;
@@ -32,12 +34,14 @@ final class AppliedEvents implements ApplyListener {
             PeerDirectory directory,
             Removal removal,
             ConfirmedReads reads,
+            ToLongFunction<List<Long>> successors,
             long ownId) {
         this.storage = storage;
         this.pending = pending;
         this.directory = directory;
         this.removal = removal;
         this.reads = reads;
+        this.successors = successors;
         this.ownId = ownId;
     }
 
@@ -95,6 +99,11 @@ final class AppliedEvents implements ApplyListener {
         }
         storage.lessor.term(term);
         storage.lessor.leading(leaderId == ownId);
+    }
+
+    @Override
+    public long chooseSuccessor(List<Long> candidates) {
+        return successors.applyAsLong(candidates);
     }
 
     @Override

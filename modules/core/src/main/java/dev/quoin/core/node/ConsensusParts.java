@@ -23,6 +23,7 @@ import dev.quoin.core.corruption.CheckSchedule;
 import dev.quoin.core.corruption.CorruptionCheck;
 import dev.quoin.core.corruption.DivergentMembers;
 import dev.quoin.core.corruption.RestoreCheck;
+import dev.quoin.core.leadership.Leadership;
 import dev.quoin.core.lease.CheckpointGuard;
 import dev.quoin.core.lease.LeaseProposer;
 import dev.quoin.core.lease.LeaseWrites;
@@ -31,10 +32,8 @@ import dev.quoin.core.maintenance.LogTrimmer;
 import dev.quoin.core.maintenance.PeriodicMaintenance;
 import dev.quoin.core.maintenance.Quota;
 import dev.quoin.core.maintenance.QuotaSize;
-import dev.quoin.core.maintenance.VolumePolicy;
 import dev.quoin.core.membership.ChangeQueue;
 import dev.quoin.core.membership.ClusterOptions;
-import dev.quoin.core.membership.LeaderPriority;
 import dev.quoin.core.membership.LeadershipTransfers;
 import dev.quoin.core.membership.MemberRole;
 import dev.quoin.core.membership.Removal;
@@ -56,8 +55,12 @@ import dev.quoin.core.response.HeapBudget;
 import dev.quoin.core.version.SettingsCheck;
 import dev.quoin.core.version.VersionGauge;
 import dev.quoin.core.version.VersionMonitor;
+import dev.quoin.core.view.MemberMonitor;
+import dev.quoin.core.volume.VolumePolicy;
+import dev.quoin.core.volume.Volumes;
 import dev.quoin.protocol.error.EtcdError;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -83,7 +86,7 @@ final class ConsensusParts {
     final ChangeQueue changes;
     final LeadershipTransfers moves;
     final Quota quota;
-    final VolumePolicy volumes;
+    final MemberMonitor monitor;
     final LogTrimmer trimmer;
     final PeriodicMaintenance maintenance;
     final VersionMonitor versions;
@@ -94,7 +97,7 @@ final class ConsensusParts {
     final DivergentMembers divergent;
     final MemberRole role;
     private final QuotaSize quotaSize;
-    final LeaderPriority priority;
+    private final Leadership leadership;
     private final RepairCoordinator repairs;
     private final RestoreCheck restoreCheck;
     private final @Nullable ContinuousBackup backup;
@@ -116,7 +119,7 @@ final class ConsensusParts {
         PeerDirectory directory = new PeerDirectory(peers, ownId);
         directory.hint(environment.known());
         ConfirmedReads confirmed = new ConfirmedReads(storage.store.backend().appliedIndex());
-        events = new AppliedEvents(storage, pending, directory, removal, confirmed, ownId);
+        events = new AppliedEvents(storage, pending, directory, removal, confirmed, this::chooseSuccessor, ownId);
 
         LeaseWrites leases = new LeaseWrites(storage.lessor, options.leases().minSeconds());
         recorder = new Recorder(host.clock());
@@ -176,13 +179,16 @@ final class ConsensusParts {
         storage.lessor.proposeThrough(
                 new CheckpointGuard(leaseProposer, context, reads, proposer, storage.peerVersions::mayHaveEtcd));
         leaderCalls = new LeaderCalls(peers, context, timeout);
-        changes = new ChangeQueue(context, timeout);
-        moves = new LeadershipTransfers(consensus, peers, ownId);
+        Volumes space = new Volumes(storage.store, consensus, trimmer);
+        monitor = new MemberMonitor(
+                context, peers, space::space, options.cluster().leaderPriority());
+        changes = new ChangeQueue(context, monitor, timeout);
+        moves = new LeadershipTransfers(consensus, ownId);
         AlarmRaiser alarms = new AlarmRaiser(storage.store, proposer);
         quotaSize = new QuotaSize(context, options.store(), storage.peerVersions, host.disk());
-        role = new MemberRole(context, options.cluster());
-        volumes = new VolumePolicy(
-                context, peers, trimmer, alarms, to -> moves.move(to, error -> {}), role, host.meters());
+        leadership = new Leadership(context, monitor, moves, options.cluster(), host.meters());
+        VolumePolicy volumes = new VolumePolicy(context, space, monitor, alarms, leadership, host.meters());
+        role = new MemberRole(context, options.cluster(), volumes);
         quota = new Quota(storage.store, consensus, volumes, alarms, ownId, quotaSize);
         maintenance = new PeriodicMaintenance(
                 context,
@@ -209,7 +215,6 @@ final class ConsensusParts {
         RepairSteps steps = new RepairSteps(
                 context, peers, changes, alarms, storage.rules, cluster, storage.peerVersions, host.meters());
         repairs = new RepairCoordinator(context, peers, reads, steps, corruption, cluster, host.meters());
-        priority = new LeaderPriority(context, peers, moves, cluster, host.meters());
         autoCompactor = new AutoCompactor(context, proposer, options.compaction());
         history = new HistoryGuard(storage.store, ownId, peers.joinsRestore());
         restoreCheck =
@@ -252,12 +257,17 @@ final class ConsensusParts {
         return values;
     }
 
+    /** Called by the engine, and so only after {@link #start}. */
+    private long chooseSuccessor(List<Long> candidates) {
+        return leadership.successorAfterStall(candidates);
+    }
+
     /** Transfers leadership before this member stops. */
     void handOver(Runnable done) {
         if (backup != null) {
             backup.beforeHandOver();
         }
-        priority.leave(done);
+        leadership.leave(done);
     }
 
     void start() {
@@ -274,7 +284,8 @@ final class ConsensusParts {
         }
         maintenance.whenReady(() -> {
             quotaSize.caughtUp();
-            priority.start();
+            monitor.start();
+            leadership.start();
             role.start();
         });
         if (backup != null) {

@@ -12,7 +12,6 @@ import dev.quoin.core.health.HealthPages;
 import dev.quoin.core.lease.LeaseQueries;
 import dev.quoin.core.lease.LeaseTable;
 import dev.quoin.core.maintenance.Defragmenter;
-import dev.quoin.core.membership.QuorumGuard;
 import dev.quoin.core.peer.EtcdPages;
 import dev.quoin.core.peer.PeerHub;
 import dev.quoin.core.quota.PacedRejections;
@@ -139,8 +138,6 @@ final class Services {
                 log.role,
                 config.member().apiVersion(),
                 host.meters());
-        health.unreadyWhile(log.volumes::trouble);
-        log.priority.unfitWhile(log.volumes::isFull);
         pages = health;
         peerPages = forPeers(health);
     }
@@ -228,8 +225,7 @@ final class Services {
     private void members() {
         PeerHub peers = environment.peers();
         boolean strict = config.options().cluster().strictReconfig() && log.consensus.needsQuorum();
-        QuorumGuard guard = new QuorumGuard(peers, config.member().id(), strict);
-        MemberControl control = new MemberControl(log.consensus, guard, log.changes, storage.rules);
+        MemberControl control = new MemberControl(log.consensus, log.monitor, strict, log.changes, storage.rules);
         log.removal.start(
                 new MemberContext(
                         config.member().id(),

@@ -18,6 +18,7 @@ import java.nio.channels.ReadableByteChannel;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -58,6 +59,11 @@ public final class PeerHub implements PeerTransport {
     /** Returns true if this member must get its first data from a restored member. */
     public boolean joinsRestore() {
         return joinsRestore;
+    }
+
+    /** Returns the URLs of the transport's peers, sorted by member ID. Does not read the store. */
+    public Map<Long, List<URI>> urls() {
+        return new TreeMap<>(peerUrls);
     }
 
     /** Returns the gate that all outgoing snapshots pass. */

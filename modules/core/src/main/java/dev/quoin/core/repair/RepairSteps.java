@@ -19,7 +19,11 @@ import dev.quoin.core.cluster.RepairTable;
 import dev.quoin.core.cluster.StateRules;
 import dev.quoin.core.membership.ChangeQueue;
 import dev.quoin.core.membership.ClusterOptions;
+import dev.quoin.core.membership.QuorumGuard;
+import dev.quoin.core.response.RequestException;
 import dev.quoin.core.store.StoreView;
+import dev.quoin.core.view.ClusterView;
+import dev.quoin.protocol.error.EtcdError;
 import dev.quoin.protocol.rpc.AlarmType;
 import dev.quoin.protocol.rpc.Member;
 import java.util.EnumMap;
@@ -153,9 +157,7 @@ public final class RepairSteps {
         ConsensusStatus status = context.consensus().status();
         Member replacement = ClusterTable.member(state, repair.newId());
         if (ClusterTable.member(state, repair.oldId()) != null) {
-            if (hasQuorumWithout(status, repair.oldId())) {
-                propose(Step.REMOVE, repair, repair.removal());
-            }
+            propose(Step.REMOVE, repair, repair.removal());
         } else if (replacement == null) {
             MemberChange addition = addition(repair);
             // An operator may have added a learner since the repair began.
@@ -167,10 +169,17 @@ public final class RepairSteps {
         }
     }
 
-    private boolean hasQuorumWithout(ConsensusStatus status, long oldId) {
-        List<Long> others =
-                status.membership().voters().stream().filter(id -> id != oldId).toList();
-        return others.stream().filter(this::isConnected).count() > others.size() / 2;
+    /** Refuses to replace a member that has returned, or to make the quorum depend on one that is not up. */
+    private static void guard(ClusterView view, Step step, Repair repair) {
+        boolean isSafe = switch (step) {
+            case BEGIN -> !view.member(repair.oldId()).isConnected();
+            case ADD -> true;
+            case REMOVE -> QuorumGuard.hasQuorumWithout(view, repair.oldId());
+            case PROMOTE -> view.member(repair.newId()).isUp();
+        };
+        if (!isSafe) {
+            throw new RequestException(EtcdError.UNHEALTHY);
+        }
     }
 
     /**
@@ -179,7 +188,6 @@ public final class RepairSteps {
      */
     private boolean isReadyToVote(ConsensusStatus status, Member learner) {
         return KnownMember.of(learner).hasStarted()
-                && isConnected(learner.getID())
                 && status.matchIndex().getOrDefault(learner.getID(), 0L) >= recentCommit;
     }
 
@@ -204,6 +212,7 @@ public final class RepairSteps {
         // Unlike an offer, a timer is never refused. A lost callback would stop all repairs under this leader.
         changes.make(
                 change,
+                view -> guard(view, step, repair),
                 error -> context.agent().schedule(0, () -> {
                     proposing = false;
                     if (error == null && isRecorded(repair)) {

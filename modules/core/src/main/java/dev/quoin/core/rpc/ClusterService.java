@@ -13,11 +13,13 @@ import dev.quoin.core.cluster.LearnerLimit;
 import dev.quoin.core.cluster.MemberChanges;
 import dev.quoin.core.cluster.MemberVeto;
 import dev.quoin.core.membership.PeerUrls;
+import dev.quoin.core.membership.QuorumGuard;
 import dev.quoin.core.read.LinearizableReads;
 import dev.quoin.core.read.LocalState;
 import dev.quoin.core.response.CallResponses;
 import dev.quoin.core.response.Decoding;
 import dev.quoin.core.store.StoreView;
+import dev.quoin.core.view.ClusterView;
 import dev.quoin.protocol.method.EtcdMethods;
 import dev.quoin.protocol.rpc.Member;
 import dev.quoin.protocol.rpc.MemberAddRequest;
@@ -91,7 +93,7 @@ public final class ClusterService {
     private void add(Call call, Caller caller, ByteBuffer message) {
         MemberAddRequest request = Decoding.parse(() -> MemberAddRequest.parseFrom(message));
         List<String> urls = PeerUrls.checked(request.getPeerURLsList());
-        control.guard().mayAdd(responses.members(), request.getIsLearner());
+        guardAdd(connections(), request.getIsLearner());
         long seconds = TimeUnit.MILLISECONDS.toSeconds(clock.wallMillis());
         Member added = Member.newBuilder()
                 // etcd omits the cluster token here.
@@ -126,7 +128,7 @@ public final class ClusterService {
     private void remove(Call call, Caller caller, ByteBuffer message) {
         long id = Decoding.parse(() -> MemberRemoveRequest.parseFrom(message)).getID();
 
-        control.guard().mayRemove(responses.members(), id);
+        guardRemove(connections(), id);
         reads.begin(call, () -> removeNow(call, id));
     }
 
@@ -171,17 +173,33 @@ public final class ClusterService {
         control.changes()
                 .make(
                         change,
-                        () -> guard(change),
+                        view -> guard(view, change),
                         error -> call.loop().execute(() -> responses.send(call, error, response)));
     }
 
-    private void guard(MemberChange change) {
+    private void guard(ClusterView view, MemberChange change) {
         switch (change.kind()) {
-            case ADD_VOTER, ADD_LEARNER ->
-                control.guard().mayAdd(responses.members(), change.kind() == MemberChange.Kind.ADD_LEARNER);
-            case REMOVE -> control.guard().mayRemove(responses.members(), change.memberId());
+            case ADD_VOTER, ADD_LEARNER -> guardAdd(view, change.kind() == MemberChange.Kind.ADD_LEARNER);
+            case REMOVE -> guardRemove(view, change.memberId());
             case UPDATE -> {}
         }
+    }
+
+    /** Returns a view without reports, for the check before the read barrier, which needs no quorum. */
+    private ClusterView connections() {
+        return control.monitor().lastView().withoutReports();
+    }
+
+    private void guardAdd(ClusterView view, boolean learner) {
+        new QuorumGuard(view, responses.members(), control.strict())
+                .checkAdd(learner)
+                .ifPresent(error -> MemberControl.refuse("member add", error));
+    }
+
+    private void guardRemove(ClusterView view, long id) {
+        new QuorumGuard(view, responses.members(), control.strict())
+                .checkRemove(id)
+                .ifPresent(error -> MemberControl.refuse("member remove", error));
     }
 
     private @Nullable MemberVeto veto(MemberChange change) {

@@ -9,6 +9,7 @@ import dev.quoin.api.peer.Completion;
 import dev.quoin.api.transport.Call;
 import dev.quoin.core.caller.Caller;
 import dev.quoin.core.cluster.ChangeContext;
+import dev.quoin.core.membership.QuorumGuard;
 import dev.quoin.core.peer.ClientToken;
 import dev.quoin.core.peer.LeaderCalls;
 import dev.quoin.core.peer.LeaderDispatcher;
@@ -18,6 +19,7 @@ import dev.quoin.core.read.LinearizableReads;
 import dev.quoin.core.read.LocalState;
 import dev.quoin.core.response.CallResponses;
 import dev.quoin.core.response.Decoding;
+import dev.quoin.core.view.ClusterView;
 import dev.quoin.protocol.error.EtcdError;
 import dev.quoin.protocol.method.EtcdMethods;
 import dev.quoin.protocol.rpc.Member;
@@ -26,6 +28,7 @@ import dev.quoin.protocol.rpc.MemberPromoteResponse;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.function.Consumer;
 
 /** The MemberPromote method of the Cluster service. The leader decides, because it knows the learner's progress. */
 public final class PromotionService {
@@ -100,8 +103,9 @@ public final class PromotionService {
 
     /** Promotes a learner on the leader and reports the verdict. */
     private void promote(long id, Completion<byte[]> verdict) {
-        Runnable guard = () -> control.guard()
-                .mayPromote(responses.members(), control.consensus().status(), id);
+        Consumer<ClusterView> guard = view -> new QuorumGuard(view, responses.members(), control.strict())
+                .checkPromote(id)
+                .ifPresent(error -> MemberControl.refuse("member promote", error));
         control.changes().make(ChangeContext.promotion(id, control.rules().isEtcdCompatible()), guard, error -> {
             (error == null ? succeeded : failed).increment();
             verdict.done(LeaderVerdict.of(error));

@@ -2,16 +2,16 @@ package dev.quoin.core.version;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.quoin.api.peer.ClusterException;
-import dev.quoin.api.peer.Completion;
 import dev.quoin.core.cluster.MemberContext;
 import dev.quoin.core.peer.PeerDirectory;
 import dev.quoin.core.peer.PeerHub;
+import dev.quoin.core.peer.PeerPoller;
 import java.net.URI;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -29,7 +29,7 @@ public final class SettingsCheck {
     private static final long INTERVAL_NANOS = 60_000_000_000L;
 
     private final MemberContext context;
-    private final PeerHub peers;
+    private final PeerPoller<String> poller;
     private final Set<String> repairUrls;
 
     /** A hash of each value by flag name. The values are not sent, because the peer port may have no authentication. */
@@ -47,7 +47,8 @@ public final class SettingsCheck {
      */
     public SettingsCheck(MemberContext context, PeerHub peers, Map<String, String> values, Set<String> repairUrls) {
         this.context = context;
-        this.peers = peers;
+        this.poller = new PeerPoller<>(
+                peers, METHOD, response -> Optional.of(new String(response, UTF_8)), _ -> Optional.empty());
         this.repairUrls = repairUrls;
         values.forEach((flag, value) -> own.put(flag, Integer.toHexString(value.hashCode())));
         peers.respond(
@@ -71,7 +72,9 @@ public final class SettingsCheck {
         others.forEach((id, urls) -> {
             if (!urls.isEmpty()) {
                 checkListed(id, urls);
-                ask(id, urls.getFirst());
+                poller.ask(
+                        urls,
+                        response -> response.ifPresent(text -> context.agent().offer(() -> compare(id, text))));
             }
         });
     }
@@ -88,20 +91,6 @@ public final class SettingsCheck {
                             "add this voter to --initial-cluster: with --auto-repair, the listed members found an empty cluster"
                                     + " if they all lose their data");
         }
-    }
-
-    private void ask(long member, URI url) {
-        peers.call(url, METHOD, new byte[0], new Completion<>() {
-            @Override
-            public void done(byte[] response) {
-                context.agent().offer(() -> compare(member, new String(response, UTF_8)));
-            }
-
-            @Override
-            public void failed(ClusterException cause) {
-                // The member is down, or runs etcd or an earlier release.
-            }
-        });
     }
 
     private void compare(long member, String response) {

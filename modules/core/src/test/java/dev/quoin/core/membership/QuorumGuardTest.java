@@ -1,91 +1,103 @@
 package dev.quoin.core.membership;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatCode;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.quoin.api.consensus.ConsensusStatus;
 import dev.quoin.api.consensus.Membership;
-import dev.quoin.core.response.RequestException;
+import dev.quoin.core.view.ClusterView;
+import dev.quoin.core.view.Views;
 import dev.quoin.protocol.error.EtcdError;
 import dev.quoin.protocol.rpc.Member;
-import dev.quoin.testkit.host.Simulation;
-import dev.quoin.testkit.sim.SimNetwork;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
-/** Tests that a promotion requires a learner that has nearly caught up, and enough started voters. */
+/** Tests which membership changes are safe. The subject of a removal or promotion is member 2. */
 class QuorumGuardTest {
-    private static final long LEADER = 1;
-    private static final long LEARNER = 9;
+    @ParameterizedTest
+    @CsvSource({
+        "ok ok ok, , , true",
+        "ok unknown unknown, , , true",
+        "ok down ok, UNHEALTHY, , true",
+        "ok full ok, UNHEALTHY, , true",
+        "ok stalled ok, UNHEALTHY, , true",
+        "ok ok full, UNHEALTHY, UNHEALTHY, false",
+        "ok ok stalled, UNHEALTHY, UNHEALTHY, false",
+        "full ok ok, UNHEALTHY, UNHEALTHY, false",
+        "ok ok recent, UNHEALTHY, UNHEALTHY, true",
+        "ok ok busy, , , true",
+        "ok full full, UNHEALTHY, , false",
+        "ok full down, UNHEALTHY, UNHEALTHY, false",
+        "ok full stalled, UNHEALTHY, UNHEALTHY, false",
+        "ok ok ok ok full, , , true",
+        "ok ok unstarted, MEMBER_NOT_ENOUGH_STARTED, MEMBER_NOT_ENOUGH_STARTED, true",
+        "full learner, , , false",
+    })
+    void fullOrStalledVoterCountsAsDown(String members, EtcdError add, EtcdError remove, boolean repairs) {
+        assertThat(guard(members, true).checkAdd(false)).isEqualTo(Optional.ofNullable(add));
+        assertThat(guard(members, true).checkRemove(2)).isEqualTo(Optional.ofNullable(remove));
+        assertThat(QuorumGuard.hasQuorumWithout(Views.of(members), 2)).isEqualTo(repairs);
+        assertThat(guard(members, false).checkAdd(false)).isEmpty();
+        assertThat(guard(members, false).checkRemove(2)).isEmpty();
+    }
 
-    private final QuorumGuard strict = guard(true);
+    @ParameterizedTest
+    @CsvSource({
+        "ok learner ok unstarted, ,",
+        "ok learner unstarted unstarted, MEMBER_NOT_ENOUGH_STARTED,",
+        "ok learner+full, LEARNER_NOT_READY,",
+        "ok learner+stalled, LEARNER_NOT_READY,",
+        "ok learner+behind, LEARNER_NOT_READY, LEARNER_NOT_READY",
+    })
+    void promotionNeedsAWorkingLearnerAndStartedVoters(String members, EtcdError strict, EtcdError lenient) {
+        assertThat(guard(members, true).checkPromote(2)).isEqualTo(Optional.ofNullable(strict));
+        assertThat(guard(members, false).checkPromote(2)).isEqualTo(Optional.ofNullable(lenient));
+    }
 
     @Test
     void learnerIsReadyAt90PercentOfLeaderLog() {
-        assertThatCode(() -> promote(strict, 900, "m1")).doesNotThrowAnyException();
-        assertRefused(() -> promote(strict, 899, "m1"), EtcdError.LEARNER_NOT_READY);
-        // Readiness is checked even without strict mode, because it does not concern the quorum.
-        assertRefused(() -> promote(guard(false), 899, "m1"), EtcdError.LEARNER_NOT_READY);
+        assertThat(withProgress(Map.of(2L, 900L)).checkPromote(2)).isEmpty();
+        assertThat(withProgress(Map.of(2L, 899L)).checkPromote(2)).contains(EtcdError.LEARNER_NOT_READY);
     }
 
     @Test
     void untrackedLearnerIsNotFound() {
-        List<Member> members = members("m1");
-        assertRefused(() -> strict.mayPromote(members, status(Map.of(2L, 1000L)), LEARNER), EtcdError.MEMBER_NOT_FOUND);
+        assertThat(withProgress(Map.of(3L, 1000L)).checkPromote(2)).contains(EtcdError.MEMBER_NOT_FOUND);
     }
 
-    /** An engine may not track the progress of followers. */
     @Test
     void learnerIsReadyIfEngineTracksNoProgress() {
-        List<Member> members = members("m1");
-        assertThatCode(() -> strict.mayPromote(members, status(Map.of()), LEARNER))
-                .doesNotThrowAnyException();
-        assertRefused(() -> strict.mayPromote(members, status(Map.of()), 77), EtcdError.MEMBER_NOT_FOUND);
-    }
-
-    @Test
-    void enoughVotersMustHaveStarted() {
-        assertThatCode(() -> promote(strict, 1000, "m1", "m2", "")).doesNotThrowAnyException();
-        assertRefused(() -> promote(strict, 1000, "m1", "", ""), EtcdError.MEMBER_NOT_ENOUGH_STARTED);
-        assertThatCode(() -> promote(guard(false), 1000, "m1", "", "")).doesNotThrowAnyException();
+        assertThat(withProgress(Map.of()).checkPromote(2)).isEmpty();
+        assertThat(withProgress(Map.of()).checkPromote(77)).contains(EtcdError.MEMBER_NOT_FOUND);
     }
 
     @Test
     void lastStartedVoterStaysEvenWithoutStrictMode() {
-        assertRefused(() -> guard(false).mayRemove(members("m1", ""), LEADER), EtcdError.MEMBER_NOT_ENOUGH_STARTED);
+        assertThat(guard("ok unstarted", false).checkRemove(1)).contains(EtcdError.MEMBER_NOT_ENOUGH_STARTED);
     }
 
-    private static void promote(QuorumGuard guard, long match, String... voters) {
-        guard.mayPromote(members(voters), status(Map.of(LEARNER, match)), LEARNER);
+    private static QuorumGuard withProgress(Map<Long, Long> matches) {
+        ConsensusStatus status =
+                new ConsensusStatus(1, 1, true, false, 1000, 1000, 1, 1000, 0, Membership.empty(), matches);
+        return new QuorumGuard(
+                new ClusterView(1, status, true, Map.of()),
+                guard("ok learner", true).members(),
+                true);
     }
 
-    /**
-     * Returns one learner, followed by one voter per name. The voters' IDs start at 1. An empty name means that the
-     * voter has not started.
-     */
-    private static List<Member> members(String... names) {
-        Member learner = Member.newBuilder().setID(LEARNER).setIsLearner(true).build();
-        List<Member> members = new ArrayList<>(List.of(learner));
-        for (int i = 0; i < names.length; i++) {
-            members.add(Member.newBuilder().setID(i + 1).setName(names[i]).build());
+    private static QuorumGuard guard(String text, boolean strict) {
+        List<Member> members = new ArrayList<>();
+        for (String word : text.split(" ", -1)) {
+            members.add(Member.newBuilder()
+                    .setID(members.size() + 1L)
+                    .setName(word.equals("unstarted") ? "" : word)
+                    .setIsLearner(word.contains("learner"))
+                    .build());
         }
-        return members;
-    }
-
-    private static ConsensusStatus status(Map<Long, Long> matches) {
-        return new ConsensusStatus(1, LEADER, true, false, 1000, 1000, 1, 1000, 0, Membership.empty(), matches);
-    }
-
-    private static QuorumGuard guard(boolean strict) {
-        return new QuorumGuard(new SimNetwork(new Simulation(1)).connect(LEADER), LEADER, strict);
-    }
-
-    private static void assertRefused(Runnable change, EtcdError why) {
-        assertThatThrownBy(change::run)
-                .isInstanceOfSatisfying(
-                        RequestException.class, e -> assertThat(e.error()).isEqualTo(why));
+        return new QuorumGuard(Views.of(text), members, strict);
     }
 }

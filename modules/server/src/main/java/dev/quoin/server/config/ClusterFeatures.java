@@ -7,7 +7,7 @@ import dev.quoin.api.config.ConfigType;
 import dev.quoin.api.config.ConfigValues;
 import dev.quoin.api.consensus.ConsensusCapability;
 import dev.quoin.api.consensus.ConsensusProvider;
-import dev.quoin.core.membership.LeaderPriority;
+import dev.quoin.core.membership.ClusterOptions;
 import java.util.Set;
 
 /**
@@ -22,7 +22,7 @@ public record ClusterFeatures(int repairAttempts, int leaderPriority, boolean re
     private static final String REPLICA = "read-replica";
 
     static void addTo(ConfigSpec.Builder spec) {
-        String highest = Integer.toString(LeaderPriority.MAX);
+        String highest = Integer.toString(ClusterOptions.MAX_PRIORITY);
         spec.key(
                         REPAIR,
                         ConfigType.FLAG,
@@ -83,7 +83,7 @@ public record ClusterFeatures(int repairAttempts, int leaderPriority, boolean re
             throw new ConfigException("--" + REPAIR + " does not work with --consensus=" + engine.name()
                     + ": it needs an engine that replicates the log among members that it can add and remove");
         }
-        if (values.number(PRIORITY) < LeaderPriority.MAX
+        if (values.number(PRIORITY) < ClusterOptions.MAX_PRIORITY
                 && !capabilities.contains(ConsensusCapability.LEADER_TRANSFER)) {
             throw new ConfigException("--" + PRIORITY + " does not work with --consensus=" + engine.name()
                     + ", which cannot transfer leadership");

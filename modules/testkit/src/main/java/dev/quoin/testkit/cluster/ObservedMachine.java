@@ -71,6 +71,11 @@ final class ObservedMachine implements StateMachine {
     }
 
     @Override
+    public long chooseSuccessor(List<Long> candidates) {
+        return machine.chooseSuccessor(candidates);
+    }
+
+    @Override
     public long progress() {
         return machine.progress();
     }

@@ -40,6 +40,7 @@ public final class RecordingMachine implements StateMachine {
     private State state;
     private Consumer<String> onCommand = command -> {};
     private Predicate<MemberChange> veto = change -> false;
+    private volatile long preferredSuccessor;
     private boolean installing;
     private boolean stateForEtcd;
     private long progress;
@@ -79,6 +80,17 @@ public final class RecordingMachine implements StateMachine {
     /** Sets the predicate that selects the membership changes to reject. */
     public void veto(Predicate<MemberChange> which) {
         veto = which;
+    }
+
+    /** Sets the member that {@link #chooseSuccessor} returns whenever it is a candidate. */
+    public void preferSuccessor(long memberId) {
+        preferredSuccessor = memberId;
+    }
+
+    @Override
+    public long chooseSuccessor(List<Long> candidates) {
+        long preferred = preferredSuccessor;
+        return candidates.contains(preferred) ? preferred : candidates.getFirst();
     }
 
     /** Returns all commands in order, in the form {@code index:command}. */

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quoin.core.maintenance.StoreOptions;
 import dev.quoin.core.membership.ClusterOptions;
-import dev.quoin.core.membership.LeaderPriority;
 import dev.quoin.protocol.method.EtcdMethods;
 import dev.quoin.protocol.rpc.MemberAddRequest;
 import dev.quoin.testkit.host.SimDisk;
@@ -22,7 +21,7 @@ class DefaultQuotaTest {
     private static final int ABOVE_SMALL = 103_000;
     private static final String NO_SPACE = "etcdserver: mvcc: database space exceeded";
     private static final ClusterOptions OPTIONS =
-            new ClusterOptions(2, true, Duration.ofSeconds(1), 3, LeaderPriority.MAX, false);
+            new ClusterOptions(2, true, Duration.ofSeconds(1), 3, ClusterOptions.MAX_PRIORITY, false);
 
     private RepairingCluster cluster;
 

@@ -8,6 +8,7 @@ import dev.quoin.protocol.method.EtcdMethods;
 import dev.quoin.protocol.rpc.AlarmRequest;
 import dev.quoin.protocol.rpc.AlarmType;
 import dev.quoin.protocol.rpc.MemberAddRequest;
+import dev.quoin.protocol.rpc.MemberRemoveRequest;
 import dev.quoin.protocol.rpc.StatusRequest;
 import dev.quoin.protocol.rpc.WatchCreateRequest;
 import dev.quoin.protocol.rpc.WatchRequest;
@@ -16,6 +17,7 @@ import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests in virtual time that a full volume stops writes only if no majority has space. */
@@ -151,6 +153,97 @@ class FullMemberTest {
         owner.kill();
         cluster.run(SETTLE);
         assertThat(cluster.leader().metric(series)).isEqualTo(1);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true, true", "true, false", "false, true", "false, false"})
+    void fullOrStalledVoterCountsAsDownAndCanBeRemoved(boolean isFull, boolean asksLeader) {
+        cluster.run(SETTLE);
+        Machine sick = cluster.followers().getFirst();
+        Machine healthy = cluster.followers().getLast();
+        Machine asked = asksLeader ? cluster.leader() : healthy;
+        if (isFull) {
+            leaveFree(sick, FULL);
+        } else {
+            stall(sick);
+        }
+
+        assertThat(addVoter(asked).text()).isEqualTo("etcdserver: unhealthy cluster");
+        assertThat(remove(asked, healthy).text()).isEqualTo("etcdserver: unhealthy cluster");
+        assertThat(remove(asked, sick).isOk()).isTrue();
+        assertWritable();
+    }
+
+    @Test
+    void voterCountsAgainOnceItHasSpace() {
+        Machine full = cluster.followers().getFirst();
+        Machine asked = cluster.followers().getLast();
+        leaveFree(full, FULL);
+        assertThat(addVoter(asked).isOk()).isFalse();
+
+        leaveFree(full, 1L << 40);
+
+        assertThat(addVoter(asked).isOk()).isTrue();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true, 0", "true, 1", "false, 0", "false, 1"})
+    void fullOrStalledLeaderHandsOverByPriority(boolean isFull, int lowIndex) {
+        Machine leader = cluster.leader();
+        Machine low = cluster.followers().get(lowIndex);
+        Machine high = cluster.followers().get(1 - lowIndex);
+        low.options = new ClusterOptions(1, true, Duration.ofSeconds(1), 0, 10, false);
+        low.restart();
+        cluster.run(SETTLE);
+        long term = leader.status().term();
+
+        if (isFull) {
+            leaveFree(leader, FULL);
+        } else {
+            stall(leader);
+        }
+
+        assertThat(cluster.leader()).isSameAs(high);
+        assertThat(high.status().term()).isEqualTo(term + 1);
+    }
+
+    @Test
+    void repairWaitsWhileTheRemainingQuorumNeedsAFullVoter() {
+        RepairingCluster repairing =
+                new RepairingCluster(3, new ClusterOptions(1, true, Duration.ofSeconds(1), 3, 100, false)).start();
+        Machine full = repairing.followers().getFirst();
+        Machine wiped = repairing.followers().getLast();
+        long oldId = wiped.id();
+        full.data.host.disk().setCapacity(full.data.host.disk().used() + FULL);
+        repairing.run(SETTLE);
+
+        wiped.startEmpty();
+        repairing.run(SETTLE.multipliedBy(2));
+        assertThat(repairing.leader().status().membership().voters()).contains(oldId);
+
+        full.data.host.disk().setCapacity(1L << 40);
+        repairing.awaitVoters(3);
+    }
+
+    private void stall(Machine machine) {
+        machine.data
+                .host
+                .disk()
+                .stallSyncsUntil(cluster.simulation.now() + Duration.ofDays(1).toNanos());
+        cluster.followers().getLast().put("key", "value");
+        cluster.run(SETTLE);
+    }
+
+    private static RecordedCall addVoter(Machine asked) {
+        return asked.call(
+                EtcdMethods.MEMBER_ADD,
+                MemberAddRequest.newBuilder().addPeerURLs("http://new:2380").build());
+    }
+
+    private static RecordedCall remove(Machine asked, Machine removed) {
+        return asked.call(
+                EtcdMethods.MEMBER_REMOVE,
+                MemberRemoveRequest.newBuilder().setID(removed.id()).build());
     }
 
     private void leaveFree(Machine machine, long bytes) {

@@ -6,7 +6,6 @@ import dev.quoin.core.admission.Verdict;
 import dev.quoin.core.corruption.CorruptionOptions;
 import dev.quoin.core.maintenance.StoreOptions;
 import dev.quoin.core.membership.ClusterOptions;
-import dev.quoin.core.membership.LeaderPriority;
 import dev.quoin.protocol.method.EtcdMethods;
 import dev.quoin.protocol.rpc.AlarmMember;
 import dev.quoin.protocol.rpc.AlarmRequest;
@@ -31,7 +30,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("full")
 class LargeStoreCheckTest {
     private static final ClusterOptions REPAIR =
-            new ClusterOptions(2, true, Duration.ofSeconds(1), 3, LeaderPriority.MAX, false);
+            new ClusterOptions(2, true, Duration.ofSeconds(1), 3, ClusterOptions.MAX_PRIORITY, false);
     private static final CorruptionOptions PERIODIC = new CorruptionOptions(Duration.ZERO, Duration.ofSeconds(5));
     private static final CorruptionOptions NEVER = new CorruptionOptions(Duration.ZERO, Duration.ZERO);
     private static final CorruptionOptions INITIAL = new CorruptionOptions(Duration.ZERO, Duration.ZERO, true);
@@ -400,7 +399,7 @@ class LargeStoreCheckTest {
         start(REPAIR, PERIODIC);
         Machine replica = cluster
         .new Machine(
-                "replica", new ClusterOptions(2, true, Duration.ofSeconds(1), 0, LeaderPriority.MAX, true));
+                "replica", new ClusterOptions(2, true, Duration.ofSeconds(1), 0, ClusterOptions.MAX_PRIORITY, true));
         leader.call(
                         EtcdMethods.MEMBER_ADD,
                         MemberAddRequest.newBuilder()

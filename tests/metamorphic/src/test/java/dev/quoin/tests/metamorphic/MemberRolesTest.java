@@ -6,7 +6,6 @@ import com.google.protobuf.ByteString;
 import dev.quoin.core.fixture.RecordedCall;
 import dev.quoin.core.maintenance.StoreOptions;
 import dev.quoin.core.membership.ClusterOptions;
-import dev.quoin.core.membership.LeaderPriority;
 import dev.quoin.protocol.method.EtcdMethods;
 import dev.quoin.protocol.rpc.AlarmMember;
 import dev.quoin.protocol.rpc.AlarmRequest;
@@ -35,7 +34,7 @@ class MemberRolesTest {
 
     @Test
     void healthyVoterWithHighestPriorityLeads() {
-        RepairingCluster cluster = new RepairingCluster(3, options(LeaderPriority.MAX, false));
+        RepairingCluster cluster = new RepairingCluster(3, options(ClusterOptions.MAX_PRIORITY, false));
         Machine low = cluster.machines.get(0);
         Machine middle = cluster.machines.get(1);
         Machine high = cluster.machines.get(2);
@@ -59,7 +58,7 @@ class MemberRolesTest {
 
     @Test
     void readReplicaServesClientsAndNoticesIsolation() throws Exception {
-        RepairingCluster cluster = new RepairingCluster(1, options(LeaderPriority.MAX, false)).start();
+        RepairingCluster cluster = new RepairingCluster(1, options(ClusterOptions.MAX_PRIORITY, false)).start();
         Machine leader = cluster.leader();
         Machine replica = addLearner(cluster, true);
         RecordedCall watch = replica.streamRequiringLeader(EtcdMethods.WATCH, WATCH);
@@ -89,7 +88,7 @@ class MemberRolesTest {
 
     @Test
     void removingReplicaThatRanOutOfSpaceAllowsWritesAgain() {
-        RepairingCluster cluster = new RepairingCluster(1, options(LeaderPriority.MAX, false)).start();
+        RepairingCluster cluster = new RepairingCluster(1, options(ClusterOptions.MAX_PRIORITY, false)).start();
         Machine leader = cluster.leader();
         Machine replica = addLearner(cluster, true);
         StoreOptions usual = StoreOptions.DEFAULT;
@@ -112,7 +111,7 @@ class MemberRolesTest {
 
     @Test
     void replicasDoNotOutvoteHealthyVoters() throws Exception {
-        RepairingCluster cluster = new RepairingCluster(3, options(LeaderPriority.MAX, false)).start();
+        RepairingCluster cluster = new RepairingCluster(3, options(ClusterOptions.MAX_PRIORITY, false)).start();
         Machine leader = cluster.leader();
         assertThat(leader.put("key", "value").isOk()).isTrue();
         cluster.run(Duration.ofSeconds(10));
@@ -133,14 +132,14 @@ class MemberRolesTest {
 
     @Test
     void learnerWithoutFlagRefusesClients() {
-        RepairingCluster cluster = new RepairingCluster(1, options(LeaderPriority.MAX, false)).start();
+        RepairingCluster cluster = new RepairingCluster(1, options(ClusterOptions.MAX_PRIORITY, false)).start();
         assertThat(addLearner(cluster, false).call(EtcdMethods.KV_RANGE, GET).text())
                 .isEqualTo("etcdserver: rpc not supported for learner");
     }
 
     private static Machine addLearner(RepairingCluster cluster, boolean readReplica) {
         int number = cluster.leader().status().membership().learners().size();
-        Machine learner = cluster.new Machine("learner" + number, options(LeaderPriority.MAX, readReplica));
+        Machine learner = cluster.new Machine("learner" + number, options(ClusterOptions.MAX_PRIORITY, readReplica));
         MemberAddRequest add = MemberAddRequest.newBuilder()
                 .addPeerURLs(learner.url.toString())
                 .setIsLearner(true)

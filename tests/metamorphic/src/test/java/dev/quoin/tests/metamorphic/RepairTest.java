@@ -11,7 +11,6 @@ import dev.quoin.core.admission.Admission;
 import dev.quoin.core.admission.Applicant.State;
 import dev.quoin.core.admission.Verdict;
 import dev.quoin.core.membership.ClusterOptions;
-import dev.quoin.core.membership.LeaderPriority;
 import dev.quoin.protocol.method.EtcdMethods;
 import dev.quoin.protocol.rpc.MemberAddRequest;
 import dev.quoin.protocol.rpc.MemberRemoveRequest;
@@ -400,7 +399,8 @@ class RepairTest {
     }
 
     private static ClusterOptions repairWithLearners(int maxLearners) {
-        return new ClusterOptions(maxLearners, true, Duration.ofSeconds(1), ATTEMPTS, LeaderPriority.MAX, false);
+        return new ClusterOptions(
+                maxLearners, true, Duration.ofSeconds(1), ATTEMPTS, ClusterOptions.MAX_PRIORITY, false);
     }
 
     private static RepairingCluster startWithKey(int size, ClusterOptions options) {

@@ -28,7 +28,6 @@ import dev.quoin.core.lease.LeaseOptions;
 import dev.quoin.core.maintenance.CompactionOptions;
 import dev.quoin.core.maintenance.StoreOptions;
 import dev.quoin.core.membership.ClusterOptions;
-import dev.quoin.core.membership.LeaderPriority;
 import dev.quoin.core.node.AuthOptions;
 import dev.quoin.core.node.FeatureOptions;
 import dev.quoin.core.node.Node;
@@ -331,7 +330,9 @@ public final class QuoinMembers implements MemberFactory {
         boolean repairing = has(site, Feature.REPAIR);
         int maxLearners = repairing ? REPAIR_LIMIT : cluster.nextInt(1, 4);
         boolean strict = cluster.nextInt(4) != 0;
-        int priority = cluster.nextInt(3) == 0 ? member.nextInt(3) * LeaderPriority.MAX / 2 : LeaderPriority.MAX;
+        int priority = cluster.nextInt(3) == 0
+                ? member.nextInt(3) * ClusterOptions.MAX_PRIORITY / 2
+                : ClusterOptions.MAX_PRIORITY;
         boolean replica = member.nextBoolean();
         return new ClusterOptions(
                 maxLearners,

@@ -117,6 +117,11 @@ final class RaftWork {
         return toLog.progress();
     }
 
+    long chooseSuccessor(List<Long> candidates) {
+        long chosen = machine.chooseSuccessor(List.copyOf(candidates));
+        return candidates.contains(chosen) ? chosen : candidates.getFirst();
+    }
+
     long applyProgress() {
         return applier.progress();
     }

@@ -6,6 +6,10 @@ import dev.quoin.consensus.raft.algorithm.RaftNode;
 import dev.quoin.consensus.raft.algorithm.Role;
 import dev.quoin.consensus.raft.algorithm.tracker.Progress;
 import dev.quoin.consensus.raft.algorithm.tracker.ProgressMap;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -56,7 +60,10 @@ final class StallMonitor {
     private long lastCommit;
     private int commitsDuringWait;
     private int ticksUntilTransfer;
-    private long lastSuccessor;
+    /** The voters that were offered leadership in {@link #offeredTerm}, and so did not take it. */
+    private final Set<Long> offered = new HashSet<>();
+
+    private long offeredTerm;
 
     StallMonitor(RaftWork work, PublishedStatus published, Meters meters, int electionTicks) {
         this.work = work;
@@ -137,13 +144,13 @@ final class StallMonitor {
         };
     }
 
-    /** Transfers leadership to the next up-to-date voter in rotation, if there is one. That voter may decline. */
+    /** Transfers leadership to the up-to-date voter that the state machine chooses, if any. That voter may decline. */
     void transfer(RaftNode node) {
         long successor = successor(node);
         if (successor == 0) {
             return;
         }
-        lastSuccessor = successor;
+        offered.add(successor);
         // A transfer is aborted after an election timeout. Wait slightly longer before the next transfer, so that
         // waiting proposals have a tick in which to be appended.
         ticksUntilTransfer = electionTicks + 2;
@@ -157,21 +164,25 @@ final class StallMonitor {
 
     private long successor(RaftNode node) {
         ProgressMap members = node.status().progress();
-        int last = -1;
+        List<Long> candidates = new ArrayList<>();
         for (int i = 0; i < members.size(); i++) {
-            last = members.idAt(i) == lastSuccessor ? i : last;
-        }
-        for (int step = 1; step <= members.size(); step++) {
-            int i = (last + step) % members.size();
             Progress member = members.at(i);
             if (members.idAt(i) != node.id()
                     && !member.isLearner()
                     && member.isRecentActive()
                     && member.match() >= node.committed()) {
-                return members.idAt(i);
+                candidates.add(members.idAt(i));
             }
         }
-        return 0;
+        if (candidates.isEmpty()) {
+            return 0;
+        }
+        if (offeredTerm != node.term() || offered.containsAll(candidates)) {
+            offeredTerm = node.term();
+            offered.clear();
+        }
+        candidates.removeAll(offered);
+        return work.chooseSuccessor(candidates);
     }
 
     private Stall current() {

@@ -57,11 +57,28 @@ class StalledMemberTest {
         cluster.awaitAgreement();
     }
 
+    @ParameterizedTest
+    @ValueSource(ints = {0, 1})
+    void stateMachineChoosesTheSuccessor(int index) {
+        SimCluster cluster = started(1, 3);
+        SimMember leader = cluster.awaitLeader();
+        SimMember preferred = followers(cluster).get(index);
+        leader.machine().preferSuccessor(preferred.id());
+        Delays.blockApplyAt(leader, "hang", HANG);
+
+        cluster.proposeAndAwait(preferred, "hang");
+
+        cluster.simulation().runUntil("the preferred member leads", preferred::leads, Duration.ofSeconds(8));
+    }
+
     @Test
     void stalledLeaderSkipsStalledFollowers() {
         for (int seed = 0; seed < 4; seed++) {
             SimCluster cluster = started(seed, 3);
             SimMember healthy = followers(cluster).get(seed % 2);
+            cluster.awaitLeader()
+                    .machine()
+                    .preferSuccessor(followers(cluster).get(1 - seed % 2).id());
             cluster.members().stream()
                     .filter(member -> member != healthy)
                     .forEach(member -> Delays.blockApplyAt(member, "hang", HANG));

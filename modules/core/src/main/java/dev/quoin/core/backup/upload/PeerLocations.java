@@ -1,14 +1,14 @@
 package dev.quoin.core.backup.upload;
 
-import dev.quoin.api.peer.ClusterException;
-import dev.quoin.api.peer.Completion;
 import dev.quoin.core.cluster.MemberContext;
 import dev.quoin.core.peer.PeerDirectory;
 import dev.quoin.core.peer.PeerHub;
+import dev.quoin.core.peer.PeerPoller;
 import java.net.URI;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 
 /**
@@ -20,12 +20,16 @@ public final class PeerLocations {
     private static final int BYTES = 2 * Long.BYTES;
 
     private final MemberContext context;
-    private final PeerHub peers;
+    private final PeerPoller<ByteBuffer> poller;
 
     /** Registers the RPC handler. */
     public PeerLocations(MemberContext context, PeerHub peers, long directoryId, long location) {
         this.context = context;
-        this.peers = peers;
+        this.poller = new PeerPoller<>(
+                peers,
+                METHOD,
+                response -> response.length < BYTES ? Optional.empty() : Optional.of(ByteBuffer.wrap(response)),
+                _ -> Optional.empty());
         peers.respond(
                 METHOD,
                 (request, respond) -> respond.done(ByteBuffer.allocate(BYTES)
@@ -37,24 +41,10 @@ public final class PeerLocations {
     /** Puts each location into a thread-safe map, by data directory ID, when its response arrives. */
     void ask(Map<Long, Long> locations) {
         for (List<URI> urls : new TreeMap<>(PeerDirectory.others(context.store(), context.id())).values()) {
-            urls.forEach(url -> ask(url, locations));
+            poller.ask(
+                    urls,
+                    response ->
+                            response.ifPresent(fields -> locations.put(fields.getLong(0), fields.getLong(Long.BYTES))));
         }
-    }
-
-    private void ask(URI url, Map<Long, Long> locations) {
-        peers.call(url, METHOD, new byte[0], new Completion<>() {
-            @Override
-            public void done(byte[] response) {
-                if (response.length >= BYTES) {
-                    ByteBuffer fields = ByteBuffer.wrap(response);
-                    locations.put(fields.getLong(0), fields.getLong(Long.BYTES));
-                }
-            }
-
-            @Override
-            public void failed(ClusterException cause) {
-                // The member is down, has no backup, or runs etcd or an earlier release.
-            }
-        });
     }
 }

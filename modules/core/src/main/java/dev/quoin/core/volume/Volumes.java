@@ -1,10 +1,12 @@
-package dev.quoin.core.maintenance;
+package dev.quoin.core.volume;
 
 import dev.quoin.api.consensus.ConsensusNode;
+import dev.quoin.core.maintenance.LogTrimmer;
 import dev.quoin.core.store.Store;
+import dev.quoin.core.view.Space;
 
-/** Tracks whether the volumes of the store and the log can take more data. Used by one thread. */
-final class Volumes {
+/** Tracks whether the volumes of the store and the log can take more data. Checked by one thread. */
+public final class Volumes {
     /** A full volume counts as full until its free space exceeds this threshold, so that its state does not flap. */
     private static final long RESUME_BYTES = 16 << 20;
     /**
@@ -19,29 +21,29 @@ final class Volumes {
     private final Store store;
     private final ConsensusNode consensus;
     private final LogTrimmer syncs;
-    private boolean isFull;
-    private boolean isAmple;
+    private volatile Space space = Space.AMPLE;
 
-    Volumes(Store store, ConsensusNode consensus, LogTrimmer syncs) {
+    public Volumes(Store store, ConsensusNode consensus, LogTrimmer syncs) {
         this.store = store;
         this.consensus = consensus;
         this.syncs = syncs;
     }
 
-    /** Checks the free space, and returns true if a volume is full. */
-    boolean areFull() {
+    /** Measures the free space. */
+    void check() {
         long freeBytes = Math.min(store.backend().room(), consensus.room());
         long resumeBytes = Math.clamp(store.inUseBytes(), MIN_BYTES, RESUME_BYTES);
-        isFull = syncs.isFull() || freeBytes <= (isFull ? resumeBytes : 0);
-        isAmple = !isFull && freeBytes > Math.clamp(store.inUseBytes() / 2, RESUME_BYTES, AMPLE_BYTES);
-        return isFull;
+        // This margin exceeds the usual difference between the file sizes of two members.
+        long ampleBytes = Math.clamp(store.inUseBytes() / 2, RESUME_BYTES, AMPLE_BYTES);
+        if (syncs.isFull() || freeBytes <= (space == Space.FULL ? resumeBytes : 0)) {
+            space = Space.FULL;
+        } else {
+            space = freeBytes > ampleBytes ? Space.AMPLE : Space.LOW;
+        }
     }
 
-    /**
-     * Returns true if the volumes were far from full at the last {@link #areFull}. The margin exceeds the usual
-     * difference between the file sizes of two members.
-     */
-    boolean wereAmple() {
-        return isAmple;
+    /** Returns the result of the last check. Thread-safe. */
+    public Space space() {
+        return space;
     }
 }

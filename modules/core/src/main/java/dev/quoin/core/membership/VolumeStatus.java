@@ -1,0 +1,16 @@
+package dev.quoin.core.membership;
+
+/** The effect of this member's volumes on its role. Thread-safe. */
+public interface VolumeStatus {
+    /** The description of a full volume, for logs and health checks. */
+    String FULL = "a volume of this member is nearly full";
+
+    /** Returns true if a volume is full, and the other members continue without an alarm. */
+    boolean isAside();
+
+    /** Returns true if this member is aside, and can no longer follow the others. */
+    boolean isStuck();
+
+    /** Sets the task that runs repeatedly while this member is stuck. It must not block. */
+    void whileStuck(Runnable task);
+}
