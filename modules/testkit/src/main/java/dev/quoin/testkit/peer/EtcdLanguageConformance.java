@@ -253,6 +253,14 @@ public abstract class EtcdLanguageConformance {
         assertThatThrownBy(refused::get).isInstanceOf(ExecutionException.class);
     }
 
+    @Test
+    void sendsSnapshotToSecondUrlIfFirstIsUnreachable() {
+        Running quoin = quoin();
+        quoin.transport().setPeer(ETCD, List.of(PeerHarness.freeUrl(), etcd.url()));
+
+        assertThat(snapshot(quoin, new byte[1])).succeedsWithin(Duration.ofSeconds(30));
+    }
+
     private static CompletableFuture<Void> snapshot(Running quoin, byte[] file) {
         CompletableFuture<Void> done = new CompletableFuture<>();
         quoin.transport()

@@ -6,9 +6,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.quoin.api.peer.ClusterException;
+import dev.quoin.api.peer.PeerTransport.Lane;
 import dev.quoin.testkit.peer.PeerHarness.Running;
 import java.nio.channels.ReadableByteChannel;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -31,6 +33,30 @@ public interface PeerSnapshotCases extends PeerCases {
         assertThat(PeerHarness.next(two.told().snapshots, "the snapshot"))
                 .isEqualTo("head " + SNAPSHOT_BYTES + " " + Arrays.hashCode(content));
         assertThat(source.closed).isTrue();
+    }
+
+    @Test
+    default void sendsSnapshotToSecondUrlIfFirstIsUnreachable() throws Exception {
+        Running one = harness().start(CLUSTER, 1);
+        Running two = harness().start(CLUSTER, 2);
+        one.transport().setPeer(2, List.of(PeerHarness.freeUrl(), two.url()));
+
+        send(one, new BytesSource(new byte[1])).get(30, TimeUnit.SECONDS);
+
+        assertThat(PeerHarness.next(two.told().snapshots, "the snapshot")).startsWith("head 1 ");
+    }
+
+    @Test
+    default void sendsSnapshotToSecondUrlIfFirstBelongsToAnotherCluster() throws Exception {
+        Running one = harness().start(CLUSTER, 1);
+        Running two = harness().start(CLUSTER, 2);
+        one.transport().setPeer(2, List.of(harness().start(CLUSTER + 1, 3).url(), two.url()));
+        PeerHarness.sendUntilTaken(one, two, Lane.URGENT, bytes("hello"));
+        PeerHarness.next(two.told().messages, "a message");
+
+        send(one, new BytesSource(new byte[1])).get(30, TimeUnit.SECONDS);
+
+        assertThat(PeerHarness.next(two.told().snapshots, "the snapshot")).startsWith("head 1 ");
     }
 
     @Test

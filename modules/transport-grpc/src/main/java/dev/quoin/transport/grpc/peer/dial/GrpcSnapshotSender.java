@@ -43,14 +43,17 @@ public final class GrpcSnapshotSender extends SnapshotSender {
     @Override
     protected void send(ReadableByteChannel open)
             throws IOException, InterruptedException, ExecutionException, TimeoutException {
-        URI url = peer.urls().getFirst();
         long limit = shared.settings().dialTimeout().toMillis();
-        Channel connection = awaitConnection(
-                shared.dialler().dial(url, loop), url, shared.settings().dialTimeout());
+        Dialled dialled = connect(
+                peer.urls(),
+                peer.lastOpenedUrl(),
+                url -> shared.dialler().dial(url, loop),
+                shared.settings().dialTimeout());
+        Channel connection = dialled.connection();
         try {
             Hello hello =
                     Hello.of(shared.identity().clusterId(), shared.identity().memberId(), peer.id());
-            loop.execute(() -> new Stream(url)
+            loop.execute(() -> new Stream(dialled.url())
                     .open(connection, Grpc.SNAPSHOT, hello, shared.settings().dialTimeout()));
             Channel stream = accepted.get(2 * limit, TimeUnit.MILLISECONDS);
             part(stream, ByteBuffer.wrap(message));

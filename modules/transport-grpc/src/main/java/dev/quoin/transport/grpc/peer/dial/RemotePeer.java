@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
@@ -35,6 +36,7 @@ public final class RemotePeer {
     private final Map<Lane, PeerLink> links = new EnumMap<>(Lane.class);
     private final Set<Lane> open = EnumSet.noneOf(Lane.class);
     private List<URI> urls;
+    private @Nullable URI lastOpenedUrl;
     private String lastReported = "";
     private boolean active;
     private volatile boolean closed;
@@ -85,6 +87,11 @@ public final class RemotePeer {
         return urls;
     }
 
+    /** Returns the last URL at which the member accepted a handshake, or null. */
+    synchronized @Nullable URI lastOpenedUrl() {
+        return lastOpenedUrl;
+    }
+
     public void setUrls(List<URI> newUrls) {
         synchronized (this) {
             if (urls.equals(newUrls)) {
@@ -106,6 +113,7 @@ public final class RemotePeer {
 
     synchronized void opened(Lane lane, URI url) {
         open.add(lane);
+        lastOpenedUrl = url;
         if (!active && open.size() == Lane.values().length) {
             active = true;
             mayBeStarting = false;

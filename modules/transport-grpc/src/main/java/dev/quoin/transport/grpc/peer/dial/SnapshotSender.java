@@ -10,12 +10,16 @@ import java.io.IOException;
 import java.net.URI;
 import java.nio.channels.ReadableByteChannel;
 import java.time.Duration;
+import java.util.List;
+import java.util.StringJoiner;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Function;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -79,12 +83,36 @@ public abstract class SnapshotSender implements Runnable {
     protected abstract void send(ReadableByteChannel open)
             throws IOException, InterruptedException, ExecutionException, TimeoutException;
 
-    protected static Channel awaitConnection(Future<Channel> dialled, URI url, Duration dialTimeout)
-            throws IOException, InterruptedException, ExecutionException {
-        if (!dialled.await(2 * dialTimeout.toMillis())) {
-            throw new IOException("cannot reach " + url + " in time");
+    /** An open connection, and the URL that accepted it. */
+    public record Dialled(URI url, Channel connection) {}
+
+    /**
+     * Dials a member's URLs in turn until one accepts the connection.
+     *
+     * @param preferred the URL that the member's messages use, which is tried first if the member still has it
+     */
+    protected static Dialled connect(
+            List<URI> urls, @Nullable URI preferred, Function<URI, Future<Channel>> dial, Duration dialTimeout)
+            throws IOException, InterruptedException {
+        StringJoiner failures = new StringJoiner("; ");
+        int first = preferred == null ? 0 : Math.max(0, urls.indexOf(preferred));
+        for (int i = 0; i < urls.size(); i++) {
+            URI url = urls.get((first + i) % urls.size());
+            Future<Channel> dialled = dial.apply(url);
+            if (!dialled.await(2 * dialTimeout.toMillis())) {
+                failures.add("cannot reach " + url + " in time");
+                dialled.addListener(late -> {
+                    if (late.isSuccess()) {
+                        dialled.getNow().close();
+                    }
+                });
+            } else if (dialled.isSuccess()) {
+                return new Dialled(url, dialled.getNow());
+            } else {
+                failures.add(TlsFailure.text(dialled.cause()));
+            }
         }
-        return dialled.get();
+        throw new IOException(failures.toString());
     }
 
     /** Waits until the receiver has caught up, and only then allocates and writes a part. */

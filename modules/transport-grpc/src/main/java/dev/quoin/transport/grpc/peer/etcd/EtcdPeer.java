@@ -96,6 +96,10 @@ public final class EtcdPeer implements AlternativeProtocol, Outlet.Owner, Inlet.
         return activeSince < 0 ? -1 : Math.max(0, shared.clock().nanoTime() - activeSince);
     }
 
+    List<URI> urls() {
+        return urls;
+    }
+
     URI url() {
         List<URI> known = urls;
         return known.get(Math.floorMod(turn.get(), known.size()));

@@ -61,11 +61,19 @@ public final class EtcdSnapshotSender extends SnapshotSender {
         // silent for 5 s.
         ByteBuffer buffer = ByteBuffer.allocate(PART_BYTES);
         open.read(buffer);
-        URI url = peer.url();
-        var dialled = shared.dialler().dial(url, loop, EtcdClient.HTTP, this::prepare);
-        Channel connection = awaitConnection(dialled, url, shared.settings().dialTimeout());
+        Dialled dialled = connect(
+                peer.urls(),
+                peer.url(),
+                url -> shared.dialler().dial(url, loop, EtcdClient.HTTP, this::prepare),
+                shared.settings().dialTimeout());
+        Channel connection = dialled.connection();
         try {
-            connection.writeAndFlush(head(url));
+            // The handler ends the transfer when its connection closes, so a failed attempt must not have one.
+            connection.pipeline().addLast(new ResponseHandler());
+            if (!connection.isActive()) {
+                throw new IOException("the connection was lost");
+            }
+            connection.writeAndFlush(head(dialled.url()));
             write(
                     connection,
                     () -> new DefaultHttpContent(Unpooled.buffer(Long.BYTES + message.length)
@@ -89,9 +97,7 @@ public final class EtcdSnapshotSender extends SnapshotSender {
     }
 
     private void prepare(Channel connection) {
-        connection
-                .pipeline()
-                .addLast(new HttpClientCodec(), new HttpObjectAggregator(MAX_RESPONSE), new ResponseHandler());
+        connection.pipeline().addLast(new HttpClientCodec(), new HttpObjectAggregator(MAX_RESPONSE));
     }
 
     /** Sends the content of the buffer, and then the rest of the source. */
