@@ -37,11 +37,8 @@ final class ForeignFiles {
     private ForeignFiles() {}
 
     static void check(Path path) {
-        if (!Files.exists(path)) {
-            return;
-        }
         try {
-            check(path, names(path));
+            check(path, Files.exists(path) ? names(path) : List.of());
         } catch (IOException e) {
             throw DurableDirectories.cannotAccess(path, e);
         }
@@ -57,8 +54,8 @@ final class ForeignFiles {
             return;
         }
         if (names.contains(UnfinishedMember.NAME)) {
-            throw new ConfigException("data directory " + path + " holds an unfinished restore or import: run that"
-                    + " command again, or delete " + path.resolve(UnfinishedMember.NAME)
+            throw new ConfigException("data directory " + path + " holds an unfinished restore or import, or an"
+                    + " unfinished migration: run that command again, or delete " + path.resolve(UnfinishedMember.NAME)
                     + " to start without its data");
         }
         if (Files.exists(member.resolve("snap")) || names.contains("proxy")) {
@@ -69,6 +66,11 @@ final class ForeignFiles {
         }
         // A repair has moved the member's files aside. The files that were beside them are not a reason to stop now.
         boolean repaired = names.stream().anyMatch(DamagedFiles::isKept);
+        Path copy = UnfinishedMember.beside(path);
+        if (!repaired && Files.exists(copy)) {
+            throw new ConfigException("data directory " + path + " is the target of an unfinished quoinutl command: run"
+                    + " that command again, or delete " + copy + " to start without its data");
+        }
         List<String> data = new ArrayList<>();
         for (String name : names) {
             if ((!repaired || name.equals(DataDirectory.MEMBER)) && !isHarmless(path.resolve(name))) {

@@ -76,6 +76,12 @@ public final class UnfinishedMember implements AutoCloseable {
         }
     }
 
+    /** Returns the directory in which a migration or an export builds a data directory that does not exist yet. */
+    public static Path beside(Path dataDir) {
+        Path absolute = dataDir.toAbsolutePath().normalize();
+        return absolute.resolveSibling("." + absolute.getFileName() + NAME);
+    }
+
     /** Removes the marker of a run that was interrupted after it had completed the member, if this user may. */
     static void removeMarker(Path dataDir) {
         try {
@@ -106,7 +112,7 @@ public final class UnfinishedMember implements AutoCloseable {
         }
         clear();
         // An interrupted run of an earlier release leaves its files beside the data directory.
-        FileTrees.deleteIfExists(dataDir.resolveSibling("." + dataDir.getFileName() + NAME));
+        FileTrees.deleteIfExists(beside(dataDir));
     }
 
     private void prepareLog() throws IOException {

@@ -54,7 +54,7 @@ final class Migration {
         }
         // Lock the source first, because a new target removes the unfinished copy of another run.
         try (DataDirectory source = DataDirectory.openForTool(from);
-                NewDirectory target = NewDirectory.at("--to-dir", to)) {
+                NewDirectory target = NewDirectory.forMember("--to-dir", to)) {
             String report;
             boolean keepsLog;
             try (DataDirectory copy = DataDirectory.open(target.path())) {

@@ -5,6 +5,7 @@ import dev.quoin.api.internal.Fsync;
 import dev.quoin.server.data.DurableDirectories;
 import dev.quoin.server.data.FileOwner;
 import dev.quoin.server.data.FileTrees;
+import dev.quoin.server.data.UnfinishedMember;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.nio.file.Files;
@@ -17,8 +18,7 @@ import java.util.List;
  * empty directory, it may be a mount point. In that case, the content is built in a hidden subdirectory of the target.
  * Leftovers of an interrupted run are removed by the next run.
  *
- * <p>Unlike {@link dev.quoin.server.data.UnfinishedMember}, this class leaves no marker after a signal, and creates a
- * missing target only when it is complete.
+ * <p>Unlike {@link UnfinishedMember}, this class creates a missing target only when it is complete.
  */
 final class NewDirectory implements AutoCloseable {
     private static final String SUFFIX = ".unfinished";
@@ -48,14 +48,23 @@ final class NewDirectory implements AutoCloseable {
      * @throws ConfigException if the directory is not empty
      */
     static NewDirectory at(String flag, Path dir) {
+        NewDirectory fresh = forMember(flag, dir);
+        Runtime.getRuntime().addShutdownHook(fresh.onExit);
+        return fresh;
+    }
+
+    /** Like {@link #at}, but a signal leaves the temporary directory, so that no member starts on the empty target. */
+    static NewDirectory forMember(String flag, Path dir) {
         Path target = dir.toAbsolutePath().normalize();
         try {
-            Path building = Files.exists(target) ? target.resolve(SUFFIX) : sibling(target);
+            Path building = Files.exists(target) ? target.resolve(SUFFIX) : UnfinishedMember.beside(target);
             requireEmpty(flag, dir, building);
             NewDirectory fresh = new NewDirectory(target, building);
             fresh.remove();
             DurableDirectories.create(building);
-            Runtime.getRuntime().addShutdownHook(fresh.onExit);
+            if (building.startsWith(target) && Files.exists(UnfinishedMember.beside(target))) {
+                FileTrees.delete(UnfinishedMember.beside(target));
+            }
             return fresh;
         } catch (IOException e) {
             throw DurableDirectories.cannotAccess(flag, dir, e);
@@ -68,10 +77,6 @@ final class NewDirectory implements AutoCloseable {
         return ExitStyle.refusal(
                 etcds + (flag.equals("--wal-dir") ? "exists" : "not empty or could not be read"),
                 flag + " " + dir + " is not empty");
-    }
-
-    private static Path sibling(Path target) {
-        return target.resolveSibling("." + target.getFileName() + SUFFIX);
     }
 
     private static void requireEmpty(String flag, Path dir, Path building) throws IOException {

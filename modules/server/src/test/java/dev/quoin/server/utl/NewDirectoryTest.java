@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.quoin.api.config.ConfigException;
+import dev.quoin.server.data.DataDirectory;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -67,6 +68,31 @@ class NewDirectoryTest {
         assertThatThrownBy(() -> NewDirectory.at("--data-dir", target))
                 .isInstanceOf(ConfigException.class)
                 .hasMessage("--data-dir " + target + " is not empty");
+    }
+
+    @Test
+    void memberRefusesToStartOnUnfinishedTarget() throws IOException {
+        Path target = dir.resolve("data");
+
+        try (NewDirectory _ = NewDirectory.forMember("--to-dir", target)) {
+            assertThatThrownBy(() -> DataDirectory.open(target).close()).hasMessageContaining(".data.unfinished");
+            // A service manager may create the directory before it starts the member.
+            Files.createDirectory(target);
+            assertThatThrownBy(() -> DataDirectory.check(target)).hasMessageContaining(".data.unfinished");
+        }
+
+        assertThat(DataDirectory.check(target)).isEmpty();
+    }
+
+    @Test
+    void removesLeftoversBesideTargetThatWasCreatedMeanwhile() throws IOException {
+        Files.createDirectories(dir.resolve(".data.unfinished/member"));
+
+        try (NewDirectory fresh = NewDirectory.at("--to-dir", Files.createDirectory(dir.resolve("data")))) {
+            fresh.finish();
+        }
+
+        assertThat(names(dir)).containsExactly("data");
     }
 
     @Test
