@@ -124,6 +124,16 @@ public interface ConsensusNode extends AutoCloseable {
     ConsensusStatus status();
 
     /**
+     * Returns true if this member's log holds a membership change beyond its commit index. Other members may have
+     * committed that change, and may have formed quorums that this member's configuration does not allow.
+     *
+     * <p>Blocks: no.
+     */
+    default boolean hasUncommittedChange() {
+        return false;
+    }
+
+    /**
      * Allows the engine to discard entries up to an index, because the state machine has made their effects durable.
      * The engine may retain any number of those entries for slow members. A call has no effect if an earlier call
      * passed a higher index.

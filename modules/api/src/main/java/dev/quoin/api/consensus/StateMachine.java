@@ -8,8 +8,8 @@ import java.util.List;
  * <p>Thread: the engine calls the methods on its apply thread, which is a single agent. There are two exceptions.
  * First, the engine may call {@link #appliedIndex} and {@link #membership} as early as {@link ConsensusProvider#open},
  * before it applies anything. Second, these methods document their own threading rules: {@link #leaderChanged},
- * {@link #progress}, {@link #chooseSuccessor}, {@link #restoreId}, {@link #stagesSnapshots}, {@link #contextForEtcd}
- * and {@link #commandForEtcd}.
+ * {@link #appended}, {@link #progress}, {@link #chooseSuccessor}, {@link #restoreId}, {@link #stagesSnapshots},
+ * {@link #contextForEtcd} and {@link #commandForEtcd}.
  *
  * <p>Blocks: every method may, except {@link #leaderChanged}. While a method blocks, the engine applies nothing.
  *
@@ -151,4 +151,15 @@ public interface StateMachine {
      * @param leaderId the leader's ID, or 0 if there is none
      */
     void leaderChanged(long term, long leaderId);
+
+    /**
+     * Previews a command that has entered this member's log, and may or may not be committed later. The state machine
+     * can then tell which reads need not wait for {@link #apply}. An engine need not call this method. If it does, a
+     * leader must call it for every command of its term, before any member can apply that command.
+     *
+     * <p>Thread: any one thread of the engine. Blocks: it must not.
+     *
+     * @param command the bytes, which may be empty and must not be modified
+     */
+    default void appended(long index, byte[] command) {}
 }

@@ -29,6 +29,8 @@ final class EmptyMemberRules {
 
     private static final Duration REMOVED_TIMEOUT = Duration.ofSeconds(10);
     private static final Refuse REMOVED = new Refuse(Cause.NOT_A_MEMBER, "the member has been removed");
+    private static final String FIRST_START =
+            "; if this member has never run and the majority needs it, start it once without --auto-repair";
     private static final String QUORUM_LOSS = "; if a majority of the members has lost its data, follow \"Recover from"
             + " quorum loss\" in docs/recovery.md";
 
@@ -173,20 +175,27 @@ final class EmptyMemberRules {
             case NEEDS_LEADER, NO_OPINION -> {
                 String reason =
                         "no leader with --auto-repair responds, and a repair needs a healthy majority of the members";
-                yield response.kind() == Kind.NO_OPINION && self != null && isUnused(cluster, self)
+                if (self == null || isKnownToBeUsed(self)) {
+                    yield await(Cause.NO_LEADER, reason + QUORUM_LOSS);
+                }
+                // Any of the lists may be the latest one, and each allows different quorums.
+                yield response.kind() == Kind.NO_OPINION
+                                && lists.values().stream().allMatch(list -> isUnused(list, self))
                         ? admit(cluster, self.id())
-                        : await(Cause.NO_LEADER, reason + QUORUM_LOSS);
+                        : await(Cause.NO_LEADER, reason + FIRST_START + QUORUM_LOSS);
             }
         };
     }
 
+    private boolean isKnownToBeUsed(KnownMember self) {
+        MemberIdentity former = applicant.former();
+        return hasStarted(self.id(), list -> true) || (former != null && former.memberId() == self.id());
+    }
+
     /** Returns true if the lists alone show that the member has never started. There may be no quorum without it. */
     private boolean isUnused(KnownCluster cluster, KnownMember self) {
-        MemberIdentity former = applicant.former();
-        if (hasStarted(self.id(), list -> true) || (former != null && former.memberId() == self.id())) {
-            return false;
-        }
         Predicate<KnownCluster> confirms = list -> self.equals(applicant.self(list));
+        boolean isLearner = self.isLearner() && confirms.test(cluster);
         List<KnownMember> others = new ArrayList<>(applicant.others(cluster));
         List<KnownMember> voters =
                 others.stream().filter(peer -> !peer.isLearner()).toList();
@@ -194,7 +203,7 @@ final class EmptyMemberRules {
         if (others.stream().noneMatch(KnownMember::hasStarted)) {
             // The list may be incomplete, because its sender is still applying the first entries of the log.
             others.addAll(applicant.others());
-        } else if (2 * confirming >= voters.size() + (self.isLearner() ? 0 : 1)) {
+        } else if (2 * confirming >= voters.size() + (isLearner ? 0 : 1)) {
             // One of these voters would belong to the majority that committed this member's attributes.
             return true;
         }

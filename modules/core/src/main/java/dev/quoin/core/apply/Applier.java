@@ -358,5 +358,10 @@ public final class Applier implements StateMachine {
         listener.leaderChanged(term, leaderId);
     }
 
+    @Override
+    public void appended(long index, byte[] command) {
+        listener.appended(index, command);
+    }
+
     private record PendingResponse(Waiter waiter, Outcome outcome) {}
 }

@@ -42,4 +42,7 @@ public interface ApplyListener {
      * at a time and in order.
      */
     void leaderChanged(long term, long leaderId);
+
+    /** Called by one thread at a time for a command that is in the log, but may never be committed. Must not block. */
+    void appended(long index, byte[] command);
 }

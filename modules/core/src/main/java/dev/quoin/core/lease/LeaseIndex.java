@@ -49,11 +49,6 @@ final class LeaseIndex {
         segment(id).remove(id);
     }
 
-    /** Removes a lease unless another has replaced it. Returns true if it was removed. */
-    boolean remove(TimedLease lease) {
-        return segment(lease.id).remove(lease);
-    }
-
     void clear() {
         for (Segment segment : segments) {
             segment.clear();
@@ -96,14 +91,6 @@ final class LeaseIndex {
                 add(lease);
             }
             return existing;
-        }
-
-        synchronized boolean remove(TimedLease lease) {
-            boolean present = get(lease.id) == lease;
-            if (present) {
-                remove(lease.id);
-            }
-            return present;
         }
 
         synchronized void remove(long id) {

@@ -94,14 +94,43 @@ public final class LeaseQueries {
 
     /**
      * Selects the barrier for a renewal. The renewal of a known lease does not wait for the apply thread, because that
-     * wait could exceed the lease's TTL.
+     * wait could exceed the lease's TTL. It does wait for a revocation of that lease, which another member may have
+     * acknowledged already.
      */
     private LinearizableReads barrierFor(LeaseKeepAliveRequest request) {
-        return lessor.knows(request.getID()) ? renewals : reads;
+        long id = request.getID();
+        return !lessor.revocations().mayBePending(id) && lessor.knows(id) ? renewals : reads;
     }
 
     /** Renews a lease. Runs on the call's event loop. */
     public void renew(Call call, LeaseKeepAliveRequest request, Consumer<byte[]> renewed) {
+        long id = request.getID();
+        if (!lessor.revocations().contains(id) || isStored(id)) {
+            renewAtLeader(call, request, renewed);
+            return;
+        }
+        // A leader that runs etcd or an earlier release renews the lease until it has applied the revocation too. The
+        // read barrier shows whether the ID was granted again.
+        reads.begin(call, () -> {
+            if (isStored(id)) {
+                renewAtLeader(call, request, renewed);
+            } else {
+                renewed.accept(LeaseKeepAliveResponse.newBuilder()
+                        .setHeader(headers.message(store.revision()))
+                        .setID(id)
+                        .build()
+                        .toByteArray());
+            }
+        });
+    }
+
+    private boolean isStored(long id) {
+        try (StoreView view = store.openView()) {
+            return LeaseTable.find(view.backend(), id) != null;
+        }
+    }
+
+    private void renewAtLeader(Call call, LeaseKeepAliveRequest request, Consumer<byte[]> renewed) {
         // Read the revision before renewing. If it were read afterwards, the response could report a successful renewal
         // at a revision at which the lease is already revoked.
         long revision = store.revision();

@@ -81,6 +81,7 @@ public final class Lessor implements AutoCloseable {
     /** The number of leases in the store, including the current batch. Written by the apply thread. */
     private final AtomicLong stored = new AtomicLong();
 
+    private final LoggedRevocations revocations = new LoggedRevocations();
     private final LeaseCounts counts = new LeaseCounts();
     private final Meters.Histogram ttls;
 
@@ -269,6 +270,10 @@ public final class Lessor implements AutoCloseable {
      */
     Readers reader() {
         return reader;
+    }
+
+    public LoggedRevocations revocations() {
+        return revocations;
     }
 
     public LeaseCounts counts() {

@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.PriorityQueue;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongUnaryOperator;
 import org.jspecify.annotations.Nullable;
 
@@ -37,6 +38,9 @@ final class PrimaryLessor {
             new PriorityQueue<>(Comparator.comparingLong((TimedLease lease) -> lease.expiryCheckAt));
     private @Nullable ExpirySpreader spread = new ExpirySpreader();
     private volatile boolean over;
+
+    /** The number of revocations so far. Incremented under this object's lock. */
+    private final AtomicLong revocations = new AtomicLong();
 
     /**
      * Creates the lessor.
@@ -97,8 +101,9 @@ final class PrimaryLessor {
             return;
         }
         byte[] next;
+        long revokedBefore = revocations.get();
         try (StoreView view = store.openView()) {
-            next = LeaseTable.forSome(view.backend(), from, LEASES_PER_STEP, row -> takeOver(row, ends));
+            next = LeaseTable.forSome(view.backend(), from, LEASES_PER_STEP, row -> takeOver(row, ends, revokedBefore));
         }
         if (next != null) {
             agent.schedule(0, () -> takeOver(next));
@@ -107,12 +112,28 @@ final class PrimaryLessor {
         }
     }
 
-    private void takeOver(LeaseTable.Row row, ExpirySpreader ends) {
+    private void takeOver(LeaseTable.Row row, ExpirySpreader ends, long revokedBefore) {
         if (leases.get(row.id()) == null) {
             TimedLease lease = new TimedLease(row, ends.assignExpiry(extendedEnd(row)));
-            if (leases.putIfAbsent(lease) == null) {
+            if (adopt(lease, revokedBefore)) {
                 track(lease);
             }
+        }
+    }
+
+    /**
+     * Adds a lease that was read from the store, unless it is known already or was revoked after that read. No later
+     * event would remove a revoked lease, so clients could renew it forever.
+     *
+     * @param revokedBefore the number of revocations before the view of the store was opened
+     */
+    private synchronized boolean adopt(TimedLease lease, long revokedBefore) {
+        return (revocations.get() == revokedBefore || stored(lease.id) != null) && leases.putIfAbsent(lease) == null;
+    }
+
+    private LeaseTable.@Nullable Row stored(long id) {
+        try (StoreView view = store.openView()) {
+            return LeaseTable.find(view.backend(), id);
         }
     }
 
@@ -153,7 +174,10 @@ final class PrimaryLessor {
     }
 
     void revoked(long id) {
-        leases.remove(id);
+        synchronized (this) {
+            revocations.incrementAndGet();
+            leases.remove(id);
+        }
         lateRenewals.complete(id);
     }
 
@@ -179,18 +203,15 @@ final class PrimaryLessor {
         if (known != null || over) {
             return known;
         }
-        try (StoreView view = store.openView()) {
-            LeaseTable.Row row = LeaseTable.find(view.backend(), id);
-            if (row == null) {
-                return null;
-            }
+        long revokedBefore = revocations.get();
+        LeaseTable.Row row = stored(id);
+        if (row != null) {
             TimedLease fresh = new TimedLease(row, extendedEnd(row));
-            TimedLease existing = leases.putIfAbsent(fresh);
-            if (existing == null) {
+            if (adopt(fresh, revokedBefore)) {
                 post(() -> track(fresh));
             }
-            return existing == null ? fresh : existing;
         }
+        return leases.get(id);
     }
 
     boolean isLive(TimedLease lease) {
@@ -243,25 +264,11 @@ final class PrimaryLessor {
 
     private boolean end(TimedLease lease, long now) {
         boolean ended = lease.hasExpired(now);
-        if (!isLive(lease) || ended && isGone(lease)) {
+        if (!isLive(lease)) {
             return false;
         }
         enqueue(lease, ended ? now + RETRY : lease.expiresAt());
         return ended;
-    }
-
-    /**
-     * Returns true if the lease is no longer in the store, and in that case stops timing the lease. A timed lease can
-     * be missing from the store if it was revoked while it was being taken over.
-     */
-    private boolean isGone(TimedLease lease) {
-        try (StoreView view = store.openView()) {
-            if (LeaseTable.find(view.backend(), lease.id) != null || !leases.remove(lease)) {
-                return false;
-            }
-        }
-        lateRenewals.complete(lease.id);
-        return true;
     }
 
     private void post(Runnable task) {

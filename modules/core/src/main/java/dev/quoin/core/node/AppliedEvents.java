@@ -59,7 +59,13 @@ final class AppliedEvents implements ApplyListener {
     }
 
     @Override
+    public void appended(long index, byte[] command) {
+        storage.lessor.revocations().appended(index, command);
+    }
+
+    @Override
     public void applied(long index) {
+        storage.lessor.revocations().applied(index);
         storage.auth.arriving.applied();
         reads.applied(index);
     }

@@ -138,7 +138,19 @@ public final class Enrollment implements AutoCloseable {
                 contestedAt = contestedAt == null ? heardLeaderAt : contestedAt;
             }
         }
-        act(evidence(repairs, null));
+        if (repairs.values().stream().anyMatch(response -> response.kind() != Kind.NO_OPINION)) {
+            act(evidence(repairs, null));
+            return;
+        }
+        // The lists decide. A peer has just vouched for its current list, which may be newer than the one that it sent.
+        askAll(members(), MembersRpc::query, lists -> {
+            Evidence.Empty round = evidence(repairs, null);
+            if (lists.equals(round.lists())) {
+                act(round);
+            } else {
+                agent.schedule(REPAIR_RETRY_NANOS, this::poll);
+            }
+        });
     }
 
     /** Stops asking, which would replace the real member at its next restart. An exit would only cause a restart. */

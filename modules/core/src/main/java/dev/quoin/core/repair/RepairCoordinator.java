@@ -109,9 +109,11 @@ public final class RepairCoordinator {
     /** Responds from a state that may be stale. Such a response can only keep the process from joining. */
     private RepairResponse advise(ReadView state, RepairRequest request) {
         Member listed = listed(state, request);
+        // After a membership change, the member may have started with a quorum that this member's list rules out.
+        boolean mayHaveChanged = context.consensus().hasUncommittedChange();
         ConsensusStatus status = context.consensus().status();
         // An entry that is not applied yet may show that the member has started.
-        boolean current = status.appliedIndex() >= status.commitIndex();
+        boolean current = !mayHaveChanged && status.appliedIndex() >= status.commitIndex();
         return RepairResponse.of(
                 current && (listed == null || isUnused(state, listed)) ? Kind.NO_OPINION : Kind.NEEDS_LEADER);
     }

@@ -1,5 +1,6 @@
 package dev.quoin.core.rpc;
 
+import dev.quoin.api.storage.StorageException;
 import dev.quoin.api.transport.Call;
 import dev.quoin.api.transport.CallListener;
 import dev.quoin.api.transport.StatusCode;
@@ -169,7 +170,7 @@ public final class LeaseService {
                 } else {
                     times.renew(call, request, this::renewed);
                 }
-            } catch (IllegalArgumentException | RequestException e) {
+            } catch (IllegalArgumentException | RequestException | StorageException e) {
                 CallResponses.fail(call, e);
             }
         }

@@ -151,6 +151,26 @@ class AdmissionTest {
     }
 
     @Test
+    void waitsUnlessEveryListConfirmsThatTheIdIsUnused() {
+        Applicant applicant = new Applicant("a", List.of("a"), INITIAL, "3.7.1", true, State.EXISTING, null, "test");
+        RepairResponse none = RepairResponse.of(Kind.NO_OPINION);
+
+        for (boolean firstIsStale : List.of(true, false)) {
+            Map<String, KnownCluster> lists = Map.of("b", listOfFive(firstIsStale), "c", listOfFive(!firstIsStale));
+            assertThat(decide(new Evidence.Empty(
+                            applicant, Past.NONE, lists, Map.of(), Map.of("b", none, "c", none), null)))
+                    .isEqualTo("wait NO_LEADER");
+        }
+    }
+
+    private static KnownCluster listOfFive(boolean lastIsLearner) {
+        List<KnownMember> members = new ArrayList<>(list(Peer.UNUSED).members());
+        members.add(new KnownMember(4, List.of("d"), true, false));
+        members.add(new KnownMember(5, List.of("e"), true, lastIsLearner));
+        return new KnownCluster(SELF.clusterId(), members, false, false);
+    }
+
+    @Test
     void duplicateProcessKeepsReleasedEncoding() {
         byte[] released = "WAIT\n0\nmember 2a has these peer URLs and is still connected".getBytes(UTF_8);
         assertThat(RepairResponse.stillConnected(0x2a).encode()).isEqualTo(released);

@@ -16,19 +16,15 @@ class LeaseIndexTest {
         for (int i = 0; i < 30_000; i++) {
             long id = random.nextLong(-2000, 2000);
             TimedLease lease = new TimedLease(new LeaseTable.Row(id, 1, 0), 0);
-            switch (random.nextInt(4)) {
+            switch (random.nextInt(3)) {
                 case 0 -> {
                     index.put(lease);
                     model.put(id, lease);
                 }
                 case 1 -> assertThat(index.putIfAbsent(lease)).isSameAs(model.putIfAbsent(id, lease));
-                case 2 -> {
+                default -> {
                     index.remove(id);
                     model.remove(id);
-                }
-                default -> {
-                    TimedLease removed = random.nextBoolean() ? lease : model.getOrDefault(id, lease);
-                    assertThat(index.remove(removed)).isEqualTo(model.remove(id, removed));
                 }
             }
         }

@@ -19,6 +19,7 @@ import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
+import java.util.function.LongUnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -142,6 +143,33 @@ class LessorTest {
         commit(revocations);
         runSeconds(7);
         assertThat(proposedRevocations).containsExactly(1L);
+    }
+
+    @Test
+    void doesNotTimeLeaseThatIsRevokedDuringItsTakeOver() {
+        grant(1, 60);
+        PrimaryLessor[] primary = new PrimaryLessor[1];
+        // The lessor asks for the extension after it has read the lease, and before it times the lease.
+        LongUnaryOperator revokes = id -> {
+            StoreTxn txn = store.begin();
+            writes.revoke(txn, id);
+            commit(txn);
+            primary[0].revoked(id);
+            return 0;
+        };
+        primary[0] = new PrimaryLessor(
+                new LeaseClock(host.clock()),
+                store,
+                new RecordingProposals(),
+                host.startAgent("take-over", 16, () -> {}),
+                revokes,
+                new LeaseCounts());
+
+        primary[0].begin();
+        assertThat(primary[0].find(1)).isNull();
+
+        grant(2, 60);
+        assertThat(primary[0].find(2)).isNull();
     }
 
     private void grant(long id, long ttl) {

@@ -148,4 +148,9 @@ final class ObservedMachine implements StateMachine {
         observer.leader(term, leaderId);
         machine.leaderChanged(term, leaderId);
     }
+
+    @Override
+    public void appended(long index, byte[] command) {
+        machine.appended(index, command);
+    }
 }

@@ -43,6 +43,7 @@ public interface ChangeCases extends EngineCases {
         cluster.simulation().runUntil("answers", () -> first.isAnswered() && second.isAnswered(), SimCluster.PATIENCE);
         assertThat(first.failure()).isNull();
         assertThat(second.failure()).isEqualTo(Reason.CHANGE_PENDING);
+        assertThat(member.node().hasUncommittedChange()).isFalse();
     }
 
     @Test

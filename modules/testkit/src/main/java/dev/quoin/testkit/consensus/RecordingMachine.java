@@ -15,7 +15,9 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 
@@ -37,6 +39,7 @@ public final class RecordingMachine implements StateMachine {
     private final Durable durable;
     private final List<String> leaders = new ArrayList<>();
     private final List<MemberChange> changes = new ArrayList<>();
+    private final Map<Long, byte[]> previews = new HashMap<>();
     private State state;
     private Consumer<String> onCommand = command -> {};
     private Predicate<MemberChange> veto = change -> false;
@@ -228,6 +231,16 @@ public final class RecordingMachine implements StateMachine {
         check(!installing, "two snapshots installed at once");
         installing = true;
         return new Sink(meta);
+    }
+
+    @Override
+    public void appended(long index, byte[] command) {
+        previews.put(index, command);
+    }
+
+    /** Returns the commands that the engine has previewed, by index. */
+    Map<Long, byte[]> previews() {
+        return previews;
     }
 
     @Override

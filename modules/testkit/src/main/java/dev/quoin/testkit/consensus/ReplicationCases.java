@@ -5,7 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quoin.api.peer.ClusterException.Reason;
 import dev.quoin.api.peer.Completion;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
@@ -63,6 +65,23 @@ public interface ReplicationCases extends EngineCases {
                     .runUntil("applied", () -> reader.machine().appliedIndex() >= index, SimCluster.PATIENCE);
             assertThat(SimCluster.commandsOf(reader)).contains("c" + i);
         }
+    }
+
+    @Test
+    default void leaderPreviewsEveryCommandBeforeItIsAppliedOrNone() {
+        SimCluster cluster = started(2, 3);
+        SimMember leader = cluster.awaitLeader();
+        leader.host().disk().setMaxSyncNanos(50_000_000);
+        Set<Boolean> previewed = new HashSet<>();
+
+        for (int i = 0; i < 9; i++) {
+            String command = "c" + i;
+            cluster.proposeAndAwait(cluster.member(1 + i % 3), command);
+            previewed.add(leader.machine().previews().values().stream()
+                    .anyMatch(bytes -> command.equals(new String(bytes, StandardCharsets.UTF_8))));
+        }
+
+        assertThat(previewed).containsExactly(!leader.machine().previews().isEmpty());
     }
 
     private static long awaitResult(SimCluster cluster, Consumer<Completion<Long>> request) {

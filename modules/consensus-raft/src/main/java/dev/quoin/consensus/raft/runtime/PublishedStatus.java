@@ -6,6 +6,8 @@ import dev.quoin.api.consensus.Priority;
 import dev.quoin.consensus.raft.algorithm.RaftNode;
 import dev.quoin.consensus.raft.algorithm.Role;
 import dev.quoin.consensus.raft.algorithm.message.ConfState;
+import dev.quoin.consensus.raft.algorithm.message.Entry;
+import dev.quoin.consensus.raft.runtime.member.LoggedChanges;
 import dev.quoin.consensus.raft.runtime.member.Memberships;
 import dev.quoin.consensus.raft.wal.LogStore;
 import java.util.Map;
@@ -36,6 +38,9 @@ final class PublishedStatus {
     /** The index of the last applied membership change. Accessed only by the apply thread. */
     private long lastChange;
 
+    /** The index of the last membership change in the log. May be 0 if that change is committed. */
+    private volatile long loggedChange;
+
     private boolean reportedOverloaded;
     private volatile boolean overloaded;
     private volatile boolean overloadedForUrgent;
@@ -55,6 +60,20 @@ final class PublishedStatus {
                 log.bytes(),
                 membership,
                 Map.of());
+        LoggedChanges.after(log, status.commitIndex()).forEach(this::appended);
+    }
+
+    /** Records an entry that replaces the log from its index on. Only the last change in a log can be uncommitted. */
+    void appended(Entry entry) {
+        if (entry.type().changesMembership()) {
+            loggedChange = entry.index();
+        } else if (entry.index() <= loggedChange) {
+            loggedChange = 0;
+        }
+    }
+
+    boolean hasUncommittedChange() {
+        return loggedChange > status.commitIndex();
     }
 
     ConsensusStatus status() {

@@ -343,6 +343,7 @@ final class RaftDriver {
         if (ready.softState() != null || node.term() != reportedTerm) {
             leadership();
         }
+        preview(ready.entries());
         for (PeerMessage message : ready.messages()) {
             send(message);
         }
@@ -361,6 +362,17 @@ final class RaftDriver {
         }
         changes.appended(ready.entries());
         ready.readStates().forEach(reads::onResponse);
+    }
+
+    /** Reports new entries. This must precede the messages, because a follower may apply the entries first. */
+    private void preview(List<Entry> entries) {
+        for (int i = 0; i < entries.size(); i++) {
+            Entry entry = entries.get(i);
+            published.appended(entry);
+            if (!entry.type().changesMembership()) {
+                machine.appended(entry.index(), entry.data());
+            }
+        }
     }
 
     private void deliver(Message response) {

@@ -161,6 +161,11 @@ final class RaftMember implements ConsensusNode {
     }
 
     @Override
+    public boolean hasUncommittedChange() {
+        return published.hasUncommittedChange();
+    }
+
+    @Override
     public void compact(long upTo) {
         RaftThreads running = running();
         // Entries retained for followers must not fill this member's volume.

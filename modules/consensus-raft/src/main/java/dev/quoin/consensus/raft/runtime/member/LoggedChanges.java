@@ -38,7 +38,7 @@ public final class LoggedChanges {
     }
 
     /** Returns the entries after an index that change the membership. */
-    static List<Entry> after(LogStore log, long index) {
+    public static List<Entry> after(LogStore log, long index) {
         List<Entry> changes = new ArrayList<>();
         for (long next = Math.max(index + 1, log.firstIndex()); next <= log.lastIndex(); ) {
             List<Entry> read = log.entries(next, log.lastIndex() + 1, READ_BYTES);
