@@ -77,7 +77,9 @@ public final class CheckSchedule {
             }
             return null;
         }
-        if (atCompaction) {
+        // The two kinds take turns. A member that was filled from a snapshot has no hash of the last compaction, so
+        // that comparison stays due, and would otherwise keep the member from ever being compared.
+        if (atCompaction && !(atPresent && lastAtPresent - lastAtCompaction < 0)) {
             lastAtCompaction = clock.nanoTime();
             HashPoint compaction = compaction();
             if (compaction.revision() > 0 && !compaction.equals(complete)) {
