@@ -48,6 +48,7 @@ import picocli.CommandLine.Spec;
             "  table          Compares the backends with etcd under ten workloads.",
             "  costs          Measures the CPU cost of TLS, encryption and other options.",
             "  control-plane  Compares stores under a real Kubernetes control plane.",
+            "  incidents      Counts failed and slow requests while a member has trouble.",
             "  mixed          Compares clusters of etcd and Quoin members.",
             "  shared-log     Compares Raft with a log in PostgreSQL.",
             "  backup         Measures the CPU cost of continuous backup.",
