@@ -168,4 +168,11 @@ public interface Call {
 
     /** Returns true if the call was cancelled, exceeded its deadline or lost its connection. */
     boolean isCancelled();
+
+    /**
+     * Asks the client to send its next calls to other members, because this member cannot reach the cluster. This is a
+     * hint, which a transport may ignore. It MUST NOT fail this call or any other, and a client that knows no other
+     * member MUST still be served.
+     */
+    default void preferOtherMembers() {}
 }

@@ -124,4 +124,9 @@ abstract class ForwardedCall implements Call, Waiter {
     public boolean isCancelled() {
         return call.isCancelled();
     }
+
+    @Override
+    public void preferOtherMembers() {
+        call.preferOtherMembers();
+    }
 }

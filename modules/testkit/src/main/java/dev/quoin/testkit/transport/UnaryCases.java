@@ -11,6 +11,7 @@ import dev.quoin.api.transport.CallListener;
 import dev.quoin.api.transport.HeldRequest;
 import dev.quoin.api.transport.StatusCode;
 import dev.quoin.testkit.transport.TransportClient.ClientCall;
+import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -259,5 +260,21 @@ public interface UnaryCases extends Cases {
         assertThat(ask(client, METHOD, new byte[0]).outcome()).isEqualTo(OK);
         assertThat(await(seen).identity().isKnown()).isFalse();
         assertThat(await(seen).deadlineNanos()).isEqualTo(Long.MAX_VALUE);
+    }
+
+    @Test
+    default void clientThatIsSentAwayIsStillServed() throws Exception {
+        TestApi api = new TestApi().unary(METHOD, (call, request) -> {
+            call.preferOtherMembers();
+            byte[] bytes = TestApi.bytes(request);
+            call.loop().execute(() -> call.complete(ByteBuffer.wrap(bytes)));
+        });
+        InetSocketAddress address =
+                harness().start(api, TransportHarness.LIMITS).address();
+        for (int connection = 0; connection < 2; connection++) {
+            assertThat(ask(harness().client(address), METHOD, someBytes(300_000))
+                            .read())
+                    .isEqualTo(someBytes(300_000));
+        }
     }
 }

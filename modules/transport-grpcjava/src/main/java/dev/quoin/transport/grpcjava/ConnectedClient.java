@@ -25,12 +25,14 @@ import org.jspecify.annotations.Nullable;
  *
  * @param certificates its verified certificate chain, leaf first
  * @param refusal the reason for refusing its calls, or empty if it is admitted
+ * @param sendAway asks the client to use other members
  */
 record ConnectedClient(
         Authenticator authenticator,
         String address,
         List<X509Certificate> certificates,
-        CompletionStage<Optional<String>> refusal) {
+        CompletionStage<Optional<String>> refusal,
+        Runnable sendAway) {
     static final Attributes.Key<ConnectedClient> KEY = Attributes.Key.create("quoin-client");
 
     private static final Metadata.Key<String> TOKEN = Metadata.Key.of("token", Metadata.ASCII_STRING_MARSHALLER);
@@ -47,8 +49,10 @@ record ConnectedClient(
     /** Attaches the client's details to each connection once it is ready. */
     static final class Greeter extends ServerTransportFilter {
         private final Authenticator authenticator;
+        private final Departures departures;
 
-        Greeter(Authenticator authenticator) {
+        Greeter(Authenticator authenticator, Departures departures) {
+            this.departures = departures;
             this.authenticator = authenticator;
         }
 
@@ -56,7 +60,14 @@ record ConnectedClient(
         public Attributes transportReady(Attributes connection) {
             List<X509Certificate> shown = certificates(connection.get(Grpc.TRANSPORT_ATTR_SSL_SESSION));
             return connection.toBuilder()
-                    .set(KEY, new ConnectedClient(authenticator, address(connection), shown, admit(connection, shown)))
+                    .set(
+                            KEY,
+                            new ConnectedClient(
+                                    authenticator,
+                                    address(connection),
+                                    shown,
+                                    admit(connection, shown),
+                                    () -> departures.sendAway(connection.get(Grpc.TRANSPORT_ATTR_REMOTE_ADDR))))
                     .build();
         }
 

@@ -59,16 +59,17 @@ final class GrpcJavaTransport implements ClientTransport {
 
     private Server server(ListenAddress address) {
         boolean unix = address.listen().unix();
+        Departures departures = new Departures();
         NettyServerBuilder builder = NettyServerBuilder.forAddress(address.resolve())
-                .channelFactory(() -> ConnectionLimit.addTo(
+                .channelFactory(() -> departures.addTo(ConnectionLimit.addTo(
                         unix ? new NioServerDomainSocketChannel() : new NioServerSocketChannel(),
-                        address.listen().tls()))
+                        address.listen().tls())))
                 .withOption(ChannelOption.SO_BACKLOG, BACKLOG)
                 .bossEventLoopGroup(loops.group())
                 .workerEventLoopGroup(loops.group())
                 .directExecutor()
                 .fallbackHandlerRegistry(methods)
-                .addTransportFilter(new ConnectedClient.Greeter(context.authenticator()))
+                .addTransportFilter(new ConnectedClient.Greeter(context.authenticator(), departures))
                 .addStreamTracerFactory(new CallTracer.Watcher());
         if (address.listen().tls()) {
             builder.sslContext(tls(address));

@@ -85,6 +85,11 @@ final class JavaCall implements Call {
     }
 
     @Override
+    public void preferOtherMembers() {
+        head.client().sendAway().run();
+    }
+
+    @Override
     public Identity identity() {
         return head.identity();
     }

@@ -54,6 +54,7 @@ final class CallOpener implements StreamOpener {
     private @Nullable RequestHeaders latestHeaders;
 
     private int latestId;
+    private boolean sentAway;
 
     /**
      * Creates the opener for a connection.
@@ -98,6 +99,14 @@ final class CallOpener implements StreamOpener {
     public void closed() {
         if (unread != null) {
             unread.close();
+        }
+    }
+
+    /** Drains the connection once, and delays the client's next one. Event loop only. */
+    void sendAway(Http2Connection connection) {
+        if (!sentAway && service.pauses().begin(client.channel().remoteAddress(), System.nanoTime())) {
+            sentAway = true;
+            connection.drain();
         }
     }
 

@@ -1,6 +1,7 @@
 package dev.quoin.transport.grpc.client;
 
 import dev.quoin.api.auth.Authenticator;
+import dev.quoin.api.internal.ReconnectPauses;
 import dev.quoin.api.internal.ResponseMemory;
 import dev.quoin.api.transport.TransportLimits;
 import dev.quoin.net.protocol.HeldMemory;
@@ -24,4 +25,5 @@ record CallService(
         ResponseMemory small,
         RequestMemory requests,
         HeldMemory calls,
-        HeldMemory fewCalls) {}
+        HeldMemory fewCalls,
+        ReconnectPauses pauses) {}

@@ -67,6 +67,11 @@ abstract class GrpcCall extends MessageStream implements Call, MessageReader.Sin
     }
 
     @Override
+    public final void preferOtherMembers() {
+        connection().loop().execute(() -> client.sendAway(connection()));
+    }
+
+    @Override
     public final Identity identity() {
         if (identity == null) {
             identity = client.identify(headers);

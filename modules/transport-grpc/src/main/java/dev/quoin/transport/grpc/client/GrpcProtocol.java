@@ -3,6 +3,7 @@ package dev.quoin.transport.grpc.client;
 import dev.quoin.api.host.KnobSettings;
 import dev.quoin.api.internal.HeapAccounts;
 import dev.quoin.api.internal.HeapSize;
+import dev.quoin.api.internal.ReconnectPauses;
 import dev.quoin.api.internal.ResponseMemory;
 import dev.quoin.api.transport.ClientTransportContext;
 import dev.quoin.net.loop.EventLoops;
@@ -46,7 +47,8 @@ public final class GrpcProtocol implements CarriesHttp {
                 new ResponseMemory(options.maxQueuedBytes(), SmallResponses.STALL),
                 new RequestMemory(config.maxHeldBytes()),
                 new HeldMemory(HeapAccounts.ofProcess(), "calls", HeapSize.usable() / 2),
-                new HeldMemory(HeapSize.usable() / 32));
+                new HeldMemory(HeapSize.usable() / 32),
+                new ReconnectPauses());
         memory = new HeldMemory(config.maxHeldBytes());
     }
 
@@ -78,6 +80,10 @@ public final class GrpcProtocol implements CarriesHttp {
     @Override
     public void install(Connection connection, ByteBuf first) {
         first.skipBytes(Preface.LENGTH);
+        long delay = service.pauses().delayNanos(connection.channel().remoteAddress(), System.nanoTime());
+        if (delay > 0) {
+            connection.channel().pipeline().addLast(new HeldOutput(delay));
+        }
         CallOpener opener = new CallOpener(service, connection, http);
         connection
                 .channel()

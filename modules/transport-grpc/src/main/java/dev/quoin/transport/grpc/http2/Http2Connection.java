@@ -256,7 +256,9 @@ public final class Http2Connection extends ByteToMessageDecoder implements Flush
 
     /** Closes the connection after its active streams finish. Event loop only. */
     public void drain() {
-        drain.begin();
+        if (!closing) {
+            drain.begin();
+        }
     }
 
     /** Sends GOAWAY with the reason, aborts the active streams and closes the connection. */
