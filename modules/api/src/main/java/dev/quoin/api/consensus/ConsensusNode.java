@@ -190,6 +190,26 @@ public interface ConsensusNode extends AutoCloseable {
     }
 
     /**
+     * Returns true if the engine calls {@link DropListener#sent} for every command that leaves its queue. Otherwise,
+     * the requests that are pending at a leader change fail with an unknown outcome.
+     *
+     * <p>Blocks: no.
+     */
+    default boolean reportsTerms() {
+        return false;
+    }
+
+    /**
+     * Returns true if this member has reached neither a leader nor a majority for longer than an election timeout. The
+     * node then asks its clients to prefer other members. An election among connected members is not isolation.
+     *
+     * <p>Blocks: no. It costs a few memory reads.
+     */
+    default boolean isIsolated() {
+        return false;
+    }
+
+    /**
      * Stops participating, closes the peer transport, stops the threads and closes the log. Pending calls fail with
      * {@code STOPPED}. Further calls have no effect.
      *
@@ -217,5 +237,17 @@ public interface ConsensusNode extends AutoCloseable {
          * engine without a queue need not call it. Must not block.
          */
         default void begun() {}
+
+        /**
+         * Called at most once, when the command is handed to the leader of a term. The call precedes the delivery of
+         * the command, of any entry of a later term, and of any snapshot that could contain the command. Must not
+         * block.
+         *
+         * @param bound true if the command can be committed only as an entry of this term. A proposer that applies an
+         *     entry of a later term, and has met neither the command nor a snapshot, may then propose the command
+         *     again.
+         * @see ConsensusNode#reportsTerms
+         */
+        default void sent(long term, boolean bound) {}
     }
 }

@@ -1,6 +1,7 @@
 package dev.quoin.api.consensus;
 
 import java.util.List;
+import java.util.Optional;
 
 /**
  * The state that the log is applied to.
@@ -45,6 +46,16 @@ public interface StateMachine {
      *     state machine.
      */
     void apply(List<Entry> entries);
+
+    /**
+     * Returns the means to apply entries that are not yet durable in the local log, if this state machine supports
+     * that.
+     *
+     * <p>Thread: any. Blocks: no.
+     */
+    default Optional<AheadOfLog> aheadOfLog() {
+        return Optional.empty();
+    }
 
     /**
      * Returns a counter that rises while a long call of {@link #apply} makes progress. The engine compares successive

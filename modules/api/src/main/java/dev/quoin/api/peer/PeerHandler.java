@@ -43,6 +43,12 @@ public interface PeerHandler {
      */
     void unreachable(long memberId);
 
+    /**
+     * Called if a member's process seems to have exited: its connections are closed, and its address refuses a new one.
+     * This is an optional hint, which may be repeated and may be wrong. A transport MUST NOT give it for a timeout.
+     */
+    default void exited(long memberId) {}
+
     /** Called when a peer reports that this member was removed from the cluster. May be called more than once. */
     void removed();
 

@@ -1,6 +1,7 @@
 package dev.quoin.core.apply;
 
 import com.google.protobuf.InvalidProtocolBufferException;
+import dev.quoin.api.consensus.AheadOfLog;
 import dev.quoin.api.consensus.Entry;
 import dev.quoin.api.consensus.MemberChange;
 import dev.quoin.api.consensus.Membership;
@@ -35,6 +36,7 @@ import dev.quoin.core.store.StoreTxn;
 import dev.quoin.core.store.StoreView;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * The state machine. It applies committed requests to the store, and then notifies watchers and proposers. The result
@@ -58,6 +60,7 @@ public final class Applier implements StateMachine {
     private final Recorder recorder;
     private final CommandTap tap;
     private final HeapBudget responses;
+    private final AheadMark ahead;
     private final StoreTxn.Listener onLargeRequest = this::firstPartCommitted;
     private long term;
     private volatile long appliedBytes;
@@ -85,6 +88,7 @@ public final class Applier implements StateMachine {
         this.tap = tap;
         this.backend = backend;
         this.store = store;
+        this.ahead = new AheadMark(store);
         this.operations = operations;
         this.changes = changes;
         this.pending = pending;
@@ -142,6 +146,7 @@ public final class Applier implements StateMachine {
         long bytes = 0;
         int next = from;
         try {
+            ahead.writeTo(txn);
             do {
                 Entry entry = entries.get(next++);
                 bytes += entry.command().length;
@@ -192,6 +197,11 @@ public final class Applier implements StateMachine {
     @Override
     public long progress() {
         return store.progress();
+    }
+
+    @Override
+    public Optional<AheadOfLog> aheadOfLog() {
+        return Optional.of(ahead);
     }
 
     /** Returns the total size of the commands applied since startup. Thread-safe. */
@@ -348,6 +358,7 @@ public final class Applier implements StateMachine {
         tap.stateReplaced();
         store.replace(swap);
         load();
+        pending.entriesSkipped(term);
         recorder.stateReplaced(appliedIndex());
         listener.stateReplaced();
         listener.applied(appliedIndex());

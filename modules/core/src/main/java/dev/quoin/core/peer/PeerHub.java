@@ -71,6 +71,11 @@ public final class PeerHub implements PeerTransport {
         return snapshots;
     }
 
+    /** Returns another member's peer URLs without reading the store, or an empty list if they are unknown. */
+    public List<URI> urls(long memberId) {
+        return peerUrls.getOrDefault(memberId, List.of());
+    }
+
     /** Handles one peer RPC. Called by the transport's threads; must not block. */
     @FunctionalInterface
     public interface RpcHandler {
@@ -274,6 +279,11 @@ public final class PeerHub implements PeerTransport {
         public void unreachable(long memberId) {
             early.forget(memberId);
             engine.unreachable(memberId);
+        }
+
+        @Override
+        public void exited(long memberId) {
+            engine.exited(memberId);
         }
 
         @Override

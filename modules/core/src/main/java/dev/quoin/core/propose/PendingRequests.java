@@ -1,5 +1,6 @@
 package dev.quoin.core.propose;
 
+import dev.quoin.api.consensus.ConsensusNode;
 import dev.quoin.core.response.Outcome;
 import dev.quoin.protocol.error.EtcdError;
 import java.util.concurrent.atomic.AtomicLong;
@@ -45,6 +46,20 @@ public final class PendingRequests {
     private long lastBefore;
 
     private volatile Listener listener = new Listener() {};
+
+    /** The latest attempt to commit a request, if the engine {@linkplain ConsensusNode#reportsTerms reports terms}. */
+    interface Attempt {
+        /**
+         * Returns the term whose leader was given the request, or {@link Long#MAX_VALUE} while the request is queued.
+         */
+        long term();
+
+        /** Records that this member may have missed the request's entry. */
+        void outcomeUnknown();
+
+        /** Proposes the request again after its term has ended. Returns false if that could apply it twice. */
+        boolean repeat();
+    }
 
     /** Follows the requests in flight. Called without a lock, on the thread that caused the event. */
     interface Listener {
@@ -98,6 +113,14 @@ public final class PendingRequests {
             }
         }
         return 0;
+    }
+
+    /** Attaches an attempt to a request, before the engine receives it. */
+    void track(long id, Attempt attempt) {
+        Pending found = ring.get(slot(id));
+        if (found != null && found.id == id) {
+            found.attempt = attempt;
+        }
     }
 
     /** Removes a request that is being applied. Returns null if it is not pending on this member. */
@@ -197,22 +220,40 @@ public final class PendingRequests {
     }
 
     /**
-     * Fails the requests that were sent to earlier leaders. Called when the first entry of a new term is applied. No
-     * entry of an earlier term can follow that entry, so those requests are normally lost. However, a request may still
-     * be in transit to another member, and may be applied later. The error therefore reports an unknown outcome.
+     * Settles the requests that were sent to earlier leaders. Called by the apply thread after it has applied an entry
+     * of a new term. No entry of an earlier term can follow that entry, so a request that is bound to such a term is
+     * lost, and is proposed again. Any other request may still be in transit to the new leader, so its outcome is
+     * unknown.
      */
     public void termBegun(long term) {
         long last;
         synchronized (this) {
-            if (term != leaderTerm) {
-                return;
-            }
-            last = lastBefore & COUNT;
+            last = term == leaderTerm ? lastBefore & COUNT : -1;
         }
+        long oldest = sequence.get() + 1;
+        for (int i = 0; i < ring.length(); i++) {
+            int slot = slot(oldest + i);
+            Pending found = ring.get(slot);
+            if (found == null) {
+                continue;
+            }
+            Attempt attempt = found.attempt;
+            boolean fails = attempt == null
+                    ? (found.id & COUNT) <= last
+                    : attempt.term() < term && (found.waiter.isCancelled() || !attempt.repeat());
+            if (fails && ring.compareAndSet(slot, found, null)) {
+                fail(found, EtcdError.TIMEOUT_DUE_TO_LEADER_FAIL);
+            }
+        }
+    }
+
+    /** Records that a snapshot has replaced entries up to a term, which may have held pending requests. */
+    public void entriesSkipped(long lastTerm) {
         for (int i = 0; i < ring.length(); i++) {
             Pending found = ring.get(i);
-            if (found != null && (found.id & COUNT) <= last && ring.compareAndSet(i, found, null)) {
-                fail(found, EtcdError.TIMEOUT_DUE_TO_LEADER_FAIL);
+            Attempt attempt = found == null ? null : found.attempt;
+            if (attempt != null && attempt.term() <= lastTerm) {
+                attempt.outcomeUnknown();
             }
         }
     }
@@ -238,5 +279,18 @@ public final class PendingRequests {
         return (int) (id & mask);
     }
 
-    private record Pending(long id, Waiter waiter, long deadlineNanos, long cost) {}
+    private static final class Pending {
+        final long id;
+        final Waiter waiter;
+        final long deadlineNanos;
+        final long cost;
+        volatile @Nullable Attempt attempt;
+
+        Pending(long id, Waiter waiter, long deadlineNanos, long cost) {
+            this.id = id;
+            this.waiter = waiter;
+            this.deadlineNanos = deadlineNanos;
+            this.cost = cost;
+        }
+    }
 }

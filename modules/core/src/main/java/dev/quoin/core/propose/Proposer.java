@@ -4,6 +4,7 @@ import dev.quoin.api.consensus.ConsensusNode;
 import dev.quoin.api.consensus.Priority;
 import dev.quoin.api.host.Clock;
 import dev.quoin.api.internal.HeapAccounts;
+import dev.quoin.api.internal.RareBranch;
 import dev.quoin.api.peer.ClusterException;
 import dev.quoin.api.trace.Tracing;
 import dev.quoin.core.caller.Caller;
@@ -162,22 +163,17 @@ public final class Proposer {
     }
 
     private void offer(long id, byte[] command, Priority priority, Caller caller, boolean waitsForLeader) {
-        ConsensusNode.DropListener listener = waitsForLeader
-                ? reason -> dropped(id, command, reason)
-                : reason -> refuse(id, ConsensusErrors.of(reason));
+        Offer offer = new Offer(id, command, priority, caller, waitsForLeader);
+        if (consensus.reportsTerms()) {
+            pending.track(id, offer);
+        }
+        ConsensusNode.DropListener listener = offer;
         byte[] mark = caller.mark();
         if (mark != null && tracing != null) {
             listener = new TracedProposal(listener, tracing, clock, mark);
         }
         if (!consensus.propose(command, priority, listener)) {
             refuse(id, EtcdError.REQUEST_TOO_MANY_REQUESTS);
-        }
-    }
-
-    private void dropped(long id, byte[] command, ClusterException.Reason reason) {
-        boolean waits = reason == ClusterException.Reason.NO_LEADER && leaderless.add(id, command);
-        if (!waits) {
-            refuse(id, ConsensusErrors.of(reason));
         }
     }
 
@@ -204,6 +200,63 @@ public final class Proposer {
                 Proposal again = Proposal.of(caller, envelope.operation(), envelope.content());
                 offer(id, Envelope.wrap(id, again), priority(again), caller, true);
             }
+        }
+    }
+
+    /**
+     * One call of {@link ConsensusNode#propose}. The engine's thread reports the term, and the apply thread reads it.
+     */
+    private final class Offer implements ConsensusNode.DropListener, PendingRequests.Attempt {
+        private final long id;
+        private final byte[] command;
+        private final Priority priority;
+        private final Caller caller;
+        private final boolean waitsForLeader;
+        private volatile long term = Long.MAX_VALUE;
+
+        /** Published by the write of {@link #term}, and owned by the apply thread after that. */
+        private boolean isRepeatable;
+
+        Offer(long id, byte[] command, Priority priority, Caller caller, boolean waitsForLeader) {
+            this.id = id;
+            this.command = command;
+            this.priority = priority;
+            this.caller = caller;
+            this.waitsForLeader = waitsForLeader;
+        }
+
+        @Override
+        public void dropped(ClusterException.Reason reason) {
+            boolean waits =
+                    waitsForLeader && reason == ClusterException.Reason.NO_LEADER && leaderless.add(id, command);
+            if (!waits) {
+                refuse(id, ConsensusErrors.of(reason));
+            }
+        }
+
+        @Override
+        public void sent(long leaderTerm, boolean bound) {
+            isRepeatable = bound && waitsForLeader;
+            term = leaderTerm;
+        }
+
+        @Override
+        public long term() {
+            return term;
+        }
+
+        @Override
+        public void outcomeUnknown() {
+            isRepeatable = false;
+        }
+
+        @Override
+        public boolean repeat() {
+            if (isRepeatable) {
+                RareBranch.RAFT_WRITE_PROPOSED_AGAIN.reached();
+                offer(id, command, priority, caller, true);
+            }
+            return isRepeatable;
         }
     }
 

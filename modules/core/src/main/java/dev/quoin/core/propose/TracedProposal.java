@@ -30,4 +30,9 @@ final class TracedProposal implements DropListener {
     public void dropped(ClusterException.Reason reason) {
         listener.dropped(reason);
     }
+
+    @Override
+    public void sent(long term, boolean bound) {
+        listener.sent(term, bound);
+    }
 }

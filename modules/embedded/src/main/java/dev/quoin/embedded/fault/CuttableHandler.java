@@ -20,6 +20,13 @@ record CuttableHandler(PeerHandler handler, Cuts cuts) implements PeerHandler {
     }
 
     @Override
+    public void exited(long memberId) {
+        if (!cuts.from(memberId)) {
+            handler.exited(memberId);
+        }
+    }
+
+    @Override
     public void removed() {
         if (!cuts.fromAll()) {
             handler.removed();

@@ -15,6 +15,7 @@ import dev.quoin.protocol.rpc.RangeRequest;
 import dev.quoin.protocol.rpc.RangeResponse;
 import dev.quoin.protocol.rpc.RangeStreamResponse;
 import dev.quoin.protocol.rpc.RequestOp;
+import dev.quoin.protocol.rpc.ResponseHeader;
 import dev.quoin.protocol.rpc.TxnRequest;
 import dev.quoin.protocol.rpc.TxnResponse;
 import dev.quoin.testkit.history.Operations;
@@ -98,7 +99,7 @@ final class KeyClient extends Client {
             if (reply.isOk()) {
                 PutResponse response = reply.as(PutResponse.parser());
                 operations.put(began, request, response);
-                recordRevision(member, process, response.getHeader().getRevision());
+                recordRevision(member, process, response.getHeader());
                 seen.put(request.getKey().toStringUtf8(), response.getHeader().getRevision());
             }
         });
@@ -117,7 +118,7 @@ final class KeyClient extends Client {
             if (reply.isOk()) {
                 DeleteRangeResponse response = reply.as(DeleteRangeResponse.parser());
                 operations.delete(began, request, response);
-                recordRevision(member, process, response.getHeader().getRevision());
+                recordRevision(member, process, response.getHeader());
             }
         });
     }
@@ -170,7 +171,7 @@ final class KeyClient extends Client {
             if (reply.isOk()) {
                 TxnResponse response = reply.as(TxnResponse.parser());
                 operations.txn(began, request, response);
-                recordRevision(member, process, response.getHeader().getRevision());
+                recordRevision(member, process, response.getHeader());
                 recordModRevision(key, response);
             }
         });
@@ -218,14 +219,15 @@ final class KeyClient extends Client {
             if (reply.isOk()) {
                 RangeResponse response = merged.build();
                 operations.range(began, request, response);
-                recordRevision(member, process, response.getHeader().getRevision());
+                recordRevision(member, process, response.getHeader());
             }
         });
     }
 
-    private static void recordRevision(ClusterMember member, @Nullable Object process, long revision) {
-        if (process != null) {
-            member.recordRevision(process, revision);
+    private static void recordRevision(ClusterMember member, @Nullable Object process, ResponseHeader header) {
+        // The leader serves relayed calls. If it becomes unreachable, serializable reads return to the local state.
+        if (process != null && header.getMemberId() == member.id()) {
+            member.recordRevision(process, header.getRevision());
         }
     }
 

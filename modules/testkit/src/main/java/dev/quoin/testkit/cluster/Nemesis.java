@@ -186,6 +186,9 @@ final class Nemesis {
         if (member.isRunning() && !member.isPaused()) {
             world.fault("pauses " + member.name());
             member.pause();
+            if (random.nextBoolean()) {
+                reportExit(member);
+            }
             world.later(random, 4000, () -> {
                 if (member.isPaused()) {
                     world.fault("resumes " + member.name());
@@ -204,8 +207,18 @@ final class Nemesis {
             member.crash();
         } else {
             member.kill();
+            reportExit(member);
         }
         startLater(member);
+    }
+
+    /** Tells most members that a process has exited. Safety must not depend on whether that is true. */
+    private void reportExit(ClusterMember member) {
+        for (ClusterMember observer : world.members) {
+            if (random.nextInt(8) > 0) {
+                world.network.reportExit(member.id(), observer.id());
+            }
+        }
     }
 
     /** Fails the next sync of the log. The member must exit, because the content of the disk is then unknown. */

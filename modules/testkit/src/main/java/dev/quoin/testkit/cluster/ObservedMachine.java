@@ -1,5 +1,6 @@
 package dev.quoin.testkit.cluster;
 
+import dev.quoin.api.consensus.AheadOfLog;
 import dev.quoin.api.consensus.Entry;
 import dev.quoin.api.consensus.MemberChange;
 import dev.quoin.api.consensus.Membership;
@@ -10,6 +11,7 @@ import dev.quoin.api.consensus.StateMachine;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * Reports the calls on a member's state machine to an observer. Requests are reported before they are applied, and
@@ -68,6 +70,11 @@ final class ObservedMachine implements StateMachine {
     @Override
     public long restoreId() {
         return machine.restoreId();
+    }
+
+    @Override
+    public Optional<AheadOfLog> aheadOfLog() {
+        return machine.aheadOfLog();
     }
 
     @Override

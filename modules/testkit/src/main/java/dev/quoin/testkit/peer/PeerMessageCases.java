@@ -151,6 +151,18 @@ public interface PeerMessageCases extends PeerCases {
     }
 
     @Test
+    default void memberThatStillSendsIsNotReportedAsExited() throws InterruptedException {
+        Running one = harness().start(CLUSTER, 1);
+        Running two = harness().start(CLUSTER, 2);
+        two.knows(one);
+        PeerHarness.sendUntilTaken(two, one, Lane.URGENT, bytes("x"));
+        PeerHarness.next(one.told().messages, "a message");
+        one.transport().setPeer(2, List.of(PeerHarness.freeUrl()));
+
+        assertThat(one.told().exits.poll(300, TimeUnit.MILLISECONDS)).isNull();
+    }
+
+    @Test
     default void aMemberThatWasRemovedIsTold() throws InterruptedException {
         Running one = harness().start(CLUSTER, 1);
         Running two = harness().start(CLUSTER, 2);

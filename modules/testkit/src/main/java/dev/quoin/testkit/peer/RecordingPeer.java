@@ -21,6 +21,7 @@ final class RecordingPeer implements PeerHandler {
     final BlockingQueue<byte[]> messages = new LinkedBlockingQueue<>();
     final BlockingQueue<byte[]> ofEtcds = new LinkedBlockingQueue<>();
     final BlockingQueue<Long> unreachable = new LinkedBlockingQueue<>();
+    final BlockingQueue<Long> exits = new LinkedBlockingQueue<>();
     final BlockingQueue<String> removals = new LinkedBlockingQueue<>();
     final BlockingQueue<String> snapshots = new LinkedBlockingQueue<>();
     volatile boolean refusesSnapshots;
@@ -38,6 +39,11 @@ final class RecordingPeer implements PeerHandler {
     @Override
     public void unreachable(long memberId) {
         unreachable.add(memberId);
+    }
+
+    @Override
+    public void exited(long memberId) {
+        exits.add(memberId);
     }
 
     @Override

@@ -62,6 +62,16 @@ public final class SimNetwork {
         }
     }
 
+    /**
+     * Tells a member, after a network delay, that another member's process seems to have exited. That need not be true.
+     */
+    public void reportExit(long memberId, long observer) {
+        SimPeerTransport transport = members.get(observer);
+        if (transport != null && observer != memberId) {
+            simulation.after(Duration.ofNanos(nextDelay()), () -> transport.tellExited(memberId));
+        }
+    }
+
     /** Registers the URL at which a member receives peer RPCs. */
     public void locate(URI url, long memberId) {
         urls.put(url, memberId);

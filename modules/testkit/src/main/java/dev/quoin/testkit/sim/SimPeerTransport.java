@@ -143,6 +143,13 @@ final class SimPeerTransport implements PeerTransport {
         return other != null && other.removed.contains(ownId);
     }
 
+    void tellExited(long memberId) {
+        PeerHandler own = handler;
+        if (own != null) {
+            own.exited(memberId);
+        }
+    }
+
     private void tellRemoved() {
         PeerHandler own = handler;
         if (own != null) {

@@ -180,6 +180,9 @@ final class Dispatcher {
     }
 
     private StepResult propose(Propose proposal) {
+        if (proposal.boundTerm() != 0 && proposal.boundTerm() != raft.term) {
+            return dropBound(proposal);
+        }
         StepResult result = memberships.propose(proposal.entries());
         Progress proposer = raft.tracker.progress(proposal.from());
         if (result == StepResult.OK && proposer != null) {
@@ -251,6 +254,9 @@ final class Dispatcher {
     }
 
     private StepResult forward(Propose proposal) {
+        if (proposal.boundTerm() != 0) {
+            return dropBound(proposal);
+        }
         if (raft.lead == RaftState.NONE) {
             return dropProposal();
         }
@@ -286,6 +292,12 @@ final class Dispatcher {
 
     private long sender(PeerMessage message) {
         return message.from() == RaftState.NONE ? raft.id : message.from();
+    }
+
+    /** Its sender proposes it again in a later term, so appending this copy could apply it twice. */
+    private StepResult dropBound(Propose proposal) {
+        raft.trace.debug("%x dropped a proposal for term %d, which it does not lead", raft.id, proposal.boundTerm());
+        return StepResult.PROPOSAL_DROPPED;
     }
 
     private StepResult dropProposal() {

@@ -46,7 +46,12 @@ final class FollowerReplication {
                     "%x ignored a malformed append from %x (previous term %d, previous index %d)",
                     raft.id, append.from(), append.prevTerm(), append.prevIndex());
         } else if (append.prevIndex() < log.committed()) {
-            accept(append, log.committed());
+            if (log.appliesAhead() && append.lastIndex() > log.committed()) {
+                // While a slow disk holds back the responses, a probing leader keeps sending from the same index.
+                onAppend(append.after(log.committed()));
+            } else {
+                accept(append, log.committed());
+            }
         } else if (log.matches(append.prevIndex(), append.prevTerm()) || followsRestoredState(append)) {
             appendMissing(append.entries());
             log.commitTo(Math.min(append.commit(), append.lastIndex()));

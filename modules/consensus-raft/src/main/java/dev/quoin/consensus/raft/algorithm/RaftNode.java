@@ -95,6 +95,15 @@ public final class RaftNode {
     }
 
     /**
+     * Sets whether committed commands are delivered before they are durable on this member. They are durable on a
+     * quorum in either case (Raft thesis, section 10.2.1). The caller must be able to restart with a state that is
+     * ahead of the log.
+     */
+    public void setAppliesAhead(boolean on) {
+        raft.log.setAppliesAhead(on);
+    }
+
+    /**
      * Resumes replicating and applying entries. Call this method after the storage has loaded entries that were not in
      * memory.
      */
@@ -293,6 +302,11 @@ public final class RaftNode {
     /** Returns the index of the last log entry. */
     public long lastIndex() {
         return raft.log.lastIndex();
+    }
+
+    /** Returns the term of the last log entry. */
+    public long lastTerm() {
+        return raft.log.lastTerm();
     }
 
     /** Returns true on a leader whose log may hold a membership change that it has not applied. */

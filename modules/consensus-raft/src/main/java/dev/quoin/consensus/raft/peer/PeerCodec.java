@@ -25,12 +25,19 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Encodes and decodes peer messages in Quoin's wire format. */
+/**
+ * Encodes and decodes peer messages in Quoin's wire format.
+ *
+ * <p>Earlier releases reject unknown message types and additional fields. A bound proposal therefore has a type of its
+ * own, which they cannot mistake for a proposal to forward. A leader announces that it accepts this type by padding the
+ * term of its appends and heartbeats, which earlier releases read as the same number.
+ */
 public final class PeerCodec {
     /** The first byte of every message. */
     public static final int VERSION = 1;
 
     private static final int MIN_ENTRY_BYTES = 4;
+    private static final int BOUND_PROPOSAL = 64;
 
     private PeerCodec() {}
 
@@ -40,8 +47,9 @@ public final class PeerCodec {
      * @param message the message
      * @param number the unique number of a proposal, used to detect duplicates; 0 for other messages, whose duplicates
      *     are harmless
+     * @param acceptsBound true if the sender leads the term of the message, and accepts proposals that are bound to it
      */
-    public record Numbered(PeerMessage message, long number) {}
+    public record Numbered(PeerMessage message, long number, boolean acceptsBound) {}
 
     /**
      * Encodes a message as parts to be sent in order. Large payloads are not copied.
@@ -51,10 +59,15 @@ public final class PeerCodec {
     public static List<byte[]> encode(PeerMessage message, long number) {
         WireWriter out = new WireWriter();
         out.octet(VERSION);
-        out.octet(message.type().code());
+        long boundTerm = message instanceof Propose proposal ? proposal.boundTerm() : 0;
+        out.octet(boundTerm != 0 ? BOUND_PROPOSAL : message.type().code());
         out.fixed(message.from());
         out.fixed(message.to());
-        out.varint(message.term());
+        if (isFromLeader(message.type())) {
+            out.paddedVarint(message.term());
+        } else {
+            out.varint(boundTerm != 0 ? boundTerm : message.term());
+        }
         switch (message) {
             case Propose m -> {
                 out.fixed(number);
@@ -120,14 +133,21 @@ public final class PeerCodec {
         if (version != VERSION) {
             throw new IllegalArgumentException("peer message of version " + version + ", this member knows " + VERSION);
         }
-        MessageType type = typeOf(in.octet());
+        int code = in.octet();
+        MessageType type = code == BOUND_PROPOSAL ? MessageType.PROPOSE : typeOf(code);
         long from = in.fixed();
         long to = in.fixed();
         long term = in.varint();
+        boolean acceptsBound = isFromLeader(type) && term != 0 && in.wasPadded();
         long number = type == MessageType.PROPOSE ? in.fixed() : 0;
-        PeerMessage message = decode(type, from, to, term, in);
+        PeerMessage message =
+                code == BOUND_PROPOSAL ? new Propose(from, to, entries(in), term) : decode(type, from, to, term, in);
         in.end();
-        return new Numbered(message, number);
+        return new Numbered(message, number, acceptsBound);
+    }
+
+    private static boolean isFromLeader(MessageType type) {
+        return type == MessageType.APPEND || type == MessageType.HEARTBEAT;
     }
 
     private static PeerMessage decode(MessageType type, long from, long to, long term, WireReader in) {

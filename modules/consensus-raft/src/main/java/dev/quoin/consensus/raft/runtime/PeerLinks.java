@@ -10,6 +10,7 @@ import dev.quoin.consensus.raft.algorithm.message.Entry;
 import dev.quoin.consensus.raft.algorithm.message.InstallSnapshot;
 import dev.quoin.consensus.raft.algorithm.message.MessageType;
 import dev.quoin.consensus.raft.algorithm.message.PeerMessage;
+import dev.quoin.consensus.raft.algorithm.message.Propose;
 import dev.quoin.consensus.raft.peer.EtcdCodec;
 import dev.quoin.consensus.raft.peer.PeerCodec;
 import dev.quoin.consensus.raft.runtime.snapshot.SnapshotSpool;
@@ -37,6 +38,7 @@ final class PeerLinks implements PeerHandler {
     private final PeerTransport transport;
     private final Consumer<Received> messages;
     private final LongConsumer unreachable;
+    private final LongConsumer exited;
     private final SnapshotInbox snapshots;
     private final LongFunction<UnaryOperator<Entry>> entriesForEtcd;
     private final AtomicLong numbers;
@@ -48,14 +50,15 @@ final class PeerLinks implements PeerHandler {
         SnapshotReceiver receive(InstallSnapshot message, byte[] encoded) throws IOException;
     }
 
-    /** A received message, with its proposal number and its size on the wire. */
-    record Received(PeerMessage message, long number, int bytes) {}
+    /** A received message, with the fields of {@link PeerCodec.Numbered} and its size on the wire. */
+    record Received(PeerMessage message, long number, boolean acceptsBound, int bytes) {}
 
     /**
      * Creates the links.
      *
      * @param messages receives messages from peers; called by any thread
      * @param unreachable receives the ID of an unreachable peer; called by any thread
+     * @param exited receives the ID of a peer whose process seems to have exited; called by any thread
      * @param entriesForEtcd given the ID of an etcd member, returns the function that converts entries for that member
      * @param firstNumber the starting value for the numbers of forwarded proposals. It is random, so that numbers do
      *     not collide with those of other members or with those used before a restart
@@ -65,6 +68,7 @@ final class PeerLinks implements PeerHandler {
             PeerTransport transport,
             Consumer<Received> messages,
             LongConsumer unreachable,
+            LongConsumer exited,
             SnapshotInbox snapshots,
             LongFunction<UnaryOperator<Entry>> entriesForEtcd,
             long firstNumber) {
@@ -74,6 +78,7 @@ final class PeerLinks implements PeerHandler {
         this.transport = transport;
         this.messages = messages;
         this.unreachable = unreachable;
+        this.exited = exited;
         this.snapshots = snapshots;
     }
 
@@ -82,6 +87,10 @@ final class PeerLinks implements PeerHandler {
         MessageType type = message.type();
         Lane lane = type == MessageType.APPEND || type == MessageType.PROPOSE ? Lane.BULK : Lane.URGENT;
         if (transport.language(message.to()) == PeerLanguage.ETCD) {
+            if (message instanceof Propose proposal && proposal.boundTerm() != 0) {
+                // The leader has restarted as an etcd member, which would ignore the binding.
+                return false;
+            }
             List<byte[]> encoded = EtcdCodec.encode(message, entriesForEtcd.apply(message.to()), Entry.NO_DATA);
             return transport.send(message.to(), lane, PeerLanguage.ETCD, encoded);
         }
@@ -121,7 +130,7 @@ final class PeerLinks implements PeerHandler {
             return;
         }
         warnedPeers.remove(from);
-        messages.accept(new Received(message, numbered.number(), bytes.remaining()));
+        messages.accept(new Received(message, numbered.number(), numbered.acceptsBound(), bytes.remaining()));
     }
 
     /**
@@ -132,13 +141,18 @@ final class PeerLinks implements PeerHandler {
     @SuppressWarnings("ByteBufferBackingArray") // An etcd message always wraps a whole array.
     private PeerCodec.Numbered decode(PeerLanguage language, ByteBuffer bytes) {
         return language == PeerLanguage.ETCD
-                ? new PeerCodec.Numbered(EtcdCodec.decode(bytes.array()), numbers.getAndIncrement())
+                ? new PeerCodec.Numbered(EtcdCodec.decode(bytes.array()), numbers.getAndIncrement(), false)
                 : PeerCodec.decode(bytes);
     }
 
     @Override
     public void unreachable(long memberId) {
         unreachable.accept(memberId);
+    }
+
+    @Override
+    public void exited(long memberId) {
+        exited.accept(memberId);
     }
 
     @Override

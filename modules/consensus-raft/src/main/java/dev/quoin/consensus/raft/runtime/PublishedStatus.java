@@ -33,6 +33,7 @@ final class PublishedStatus {
     private MatchIndexes matches = new MatchIndexes(0, new long[0]);
     private volatile ConsensusStatus status;
     private volatile boolean readSafe;
+    private volatile boolean isolated;
     private volatile String trouble = "";
     private volatile long applied;
     /** The index of the last applied membership change. Accessed only by the apply thread. */
@@ -114,6 +115,16 @@ final class PublishedStatus {
     /** Returns the reason why this member is not participating, or an empty string. */
     String trouble() {
         return trouble;
+    }
+
+    boolean isIsolated() {
+        return isolated;
+    }
+
+    void setIsolated(boolean now) {
+        if (isolated != now) {
+            isolated = now;
+        }
     }
 
     void setTrouble(String description) {

@@ -55,6 +55,8 @@ final class RaftDriver {
     private final WriteStages stages;
     private final ElectionLog elections;
     private final StallMonitor stalls;
+    private final PeerContact contact;
+    private final EarlyElection earlyElection;
     private long applied;
     private long deliveredIndex;
 
@@ -80,7 +82,8 @@ final class RaftDriver {
             PeerLinks links,
             OutgoingSnapshots snapshots,
             Trackers trackers,
-            Reporters reporters) {
+            Reporters reporters,
+            int electionTicks) {
         this.node = node;
         this.applied = applied;
         this.work = work;
@@ -95,6 +98,8 @@ final class RaftDriver {
         this.stages = reporters.stages;
         this.elections = reporters.elections;
         this.stalls = reporters.stalls;
+        this.contact = new PeerContact(node, links::send, stalls::isApplyDelayed, electionTicks);
+        this.earlyElection = new EarlyElection(node, contact, elections);
         history.put(applied, node.config());
     }
 
@@ -126,6 +131,8 @@ final class RaftDriver {
             stalls.transfer(node);
         }
         elections.watch(node, "no leader is known", node::tick);
+        contact.tick();
+        earlyElection.tick();
         reads.tick(node, now);
         changes.tick(now);
         transfers.tick(now);
@@ -181,6 +188,11 @@ final class RaftDriver {
             snapshots.requested(received.message());
             return;
         }
+        contact.received(received.message());
+        earlyElection.received(received.message());
+        if (contact.isFromLeader(received.message())) {
+            admission.heardLeader(received.message().term(), received.acceptsBound());
+        }
         if (received.message() instanceof Append && work.isLogFull()) {
             // Drop the append. The leader resends it, as it would if the network had lost it.
             return;
@@ -201,6 +213,10 @@ final class RaftDriver {
     void entriesLoaded() {
         node.entriesLoaded();
         round();
+    }
+
+    void exited(long peer) {
+        earlyElection.exited(peer);
     }
 
     void unreachable(long peer) {
@@ -289,7 +305,7 @@ final class RaftDriver {
      * configuration at the compaction index is unknown.
      */
     void compact(long wanted) {
-        long upTo = Math.min(wanted, snapshots.maxCompactionIndex());
+        long upTo = Math.min(Math.min(wanted, node.stableIndex()), snapshots.maxCompactionIndex());
         ConfState members = history.at(upTo);
         if (upTo <= applied && members != null) {
             work.compact(upTo, members);
@@ -306,6 +322,7 @@ final class RaftDriver {
             admission.admit(node, work.now());
         }
         reads.begin(node, work.now());
+        node.setAppliesAhead(stalls.isLogSlow() && work.canApplyAhead());
         while (node.hasReady()) {
             dispatch(node.ready());
         }
@@ -313,9 +330,10 @@ final class RaftDriver {
         reads.applied(applied);
     }
 
-    /** Returns the highest index that is applied locally and, on a leader, replicated to all members. */
+    /** Returns the highest index that is applied and durable locally and, on a leader, replicated to all members. */
     long settledIndex() {
-        return node.role() == Role.LEADER ? Math.min(applied, node.minMatch()) : applied;
+        long local = Math.min(applied, node.stableIndex());
+        return node.role() == Role.LEADER ? Math.min(local, node.minMatch()) : local;
     }
 
     /** Returns true if this leader has deferred sending its commit index to some follower. */
@@ -329,6 +347,7 @@ final class RaftDriver {
 
     private void publish() {
         published.publish(node, applied);
+        published.setIsolated(contact.isIsolated());
     }
 
     void stop() {
@@ -357,7 +376,7 @@ final class RaftDriver {
         }
         if (ready.apply() != null) {
             deliveredIndex = ready.apply().entries().getLast().index();
-            work.apply(ready.apply());
+            work.apply(ready.apply(), node.stableIndex());
             stages.committed(node.committed(), work.now());
         }
         changes.appended(ready.entries());

@@ -7,20 +7,28 @@ import dev.quoin.api.consensus.MemberChange;
 import dev.quoin.api.consensus.Membership;
 import dev.quoin.api.consensus.Priority;
 import dev.quoin.api.consensus.StateMachine;
+import dev.quoin.api.internal.RareBranch;
 import dev.quoin.api.peer.ClusterException;
 import dev.quoin.api.peer.ClusterException.Reason;
 import dev.quoin.api.peer.Completion;
+import dev.quoin.consensus.raft.algorithm.message.Entry;
+import dev.quoin.consensus.raft.algorithm.message.Snapshot;
 import dev.quoin.consensus.raft.runtime.member.ForcedCluster;
 import dev.quoin.consensus.raft.runtime.member.LoggedChanges;
+import dev.quoin.consensus.raft.runtime.member.Memberships;
 import dev.quoin.consensus.raft.runtime.propose.ProposalQueue;
 import dev.quoin.consensus.raft.runtime.snapshot.SnapshotSpool;
 import dev.quoin.consensus.raft.runtime.snapshot.SnapshotStage;
 import dev.quoin.consensus.raft.wal.LogStore;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** The Raft implementation of {@link ConsensusNode}. Thread-safe. */
 final class RaftMember implements ConsensusNode {
+    private static final Logger LOG = LoggerFactory.getLogger(RaftMember.class);
+
     private final RaftOptions options;
     private final ConsensusContext context;
     private final LogStore log;
@@ -49,6 +57,7 @@ final class RaftMember implements ConsensusNode {
                     new SnapshotSpool(context.host(), context.directory(), LogStore.ownerOf(context.identity()));
             long applied = context.stateMachine().appliedIndex();
             SnapshotStage.alignLog(spool, log, applied);
+            skipUnwrittenEntries(context.stateMachine(), log, applied);
             checkLogCoversStore(context, log, spool, applied);
             spool.clean(log.firstIndex() - 1);
             LoggedChanges.inferCommit(log);
@@ -64,6 +73,26 @@ final class RaftMember implements ConsensusNode {
             log.close();
             throw e;
         }
+    }
+
+    /**
+     * Restarts the log at the applied index, if the member crashed after applying entries that it had not yet written.
+     * The member never acknowledged those entries, and all entries in its log are applied, so the state is a valid
+     * snapshot.
+     */
+    private static void skipUnwrittenEntries(StateMachine machine, LogStore log, long applied) {
+        if (applied <= log.lastIndex() || machine.aheadOfLog().isEmpty()) {
+            return;
+        }
+        machine.aheadOfLog().get().termIfAheadOf(log.lastIndex()).ifPresent(term -> {
+            RareBranch.RAFT_LOG_BEHIND_STORE_AT_START.reached();
+            LOG.info(
+                    "the store was ahead of a slow log, which ends at index {}; the log continues after index {}",
+                    log.lastIndex(),
+                    applied);
+            SnapshotStage.restartLog(
+                    log, new Snapshot(applied, term, Memberships.toConfState(machine.membership()), Entry.NO_DATA));
+        });
     }
 
     /**
@@ -194,6 +223,16 @@ final class RaftMember implements ConsensusNode {
     @Override
     public String trouble() {
         return published.trouble();
+    }
+
+    @Override
+    public boolean reportsTerms() {
+        return true;
+    }
+
+    @Override
+    public boolean isIsolated() {
+        return published.isIsolated();
     }
 
     /** Returns the number of entries that fill half of the size limit, at the current average entry size. */

@@ -167,6 +167,7 @@ final class RaftThreads {
                 context.peers(),
                 this::received,
                 this::unreachable,
+                peer -> request(d -> d.exited(peer), () -> {}),
                 this::receiveSnapshot,
                 member -> entry -> Memberships.forEtcd(entry, member, context.stateMachine()),
                 host.random("raft-peers").nextLong());
@@ -344,7 +345,8 @@ final class RaftThreads {
                         published,
                         stages,
                         new ElectionLog(host),
-                        new StallMonitor(work, published, host.meters(), options.electionTicks())));
+                        new StallMonitor(work, published, host.meters(), options.electionTicks())),
+                options.electionTicks());
         driver = begun;
         started = true;
         if (isNew && !context.bootstrap().initialMembers().isEmpty()) {

@@ -1,5 +1,6 @@
 package dev.quoin.consensus.raft.runtime;
 
+import dev.quoin.api.consensus.AheadOfLog;
 import dev.quoin.api.consensus.SnapshotSource;
 import dev.quoin.api.consensus.StateMachine;
 import dev.quoin.api.host.Agent;
@@ -19,17 +20,21 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Dispatches work from the raft thread to the log and apply threads. Called by the raft thread unless a method says
  * otherwise.
  */
 final class RaftWork {
+    private static final long MAX_AHEAD_BYTES = 2 << 20;
+
     private final Host host;
     private final LogQueue toLog;
     private final OverflowQueue toApply;
     private final EntryFeeder applier;
     private final StateMachine machine;
+    private final @Nullable AheadOfLog ahead;
     private final SnapshotSpool spool;
     private final SnapshotStage stage;
     private final Consumer<Consumer<RaftDriver>> toDriver;
@@ -58,6 +63,7 @@ final class RaftWork {
         this.loader = loader;
         this.applier = applier;
         this.machine = machine;
+        this.ahead = machine.aheadOfLog().orElse(null);
         this.spool = spool;
         this.stage = stage;
         this.toDriver = toDriver;
@@ -131,7 +137,17 @@ final class RaftWork {
         return installations > 0;
     }
 
-    void apply(StorageApply apply) {
+    /** Returns true if the state machine can run ahead of the log, and the entries in between use little memory. */
+    boolean canApplyAhead() {
+        return ahead != null && toLog.backlogBytes() <= MAX_AHEAD_BYTES && !toLog.isFull();
+    }
+
+    void apply(StorageApply apply, long durableIndex) {
+        long last = apply.entries().getLast().index();
+        AheadOfLog state = ahead;
+        if (last > durableIndex && state != null) {
+            toApply.add(() -> state.announce(durableIndex, last));
+        }
         toApply.add(() -> applier.take(apply));
     }
 

@@ -55,6 +55,7 @@ class PeerCodecTest {
                 new VoteResponse(A, B, 9, true, false, 0, 0),
                 new InstallSnapshot(A, B, 9, new Snapshot(10, 11, members, Entry.NO_DATA)),
                 new Heartbeat(A, B, 9, 10, 11),
+                new Propose(A, B, ENTRIES, 9),
                 new HeartbeatResponse(A, B, 9, 10),
                 new TransferLeader(A, B, 9),
                 new TimeoutNow(A, B, 9),
@@ -108,6 +109,19 @@ class PeerCodecTest {
             }
             bytes[bit / 8] ^= (byte) (1 << bit % 8);
         }
+    }
+
+    @Test
+    void onlyPaddedTermAnnouncesBoundProposals() {
+        byte[] current = join(PeerCodec.encode(new Heartbeat(A, B, 9, 10, 11), 0));
+        byte[] earlier = ByteBuffer.allocate(21)
+                .put(current, 0, 18)
+                .put(new byte[] {9, 10, 11})
+                .array();
+
+        assertThat(PeerCodec.decode(current).acceptsBound()).isTrue();
+        assertThat(PeerCodec.decode(earlier))
+                .isEqualTo(new PeerCodec.Numbered(new Heartbeat(A, B, 9, 10, 11), 0, false));
     }
 
     @Test

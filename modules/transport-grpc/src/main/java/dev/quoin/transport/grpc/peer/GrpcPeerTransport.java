@@ -140,6 +140,7 @@ public final class GrpcPeerTransport implements PeerTransport, SharesPort {
                 context.host().random("peer-dial"),
                 context.maxMessageBytes(),
                 handler,
+                opened::hasInlet,
                 metrics);
         EtcdReception forEtcds = new EtcdReception(
                 handler, context.identity(), metrics, intake, context.maxMessageBytes(), etcdMembers());

@@ -46,13 +46,31 @@ class PlantedBugsTest {
     }
 
     @Test
-    void unstableEntryApplied() {
+    void storeAheadOfLogWithoutMark() {
         find(
-                PlantedBug.of("a committed entry is applied before it is durable locally")
-                        .inConsensus(
-                                "algorithm/log/Applying",
-                                "return unstableToo ? log.committed() : Math.min(log.committed(), log.stableIndex());",
-                                "return log.committed();"),
+                PlantedBug.of(
+                                "a committed entry is applied before it is durable locally, and the store does not say so")
+                        .inCore("apply/Applier", "ahead.writeTo(txn);", ""),
+                "but the store has applied entries up to");
+    }
+
+    @Test
+    void writeProposedAgainTooEarly() {
+        find(
+                PlantedBug.of("a write is proposed again when a new leader is known, before its first entry is applied")
+                        .inCore(
+                                "propose/PendingRequests",
+                                "lastBefore = sequence.get();",
+                                "lastBefore = sequence.get(); termBegun(term);"),
+                "");
+    }
+
+    @Test
+    void writeProposedAgainAfterSnapshot() {
+        find(
+                PlantedBug.of("a write is proposed again although a snapshot may contain it")
+                        .inCore("apply/Applier", "pending.entriesSkipped(term);", "pending.termBegun(term);"),
+                seed -> true,
                 "");
     }
 

@@ -92,6 +92,6 @@ public final class Applying {
     }
 
     private long end(boolean unstableToo) {
-        return unstableToo ? log.committed() : Math.min(log.committed(), log.stableIndex());
+        return unstableToo || log.appliesAhead() ? log.committed() : Math.min(log.committed(), log.stableIndex());
     }
 }

@@ -18,6 +18,10 @@ public final class RaftLog {
     private final Unstable unstable;
     private final Applying applying;
     private long committed;
+    private boolean appliesAhead;
+
+    /** The last entry that changes the membership or overwrote another. No entry is applied ahead of its write. */
+    private long writeBarrier;
 
     /**
      * Creates a log over the given storage. The commit and applied indexes start at the index of the storage's last
@@ -102,7 +106,28 @@ public final class RaftLog {
         if (after < committed) {
             throw trace.fatal("an append after index %d would overwrite entries committed up to %d", after, committed);
         }
+        if (after < lastIndex()) {
+            writeBarrier = after + 1;
+        }
+        for (int i = 0; i < entries.size(); i++) {
+            if (entries.get(i).type().changesMembership()) {
+                writeBarrier = after + 1 + i;
+            }
+        }
         unstable.truncateAndAppend(entries);
+    }
+
+    /** Sets whether committed entries may be applied before they are durable on this member. */
+    public void setAppliesAhead(boolean on) {
+        appliesAhead = on;
+    }
+
+    /**
+     * Returns true if committed entries may now be applied before they are durable on this member. The durable log is
+     * then a prefix of this log, and has every membership change. A restart relies on both.
+     */
+    public boolean appliesAhead() {
+        return appliesAhead && stableIndex() >= writeBarrier;
     }
 
     /** Raises the commit index. It never decreases. */
@@ -136,6 +161,7 @@ public final class RaftLog {
                 "replacing the log (%s) with the snapshot at index %d, term %d",
                 this, snapshot.index(), snapshot.term());
         committed = snapshot.index();
+        writeBarrier = 0;
         unstable.restore(snapshot);
     }
 

@@ -31,4 +31,11 @@ public record Append(
     public long lastIndex() {
         return prevIndex + entries.size();
     }
+
+    /** Returns the part of this append that follows one of its entries. */
+    public Append after(long index) {
+        int skipped = (int) (index - prevIndex);
+        long termAtIndex = entries.get(skipped - 1).term();
+        return new Append(from, to, term, index, termAtIndex, commit, entries.subList(skipped, entries.size()), quiet);
+    }
 }

@@ -8,8 +8,19 @@ import java.util.List;
  * @param from the proposing member
  * @param to the leader
  * @param entries at least one
+ * @param boundTerm if not 0, only the leader of this term may append the entries, and no member forwards them
  */
-public record Propose(long from, long to, List<Entry> entries) implements PeerMessage {
+public record Propose(long from, long to, List<Entry> entries, long boundTerm) implements PeerMessage {
+    /** Creates a proposal that any leader may append. */
+    public Propose(long from, long to, List<Entry> entries) {
+        this(from, to, entries, 0);
+    }
+
+    /** Returns a proposal of the entries in {@code [start, end)}, with the same binding. */
+    public Propose slice(int start, int end) {
+        return new Propose(from, to, entries.subList(start, end), boundTerm);
+    }
+
     @Override
     public long term() {
         return 0;

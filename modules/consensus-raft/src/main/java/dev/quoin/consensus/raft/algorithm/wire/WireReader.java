@@ -135,6 +135,11 @@ public final class WireReader {
         throw damaged("number too long");
     }
 
+    /** Returns true if the varint that was just read, whose value is not 0, ended with a redundant byte. */
+    public boolean wasPadded() {
+        return message[position - 1] == 0;
+    }
+
     public long fixed() {
         need(Long.BYTES);
         long value = 0;

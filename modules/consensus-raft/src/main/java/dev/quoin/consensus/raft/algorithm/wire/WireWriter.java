@@ -33,6 +33,15 @@ public final class WireWriter {
         buffer[size++] = (byte) rest;
     }
 
+    /** Writes a varint with one redundant byte, which does not change its value. */
+    public void paddedVarint(long value) {
+        varint(value);
+        if (value >= 0) {
+            buffer[size - 1] |= (byte) 0x80;
+            octet(0);
+        }
+    }
+
     /** Writes 8 bytes, little-endian. For random IDs this is shorter than a varint. */
     public void fixed(long value) {
         reserve(Long.BYTES);

@@ -33,6 +33,9 @@ public final class Admission {
     private boolean ownFirst;
     private boolean stalled;
 
+    /** The term of the leader that was heard last, if it accepts bound proposals; otherwise 0. */
+    private long bindingTerm;
+
     /**
      * The limits of admission.
      *
@@ -73,6 +76,11 @@ public final class Admission {
 
     public void add(long number, Propose message, long now) {
         forwarded.add(number, message, now);
+    }
+
+    /** Records whether the leader of a term accepts proposals that are bound to that term. */
+    public void heardLeader(long term, boolean acceptsBound) {
+        bindingTerm = acceptsBound ? term : 0;
     }
 
     /** Records a read on any member, which activates the write window. */
@@ -124,7 +132,7 @@ public final class Admission {
             leaderLost();
         } else if (!own.isEmpty() && now - linkFullUntil >= 0) {
             long offered = own.firstOffered();
-            if (own.forward(node, link)) {
+            if (own.forward(node, link, bindingTerm == node.term())) {
                 stages.proposed(offered, 0, now);
             } else {
                 linkFullUntil = now + LINK_RETRY;

@@ -90,8 +90,7 @@ public final class ForwardedProposals {
         if (count == entries.size()) {
             return first;
         }
-        Propose rest = new Propose(first.from(), first.to(), entries.subList(count, entries.size()));
-        waiting.addFirst(new Waiting(rest, head.arrived));
-        return new Propose(first.from(), first.to(), entries.subList(0, count));
+        waiting.addFirst(new Waiting(first.slice(count, entries.size()), head.arrived));
+        return first.slice(0, count);
     }
 }

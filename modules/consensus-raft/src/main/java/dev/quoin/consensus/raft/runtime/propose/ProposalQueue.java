@@ -69,7 +69,7 @@ public final class ProposalQueue {
             if (node.propose(group) == StepResult.PROPOSAL_DROPPED) {
                 dropAll(Reason.LEADER_CHANGED);
             } else {
-                left -= remove(group.size());
+                left -= remove(group.size(), node.term(), true);
             }
         }
     }
@@ -77,15 +77,17 @@ public final class ProposalQueue {
     /**
      * Sends the queued commands to the leader. Returns false if the link refuses a message, in which case the unsent
      * commands stay at the head of the queue.
+     *
+     * @param bound whether to bind the commands to the current term
      */
-    boolean forward(RaftNode node, Predicate<PeerMessage> link) {
+    boolean forward(RaftNode node, Predicate<PeerMessage> link, boolean bound) {
         while (!waiting.isEmpty()) {
             List<Entry> group =
                     nextGroup(MAX_BYTES).stream().map(Entry::proposal).toList();
-            if (!link.test(new Propose(node.id(), node.lead(), group))) {
+            if (!link.test(new Propose(node.id(), node.lead(), group, bound ? node.term() : 0))) {
                 return false;
             }
-            remove(group.size());
+            remove(group.size(), node.term(), bound);
         }
         return true;
     }
@@ -122,11 +124,12 @@ public final class ProposalQueue {
         return group;
     }
 
-    private long remove(int count) {
+    private long remove(int count, long term, boolean bound) {
         long size = 0;
         for (int i = 0; i < count; i++) {
             Proposal taken = waiting.remove();
             taken.onDropped.begun();
+            taken.onDropped.sent(term, bound);
             size += taken.command.length;
         }
         release(count, size);

@@ -64,13 +64,20 @@ public final class SnapshotStage {
             return;
         }
         if (snapshot.index() == applied && applied >= log.firstIndex() && log.term(applied) != snapshot.term()) {
-            HardState state = log.hardState();
-            if (state.term() < snapshot.term()) {
-                log.append(List.of(), new HardState(snapshot.term(), 0, state.commit()));
-            }
-            log.install(snapshot);
+            restartLog(log, snapshot);
         }
         spool.removeAnnouncement();
+    }
+
+    /**
+     * Durably discards all entries, so that the log continues the given state. No other thread may be writing the log.
+     */
+    public static void restartLog(LogStore log, Snapshot snapshot) {
+        HardState state = log.hardState();
+        if (state.term() < snapshot.term()) {
+            log.append(List.of(), new HardState(snapshot.term(), 0, state.commit()));
+        }
+        log.install(snapshot);
     }
 
     /**

@@ -79,8 +79,8 @@ final class Mutants {
                         "entries are applied that are not stable here",
                         "AsyncStorageTest.appliesOnlyLocallyDurableEntries",
                         "log/Applying",
-                        "return unstableToo ? log.committed() : Math.min(log.committed(), log.stableIndex());",
-                        "return log.committed();"),
+                        "unstableToo || log.appliesAhead()",
+                        "true"),
                 Mutant.of(
                         15,
                         "a commit index advance causes an fsync",

@@ -32,6 +32,10 @@ final class Inlets {
         return inlet;
     }
 
+    boolean isOpen(long from) {
+        return current.containsKey(new Key(from, Lane.URGENT));
+    }
+
     /** Closes the streams from a member. */
     void close(long from) {
         for (Lane lane : Lane.values()) {

@@ -60,6 +60,11 @@ public final class Reception {
         return settings;
     }
 
+    /** Returns true if a member has an open message stream to this member. */
+    public boolean hasInlet(long member) {
+        return inlets.isOpen(member);
+    }
+
     public void closeInlets(long member) {
         inlets.close(member);
     }

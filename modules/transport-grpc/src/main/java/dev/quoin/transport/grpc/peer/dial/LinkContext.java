@@ -7,6 +7,7 @@ import dev.quoin.transport.grpc.peer.stream.PeerMetrics;
 import dev.quoin.transport.grpc.peer.stream.PeerSettings;
 import java.net.URI;
 import java.util.List;
+import java.util.function.LongPredicate;
 import java.util.random.RandomGenerator;
 
 /**
@@ -15,6 +16,7 @@ import java.util.random.RandomGenerator;
  * @param ownUrls the peer URLs of this member
  * @param random the source of retry jitter; guarded by itself
  * @param handler receives inbound messages
+ * @param hasInlet tests whether a member has an open message stream to this member
  */
 public record LinkContext(
         PeerSettings settings,
@@ -25,6 +27,7 @@ public record LinkContext(
         RandomGenerator random,
         int maxMessageBytes,
         PeerHandler handler,
+        LongPredicate hasInlet,
         PeerMetrics metrics) {
     /** Returns a random factor between 0.5 and 1. */
     public double jitter() {

@@ -9,6 +9,7 @@ import io.netty.channel.EventLoop;
 import io.netty.handler.codec.http2.DefaultHttp2DataFrame;
 import io.netty.handler.codec.http2.Http2StreamChannel;
 import io.netty.util.concurrent.Future;
+import java.net.ConnectException;
 import java.net.URI;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -141,8 +142,17 @@ final class PeerLink {
                 connected(url, dialled.getNow());
             } else {
                 failed(url, TlsFailure.text(result.cause()));
+                if (!closed && isRefusal(result.cause()) && !shared.hasInlet().test(peer.id())) {
+                    shared.handler().exited(peer.id());
+                }
             }
         });
+    }
+
+    /** Timeouts and routing errors have the same exception type, so only the message identifies a closed port. */
+    private static boolean isRefusal(Throwable cause) {
+        return cause instanceof ConnectException
+                && String.valueOf(cause.getMessage()).contains("refused");
     }
 
     private void connected(URI url, Channel channel) {
