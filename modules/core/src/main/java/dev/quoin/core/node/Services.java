@@ -1,5 +1,6 @@
 package dev.quoin.core.node;
 
+import dev.quoin.api.host.Agent;
 import dev.quoin.api.host.Host;
 import dev.quoin.api.transport.PageHandler;
 import dev.quoin.api.transport.Pages;
@@ -23,6 +24,7 @@ import dev.quoin.core.read.RangeTimes;
 import dev.quoin.core.read.Readers;
 import dev.quoin.core.read.TxnReads;
 import dev.quoin.core.record.RecorderService;
+import dev.quoin.core.relay.Relay;
 import dev.quoin.core.response.HeapBudget;
 import dev.quoin.core.rpc.ApiMeters;
 import dev.quoin.core.rpc.ApiMethods;
@@ -104,8 +106,16 @@ final class Services {
         meters = new ApiMeters(host, config.options().metering());
         CallObservers observers = new CallObservers(
                 environment.audit(), storage.auth.authentication, environment.tracing(), host.clock());
+        Relay relay = relay(parts.add(host.startAgent("relay", Relay.INBOX, () -> {})));
         methods = new ApiMethods(
-                new CallAdmission(log.consensus, log.role, leaderStreams, storage.heap),
+                new CallAdmission(
+                        log.consensus,
+                        log.role,
+                        leaderStreams,
+                        storage.heap,
+                        relay,
+                        limits,
+                        storage.auth.authentication::isOn),
                 authorizer,
                 storage.auth.arriving,
                 observers,
@@ -131,6 +141,7 @@ final class Services {
                 storage.peerVersions::mayHaveEtcd);
         new LockService(contenders).register(methods);
         new ElectionService(contenders).register(methods);
+        relay.start(methods, leaderStreams::memberStuck);
         HealthPages health = new HealthPages(
                 storage.store,
                 log.consensus,
@@ -140,6 +151,19 @@ final class Services {
                 host.meters());
         pages = health;
         peerPages = forPeers(health);
+    }
+
+    private Relay relay(Agent agent) {
+        Host host = environment.host();
+        return new Relay(
+                new MemberContext(config.member().id(), agent, host.clock(), storage.store, log.consensus),
+                config.member(),
+                log.role,
+                environment.peers(),
+                log.reads,
+                requestBudget(storage, "waiting-writes", config.options().requests()),
+                config.options().cluster().electionTimeout().toNanos(),
+                host.meters());
     }
 
     /** Returns a budget that holds at least one request of the maximum size. */

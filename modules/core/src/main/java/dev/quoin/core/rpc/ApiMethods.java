@@ -94,13 +94,19 @@ public final class ApiMethods implements ApiHandler {
     /** Adds a unary method. An exception from its handler becomes the call's error. */
     public void unary(EtcdMethods method, UnaryMethod handler) {
         UnaryMethod checked = DECODED_BY_HANDLER.contains(method) ? handler : new CanonicalRequests(method, handler);
-        UnaryHandler guarded = (call, request) -> serve(method, checked, call, request);
+        UnaryHandler local = (call, request) -> serve(method, checked, call, request);
+        UnaryHandler guarded = (call, request) -> {
+            try {
+                eligibility.admit(method, call, request, local);
+            } catch (RuntimeException e) {
+                CallResponses.fail(call, e);
+            }
+        };
         add(new ApiMethod.Unary(method.path(), meters.counted(method, guarded, observers.of(method))));
     }
 
     private void serve(EtcdMethods method, UnaryMethod handler, Call call, ByteBuffer request) {
         try {
-            eligibility.admit(method, call, request);
             // Ask before the token is validated. After a failed validation, the login may have been applied already.
             if (arriving.isLoginPending(call) && !PUBLIC.contains(method)) {
                 serveLater(method, handler, call, request);

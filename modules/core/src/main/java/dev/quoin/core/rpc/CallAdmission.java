@@ -3,31 +3,46 @@ package dev.quoin.core.rpc;
 import dev.quoin.api.consensus.ConsensusNode;
 import dev.quoin.api.consensus.ConsensusStatus;
 import dev.quoin.api.transport.Call;
+import dev.quoin.api.transport.StatusCode;
 import dev.quoin.api.transport.StreamHandler;
+import dev.quoin.api.transport.UnaryHandler;
 import dev.quoin.core.kv.RangeQuery;
 import dev.quoin.core.membership.MemberRole;
 import dev.quoin.core.memory.HeapLimit;
+import dev.quoin.core.relay.CallKind;
+import dev.quoin.core.relay.Relay;
 import dev.quoin.core.response.EndedStream;
 import dev.quoin.core.response.RequestException;
 import dev.quoin.protocol.error.EtcdError;
 import dev.quoin.protocol.method.EtcdMethods;
 import dev.quoin.protocol.method.MethodKind;
 import java.nio.ByteBuffer;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 
 /**
  * The admission check that runs before every handler. On a learner that is not a read replica, the check admits only
  * requests for the status and for local data. If a client requires a leader and this member knows no leader, the check
- * rejects the call. So does a stuck member, unless it can respond from its local state. The check costs one status read
- * and one header lookup.
+ * rejects the call. A member that is stalled, full or isolated relays the call, or sends the client elsewhere. On a
+ * healthy member, the check costs a few memory reads.
  */
 public final class CallAdmission {
     private static final String HAS_LEADER = "hasleader";
     private static final String YES = "true";
 
+    /**
+     * etcd's Go client repeats even a write on another member if it gets exactly this text. The call must have had no
+     * effect.
+     */
+    private static final String TRY_ELSEWHERE = "there is no connection available";
+
     private final ConsensusNode consensus;
     private final MemberRole role;
     private final LeaderStreams streams;
     private final OpenStreams open;
+    private final Relay relay;
+    private final RequestOptions limits;
+    private final BooleanSupplier authEnabled;
 
     /**
      * Creates the check.
@@ -35,7 +50,17 @@ public final class CallAdmission {
      * @param streams tracks the streams that require a leader, and closes them when the leader is lost
      * @param heap limits the number of open streams
      */
-    public CallAdmission(ConsensusNode consensus, MemberRole role, LeaderStreams streams, HeapLimit heap) {
+    public CallAdmission(
+            ConsensusNode consensus,
+            MemberRole role,
+            LeaderStreams streams,
+            HeapLimit heap,
+            Relay relay,
+            RequestOptions limits,
+            BooleanSupplier authEnabled) {
+        this.relay = relay;
+        this.limits = limits;
+        this.authEnabled = authEnabled;
         this.role = role;
         this.open = new OpenStreams(heap);
         this.consensus = consensus;
@@ -43,18 +68,51 @@ public final class CallAdmission {
     }
 
     /**
-     * Admits a unary call.
+     * Admits a unary call, and passes it to {@code local} unless the leader serves it.
      *
      * @throws RequestException if the call is rejected
      */
-    void admit(EtcdMethods method, Call call, ByteBuffer request) {
+    void admit(EtcdMethods method, Call call, ByteBuffer request, UnaryHandler local) {
         ConsensusStatus status = consensus.status();
         if (role.isRestricted(status) && !isForLearners(method, request)) {
             throw new RequestException(EtcdError.NOT_SUPPORTED_FOR_LEARNER);
         }
-        if (!role.hasLeader(status) && needsLeader(call) || role.isStuck() && !isLocal(method, request)) {
+        if (consensus.isIsolated() && kind(method, request).needsCluster()) {
+            call.preferOtherMembers();
+        }
+        if (!role.hasLeader(status) && needsLeader(call)) {
             throw new RequestException(EtcdError.NO_LEADER);
         }
+        if (!relay.isInUse() || request.remaining() > limits.maxBytes()) {
+            local.handle(call, request);
+            return;
+        }
+        CallKind kind = kind(method, request);
+        Consumer<ByteBuffer> here = message -> {
+            if (relay.isStuck() && kind.needsCluster()) {
+                call.preferOtherMembers();
+                call.fail(StatusCode.UNAVAILABLE, TRY_ELSEWHERE);
+            } else if (isHealthCheck(method) && (relay.isStuck() || relay.masksStall())) {
+                call.fail(StatusCode.UNAVAILABLE, LeaderStreams.STUCK);
+            } else {
+                local.handle(call, message);
+            }
+        };
+        if (!relay.take(kind, call, request, here)) {
+            here.accept(request);
+        }
+    }
+
+    private CallKind kind(EtcdMethods method, ByteBuffer request) {
+        return CallKind.of(method, request, limits.maxTxnOps());
+    }
+
+    /**
+     * {@code etcdctl endpoint health} reads a key and lists the alarms. It must not pass on a member that stores
+     * nothing.
+     */
+    private static boolean isHealthCheck(EtcdMethods method) {
+        return method == EtcdMethods.MAINTENANCE_ALARM || method == EtcdMethods.HEALTH_CHECK;
     }
 
     /**
@@ -69,9 +127,14 @@ public final class CallAdmission {
             if (role.isRestricted(status) && method != EtcdMethods.MAINTENANCE_SNAPSHOT) {
                 return EndedStream.with(call, EtcdError.NOT_SUPPORTED_FOR_LEARNER);
             }
-            if (needsLeader && !role.hasLeader(status)
-                    || role.isStuck() && method != EtcdMethods.MAINTENANCE_SNAPSHOT) {
+            if (consensus.isIsolated() && (method == EtcdMethods.WATCH || method == EtcdMethods.LEASE_KEEP_ALIVE)) {
+                call.preferOtherMembers();
+            }
+            if (needsLeader && !role.hasLeader(status)) {
                 return EndedStream.with(call, EtcdError.NO_LEADER);
+            }
+            if (relay.isStuck() && !worksWhileStuck(method)) {
+                return EndedStream.with(call, new RequestException(EtcdError.NO_LEADER, LeaderStreams.STUCK));
             }
             if (needsLeader) {
                 return streams.open(call, counted);
@@ -85,13 +148,10 @@ public final class CallAdmission {
         return YES.equals(call.header(HAS_LEADER));
     }
 
-    private static boolean isLocal(EtcdMethods method, ByteBuffer request) {
-        return isForLearners(method, request)
-                || method == EtcdMethods.MAINTENANCE_DEFRAGMENT
-                || method == EtcdMethods.MAINTENANCE_HASH
-                || method == EtcdMethods.MAINTENANCE_HASH_KV
-                || method == EtcdMethods.MEMBER_LIST
-                || method == EtcdMethods.MAINTENANCE_ALARM;
+    /** The leader renews leases in any case, but this member checks the permissions, and may not know the token. */
+    private boolean worksWhileStuck(EtcdMethods method) {
+        return method == EtcdMethods.MAINTENANCE_SNAPSHOT
+                || method == EtcdMethods.LEASE_KEEP_ALIVE && !authEnabled.getAsBoolean();
     }
 
     private static boolean isForLearners(EtcdMethods method, ByteBuffer request) {

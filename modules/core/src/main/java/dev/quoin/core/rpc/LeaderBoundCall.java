@@ -4,8 +4,6 @@ import dev.quoin.api.transport.Call;
 import dev.quoin.api.transport.CallListener;
 import dev.quoin.api.transport.StatusCode;
 import dev.quoin.api.transport.StreamHandler;
-import dev.quoin.core.response.CallResponses;
-import dev.quoin.protocol.error.EtcdError;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.function.Consumer;
@@ -37,12 +35,12 @@ final class LeaderBoundCall extends ForwardedCall implements CallListener {
         return this;
     }
 
-    /** Closes the stream with a no-leader error. Any thread may call it. */
-    void leaderLost() {
+    /** Closes the stream as unavailable. Any thread may call it. */
+    void abort(String reason) {
         call.loop().execute(() -> {
             CallListener listener = handler;
             if (listener != null && isOpen()) {
-                close(CallResponses.code(EtcdError.NO_LEADER), EtcdError.NO_LEADER.text());
+                close(StatusCode.UNAVAILABLE, reason);
                 listener.onCancel();
             }
         });

@@ -6,16 +6,22 @@ import dev.quoin.api.transport.Call;
 import dev.quoin.api.transport.CallListener;
 import dev.quoin.api.transport.StreamHandler;
 import dev.quoin.core.membership.MemberRole;
+import dev.quoin.protocol.error.EtcdError;
+import dev.quoin.protocol.method.EtcdMethods;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.Stream;
 
 /**
  * The streams whose clients require a leader. The streams are closed after three consecutive election timeouts without
  * a leader. This delay gives an election time to finish, which is worthwhile because reopening a stream costs more than
- * retrying a request. A stuck member closes these streams at once, and also all watches. Thread-safe.
+ * retrying a request. A stuck member closes all watches. Thread-safe.
  */
 public final class LeaderStreams {
+    /** Clients resume a watch on another member after this error, whereas "no leader" ends the watch. */
+    static final String STUCK = "etcdserver: the disk of this member hangs or is full; use another member";
+
     private static final int MAX_LEADERLESS_CHECKS = 3;
 
     private final ConsensusNode consensus;
@@ -39,10 +45,14 @@ public final class LeaderStreams {
         this.consensus = consensus;
         this.electionNanos = electionNanos;
         this.agent = agent;
-        role.whileStuck(() -> {
-            open.forEach(LeaderBoundCall::leaderLost);
-            otherWatches.forEach(LeaderBoundCall::leaderLost);
-        });
+    }
+
+    /** Closes the streams that need this member to apply entries. */
+    public void memberStuck() {
+        Stream.concat(open.stream(), otherWatches.stream())
+                .filter(call -> !call.method().equals(EtcdMethods.LEASE_KEEP_ALIVE.path())
+                        && !call.method().equals(EtcdMethods.MAINTENANCE_SNAPSHOT.path()))
+                .forEach(call -> call.abort(STUCK));
     }
 
     /** Opens a stream that ends when the leader is lost. */
@@ -74,7 +84,7 @@ public final class LeaderStreams {
         }
         leaderlessChecks = role.hasLeader(consensus.status()) ? 0 : leaderlessChecks + 1;
         if (leaderlessChecks >= MAX_LEADERLESS_CHECKS) {
-            open.forEach(LeaderBoundCall::leaderLost);
+            open.forEach(call -> call.abort(EtcdError.NO_LEADER.text()));
         }
         schedulePoll();
     }

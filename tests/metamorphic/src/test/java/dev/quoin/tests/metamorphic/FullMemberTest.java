@@ -112,7 +112,7 @@ class FullMemberTest {
     }
 
     @Test
-    void memberThatCannotStoreEntriesSendsItsClientsAwayUntilItHasSpace() {
+    void memberThatCannotStoreEntriesRelaysRequestsAndMovesWatches() {
         Machine full = cluster.followers().getFirst();
         WatchRequest request = WatchRequest.newBuilder()
                 .setCreateRequest(WatchCreateRequest.getDefaultInstance())
@@ -128,8 +128,8 @@ class FullMemberTest {
         assertWritable();
         cluster.run(SETTLE);
 
-        assertThat(full.put("key", "value").text()).isEqualTo("etcdserver: no leader");
-        assertThat(watch.text()).isEqualTo("etcdserver: no leader");
+        assertThat(full.put("key", "value").isOk()).isTrue();
+        assertThat(watch.text()).endsWith("use another member");
         assertThat(full.call(EtcdMethods.MAINTENANCE_STATUS, StatusRequest.getDefaultInstance())
                         .isOk())
                 .isTrue();

@@ -370,6 +370,10 @@ final class RepairingCluster {
             return running.call(method, request, Map.of());
         }
 
+        RecordedCall begin(EtcdMethods method, Message request, Map<String, String> headers) {
+            return running.begin(method, request, headers);
+        }
+
         RecordedCall streamRequiringLeader(EtcdMethods method, Message request) {
             return running.begin(method, request, Map.of("hasleader", "true"));
         }

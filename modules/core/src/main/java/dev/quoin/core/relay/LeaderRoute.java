@@ -1,0 +1,196 @@
+package dev.quoin.core.relay;
+
+import dev.quoin.api.consensus.ConsensusStatus;
+import dev.quoin.api.host.Agent;
+import dev.quoin.api.peer.ClusterException;
+import dev.quoin.api.peer.Completion;
+import dev.quoin.api.peer.PeerLanguage;
+import dev.quoin.core.cluster.MemberContext;
+import dev.quoin.core.cluster.MemberInfo;
+import dev.quoin.core.membership.MemberRole;
+import dev.quoin.core.peer.PeerHub;
+import java.net.URI;
+import java.util.HashSet;
+import java.util.Set;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Decides whether this member relays requests, and finds the leader's URL that accepts them. Relaying begins when the
+ * member stalls or its volume is full, and ends when it has recovered and caught up. Owned by the relay agent, except
+ * where noted.
+ */
+final class LeaderRoute {
+    private static final Logger LOG = LoggerFactory.getLogger(LeaderRoute.class);
+    private static final int CHECKS_PER_TIMEOUT = 10;
+
+    private final MemberContext context;
+    private final MemberInfo member;
+    private final MemberRole role;
+    private final PeerHub peers;
+    private final long electionNanos;
+    private final Runnable onChange;
+    private final Set<URI> probing = new HashSet<>();
+    private volatile boolean active;
+    private volatile boolean behind;
+
+    /** The term to which the next two fields refer. */
+    private long term;
+
+    private @Nullable URI url;
+    private boolean declined;
+    private long leaderApplied;
+    private long lastApplied;
+    private long progressAt;
+    private Agent.@Nullable Timer timer;
+
+    LeaderRoute(
+            MemberContext context,
+            MemberInfo member,
+            MemberRole role,
+            PeerHub peers,
+            long electionNanos,
+            Runnable onChange) {
+        this.context = context;
+        this.member = member;
+        this.role = role;
+        this.peers = peers;
+        this.electionNanos = electionNanos;
+        this.onChange = onChange;
+    }
+
+    /** Returns true if the log or the store makes no progress. Trouble with a shared log is not local. Thread-safe. */
+    boolean isStalled() {
+        return context.consensus().needsQuorum()
+                && !context.consensus().trouble().isEmpty();
+    }
+
+    /** Returns true if the leader should serve this member's clients. Thread-safe. */
+    boolean isActive() {
+        return active || isStalled() || role.isAside();
+    }
+
+    /**
+     * Returns true if a healthy leader is ahead, and this member has applied nothing for an election timeout.
+     * Thread-safe.
+     */
+    boolean isBehind() {
+        return behind;
+    }
+
+    /** Returns true if another member leads or may soon lead, and is within reach. Thread-safe. */
+    boolean mayExist() {
+        ConsensusStatus status = context.consensus().status();
+        return !status.leader()
+                && !context.consensus().isIsolated()
+                && (status.leaderId() == 0 || peers.language(status.leaderId()) == PeerLanguage.OWN);
+    }
+
+    /** Returns the URL at which the current leader has accepted a probe, or null. */
+    @Nullable
+    URI url() {
+        ConsensusStatus status = context.consensus().status();
+        return status.term() == term && status.leaderId() != 0 && mayExist() ? url : null;
+    }
+
+    /** Returns true if there is no reason to wait for a URL. */
+    boolean isHopeless() {
+        return !active
+                || !mayExist()
+                || declined && context.consensus().status().term() == term;
+    }
+
+    /** Starts to look for the leader now, instead of at the next periodic check. */
+    void wake() {
+        if (!active) {
+            check();
+        }
+    }
+
+    private void check() {
+        ConsensusStatus status = context.consensus().status();
+        long now = context.clock().nanoTime();
+        boolean lags = status.appliedIndex() < leaderApplied;
+        if (!lags || status.appliedIndex() != lastApplied) {
+            lastApplied = status.appliedIndex();
+            progressAt = now;
+        }
+        active = isStalled() || role.isAside() || active && lags;
+        if (!active || status.term() != term) {
+            term = status.term();
+            use(null);
+            declined = false;
+        }
+        behind = url() != null && now - progressAt >= electionNanos;
+        if (active && mayExist()) {
+            peers.urls(status.leaderId()).forEach(this::probe);
+        }
+        if (timer != null) {
+            timer.cancel();
+        }
+        timer = context.agent().schedule(active ? electionNanos / CHECKS_PER_TIMEOUT : electionNanos, this::check);
+        onChange.run();
+    }
+
+    private void probe(URI target) {
+        if (url != null && !target.equals(url) || !probing.add(target)) {
+            return;
+        }
+        long asked = term;
+        call(
+                target,
+                RelayRequest.probe(member),
+                reply -> probed(target, asked, reply),
+                // An earlier release rejects the RPC.
+                cause -> probed(
+                        target,
+                        asked,
+                        cause.reason() == ClusterException.Reason.REJECTED ? RelayReply.DECLINED : null));
+    }
+
+    private void probed(URI target, long asked, @Nullable RelayReply reply) {
+        probing.remove(target);
+        if (asked != term || !active || url != null && !target.equals(url)) {
+            return;
+        }
+        if (reply != null) {
+            declined = reply.isDeclined();
+            leaderApplied = Math.max(leaderApplied, reply.applied());
+        }
+        use(reply == null || declined ? null : target);
+        onChange.run();
+    }
+
+    private void use(@Nullable URI target) {
+        if (target != null && url == null) {
+            LOG.atWarn()
+                    .addKeyValue("url", target)
+                    .log("relaying client requests to the leader until this member has recovered");
+        } else if (target == null && url != null) {
+            LOG.info("stopped relaying client requests");
+        }
+        url = target;
+    }
+
+    /** Sends the RPC once, and runs one of the callbacks on the agent. Its inbox has space for all RPCs in flight. */
+    void call(URI target, byte[] request, Consumer<RelayReply> onReply, Consumer<ClusterException> onFailure) {
+        peers.call(target, RelayRequest.RPC, request, new Completion<>() {
+            @Override
+            public void done(byte[] response) {
+                try {
+                    RelayReply reply = RelayReply.parse(response);
+                    context.agent().offer(() -> onReply.accept(reply));
+                } catch (RuntimeException e) {
+                    failed(new ClusterException(ClusterException.Reason.IO, "malformed response from " + target, e));
+                }
+            }
+
+            @Override
+            public void failed(ClusterException cause) {
+                context.agent().offer(() -> onFailure.accept(cause));
+            }
+        });
+    }
+}

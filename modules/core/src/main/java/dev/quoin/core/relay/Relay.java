@@ -1,0 +1,289 @@
+package dev.quoin.core.relay;
+
+import dev.quoin.api.consensus.Priority;
+import dev.quoin.api.host.Meters;
+import dev.quoin.api.internal.RareBranch;
+import dev.quoin.api.transport.ApiHandler;
+import dev.quoin.api.transport.Call;
+import dev.quoin.api.transport.ListenUrl;
+import dev.quoin.api.transport.StatusCode;
+import dev.quoin.core.cluster.MemberContext;
+import dev.quoin.core.cluster.MemberInfo;
+import dev.quoin.core.membership.MemberRole;
+import dev.quoin.core.peer.PeerHub;
+import dev.quoin.core.read.LinearizableReads;
+import dev.quoin.core.response.CallResponses;
+import dev.quoin.core.response.HeapBudget;
+import dev.quoin.core.response.RequestException;
+import dev.quoin.protocol.error.EtcdError;
+import java.net.URI;
+import java.nio.ByteBuffer;
+import java.util.ArrayDeque;
+import java.util.Queue;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
+
+/**
+ * Serves clients through the leader while this member's disk hangs or is full. Client libraries keep using every
+ * connected member, and do not retry writes, so refusing their requests would fail a share of all writes.
+ *
+ * <p>A call is sent to the leader at most once. It returns to this member's handler only if it is a read, or if it
+ * certainly had no effect. The public methods are thread-safe; the queue is owned by the relay agent.
+ */
+public final class Relay {
+    /** The size of the agent's inbox. It has space for the tasks of all calls that this member relays and serves. */
+    public static final int INBOX = 1 << 14;
+
+    private static final int MAX_CALLS = 8192;
+    private static final int MAX_IN_FLIGHT = 64;
+    private static final int CALL_BYTES = 512;
+
+    /** The number of election timeouts after which a waiting call returns to this member's handler. */
+    private static final int MAX_WAIT_TIMEOUTS = 3;
+
+    private static final String TOO_LARGE =
+            "etcdserver: the request was applied, but its response is too large to relay; read the keys with a range request instead";
+
+    private final MemberContext context;
+    private final MemberInfo member;
+    private final MemberRole role;
+    private final PeerHub peers;
+    private final LeaderRoute route;
+    private final LinearizableReads reads;
+    private final HeapBudget heap;
+    private final long electionNanos;
+    private final Meters.Counter relayed;
+    private final AtomicInteger calls = new AtomicInteger();
+    private final Queue<Exchange> waiting = new ArrayDeque<>();
+    private int inFlight;
+
+    /** The highest index that a relayed response may have reflected. */
+    private volatile long shownIndex;
+
+    private volatile Runnable whileStuck = () -> {};
+
+    /** Creates a relay. The context's agent must be its own, because other agents may wait for the disk. */
+    public Relay(
+            MemberContext context,
+            MemberInfo member,
+            MemberRole role,
+            PeerHub peers,
+            LinearizableReads reads,
+            HeapBudget heap,
+            long electionNanos,
+            Meters meters) {
+        this.context = context;
+        this.member = member;
+        this.role = role;
+        this.peers = peers;
+        this.reads = reads;
+        this.heap = heap;
+        this.electionNanos = electionNanos;
+        this.relayed = meters.counter(
+                "quoin_relayed_requests_total",
+                "Client requests that the leader served because this member was stalled or full.");
+        this.route = new LeaderRoute(context, member, role, peers, electionNanos, this::routeChanged);
+    }
+
+    /**
+     * Starts to watch this member, and to serve the calls that other members relay.
+     *
+     * @param whileStuck runs repeatedly while this member {@linkplain #isStuck is stuck}; must not block
+     */
+    public void start(ApiHandler api, Runnable whileStuck) {
+        this.whileStuck = whileStuck;
+        peers.respond(RelayRequest.RPC, new RelayServer(context, api, reads, heap, route::isActive));
+        context.agent().schedule(electionNanos, route::wake);
+    }
+
+    /** Returns true if {@link #take} could take a call. On a healthy member, this costs a few memory reads. */
+    public boolean isInUse() {
+        return route.isActive() || hasShownNewerState();
+    }
+
+    /** Returns true if this member cannot follow the others, which continue without it. */
+    public boolean isStuck() {
+        return role.isStuck() || route.isBehind();
+    }
+
+    /** Returns true if this member may be serving its clients although it cannot store entries. */
+    public boolean masksStall() {
+        return route.isStalled() && route.mayExist();
+    }
+
+    private boolean hasShownNewerState() {
+        return shownIndex != 0 && shownIndex > context.store().backend().appliedIndex();
+    }
+
+    /**
+     * Takes a unary call on its event loop, or returns false if this member must handle it now.
+     *
+     * @param local handles the call on its event loop, if it comes back
+     */
+    public boolean take(CallKind kind, Call call, ByteBuffer request, Consumer<ByteBuffer> local) {
+        boolean wanted = switch (kind) {
+            case LOCAL, UNRELAYED -> false;
+            case SERIALIZABLE ->
+                hasShownNewerState()
+                        && !context.consensus().isIsolated()
+                        && context.consensus().status().leaderId() != 0;
+            case READ, WRITE, SECRET -> route.isActive() && route.mayExist();
+        };
+        if (!wanted || RelayServer.isRelayed(call)) {
+            return false;
+        }
+        Exchange exchange =
+                new Exchange(kind, call, RelayRequest.of(member, call, request, kind == CallKind.SERIALIZABLE), local);
+        if (calls.incrementAndGet() <= MAX_CALLS
+                && exchange.reserve(exchange.encoded.length + CALL_BYTES)
+                && context.agent().offer(exchange::enqueue)) {
+            return true;
+        }
+        exchange.release();
+        return false;
+    }
+
+    private void routeChanged() {
+        sendWaiting();
+        if (isStuck()) {
+            whileStuck.run();
+        }
+    }
+
+    private void sendWaiting() {
+        for (Exchange next = waiting.peek(); next != null; next = waiting.peek()) {
+            URI url = route.url();
+            if (CallResponses.closeIfCancelled(next.call)) {
+                next.release();
+            } else if (route.isHopeless()
+                    || context.clock().nanoTime() - next.arrival > MAX_WAIT_TIMEOUTS * electionNanos) {
+                next.handleLocally();
+            } else if (url == null || inFlight >= MAX_IN_FLIGHT) {
+                return;
+            } else if (next.kind == CallKind.SECRET && !ListenUrl.isTls(url)) {
+                next.handleLocally();
+            } else {
+                next.send(url);
+            }
+            waiting.remove();
+        }
+    }
+
+    /** One call, from its arrival until it ends or returns to the local handler. */
+    private final class Exchange {
+        private final CallKind kind;
+        private final Call call;
+        private final byte[] encoded;
+        private final Consumer<ByteBuffer> local;
+        private final HeapBudget.Reservation memory = heap.newReservation();
+        private final long arrival = context.clock().nanoTime();
+
+        Exchange(CallKind kind, Call call, byte[] encoded, Consumer<ByteBuffer> local) {
+            this.kind = kind;
+            this.call = call;
+            this.encoded = encoded;
+            this.local = local;
+        }
+
+        boolean reserve(int bytes) {
+            try {
+                memory.reserve(bytes);
+                return true;
+            } catch (RequestException e) {
+                return false;
+            }
+        }
+
+        void release() {
+            memory.close();
+            calls.decrementAndGet();
+        }
+
+        void enqueue() {
+            if (kind == CallKind.SERIALIZABLE && !route.isActive()) {
+                // This member has recovered. Relaying the read would raise the index that it has to reach.
+                reads.barrier(Priority.NORMAL, this::handleLocally, error -> handleLocally());
+            } else if (kind == CallKind.SERIALIZABLE && route.url() == null) {
+                handleLocally();
+            } else {
+                route.wake();
+                waiting.add(this);
+                sendWaiting();
+            }
+        }
+
+        void handleLocally() {
+            call.loop().execute(() -> {
+                release();
+                local.accept(new RelayRequest(new Fields(encoded)).message());
+            });
+        }
+
+        void send(URI url) {
+            inFlight++;
+            route.call(url, encoded, reply -> replied(url, reply), cause -> lost());
+        }
+
+        @SuppressWarnings("NonAtomicVolatileUpdate") // Only the agent writes the index.
+        private void replied(URI url, RelayReply reply) {
+            // A simple token can be valid here, and have expired on the leader.
+            if (reply.isDeclined() || reply.code() == StatusCode.UNAUTHENTICATED && !isStuck()) {
+                handleLocally();
+                landed();
+                return;
+            }
+            RareBranch.RAFT_CALL_RELAYED.reached();
+            relayed.increment();
+            shownIndex = Math.max(shownIndex, reply.applied());
+            if (reply.code() != StatusCode.OK) {
+                end(() -> call.fail(reply.code(), reply.text()));
+            } else if (reply.size() <= reply.chunk().remaining()) {
+                end(() -> call.complete(reply.chunk()));
+            } else if (reply.handle() != 0 && reserve(reply.size())) {
+                collect(url, ByteBuffer.allocate(reply.size()), reply);
+            } else {
+                withoutResponse(StatusCode.RESOURCE_EXHAUSTED, TOO_LARGE);
+            }
+        }
+
+        private void collect(URI url, ByteBuffer response, RelayReply reply) {
+            if (!reply.chunk().hasRemaining() || reply.chunk().remaining() > response.remaining()) {
+                lost();
+            } else if (response.put(reply.chunk()).hasRemaining()) {
+                route.call(
+                        url,
+                        RelayRequest.fetch(member, reply.handle()),
+                        next -> collect(url, response, next),
+                        cause -> lost());
+            } else {
+                end(() -> call.complete(response.flip()));
+            }
+        }
+
+        private void lost() {
+            withoutResponse(CallResponses.code(EtcdError.TIMEOUT), EtcdError.TIMEOUT.text());
+        }
+
+        private void withoutResponse(StatusCode code, String text) {
+            if (kind.isRead()) {
+                handleLocally();
+                landed();
+            } else {
+                end(() -> call.fail(code, text));
+            }
+        }
+
+        private void end(Runnable respond) {
+            call.loop().execute(() -> {
+                release();
+                respond.run();
+            });
+            landed();
+        }
+
+        private void landed() {
+            inFlight--;
+            sendWaiting();
+        }
+    }
+}

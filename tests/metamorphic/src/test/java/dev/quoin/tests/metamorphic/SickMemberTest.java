@@ -1,0 +1,241 @@
+package dev.quoin.tests.metamorphic;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.google.protobuf.ByteString;
+import com.google.protobuf.InvalidProtocolBufferException;
+import dev.quoin.api.transport.StatusCode;
+import dev.quoin.core.fixture.RecordedCall;
+import dev.quoin.core.membership.ClusterOptions;
+import dev.quoin.protocol.method.EtcdMethods;
+import dev.quoin.protocol.rpc.AlarmRequest;
+import dev.quoin.protocol.rpc.AuthEnableRequest;
+import dev.quoin.protocol.rpc.AuthRoleAddRequest;
+import dev.quoin.protocol.rpc.AuthUserAddRequest;
+import dev.quoin.protocol.rpc.AuthUserGrantRoleRequest;
+import dev.quoin.protocol.rpc.AuthenticateRequest;
+import dev.quoin.protocol.rpc.AuthenticateResponse;
+import dev.quoin.protocol.rpc.MoveLeaderRequest;
+import dev.quoin.protocol.rpc.PutRequest;
+import dev.quoin.protocol.rpc.RangeRequest;
+import dev.quoin.protocol.rpc.RangeResponse;
+import dev.quoin.protocol.rpc.StatusRequest;
+import dev.quoin.protocol.rpc.WatchCreateRequest;
+import dev.quoin.protocol.rpc.WatchRequest;
+import dev.quoin.tests.metamorphic.RepairingCluster.Machine;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Tests in virtual time what the clients of three members see while one member has trouble. */
+class SickMemberTest {
+    private static final ByteString KEY = ByteString.copyFromUtf8("key");
+    private static final PutRequest PUT = PutRequest.newBuilder().setKey(KEY).build();
+    private static final RangeRequest GET =
+            RangeRequest.newBuilder().setKey(KEY).build();
+    private static final RangeRequest STALE_GET =
+            GET.toBuilder().setSerializable(true).build();
+    private static final Duration HANG = Duration.ofSeconds(60);
+
+    private final RepairingCluster cluster = new RepairingCluster(3, ClusterOptions.DEFAULT).start();
+    private final Machine leader = cluster.leader();
+    private final Machine follower = cluster.followers().getFirst();
+    private final List<RecordedCall> puts = new ArrayList<>();
+
+    SickMemberTest() {
+        cluster.network.orderByDeparture();
+        cluster.run(Duration.ofSeconds(2));
+    }
+
+    @Test
+    void lostLeaderFailsNoWriteOfTheSurvivors() throws Exception {
+        List<Machine> survivors = cluster.followers();
+        write(survivors, 1);
+        leader.kill();
+        write(survivors, 4);
+
+        assertEachPutAppliedOnce();
+        assertThat(puts).noneMatch(RecordedCall::wasSentAway);
+    }
+
+    @Test
+    void deposedLeaderProposesItsWritesAgain() throws Exception {
+        isolate(leader);
+        write(cluster.machines, 4);
+        cluster.network.mend();
+
+        assertEachPutAppliedOnce();
+    }
+
+    @Test
+    void writeThatWentToEtcdLeaderKeepsItsUnknownOutcome() {
+        cluster.network.speakAsEtcd(follower.id(), true);
+        leader.call(
+                        EtcdMethods.MAINTENANCE_MOVE_LEADER,
+                        MoveLeaderRequest.newBuilder()
+                                .setTargetID(follower.id())
+                                .build())
+                .response();
+        cluster.run(Duration.ofSeconds(1));
+        follower.kill();
+
+        assertThat(leader.put("key", "").text()).contains("previous leader failure");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void hungDiskFailsNoWrite(boolean onLeader) throws Exception {
+        hangDisk(onLeader ? leader : follower);
+        write(cluster.machines, 10);
+
+        assertEachPutAppliedOnce();
+    }
+
+    @Test
+    void stuckMemberRelaysReadsAndMovesWatchesUntilItHasCaughtUp() throws Exception {
+        WatchRequest create = WatchRequest.newBuilder()
+                .setCreateRequest(WatchCreateRequest.newBuilder().setKey(KEY))
+                .build();
+        RecordedCall watch = follower.streamRequiringLeader(EtcdMethods.WATCH, create);
+        makeStuck();
+        String large = "0123456".repeat(100_000);
+        follower.put("key", large).response();
+
+        // Together, the responses exceed the heap budget of both members.
+        for (int i = 0; i < 60; i++) {
+            assertThat(get(follower, GET).getKvs(0).getValue().toStringUtf8()).isEqualTo(large);
+        }
+        assertThat(get(follower, STALE_GET).getKvs(0).getValue().toStringUtf8()).isEqualTo(large);
+        assertThat(watch.status()).isEqualTo(StatusCode.UNAVAILABLE);
+        assertThat(watch.text()).endsWith("use another member");
+        assertThat(follower.call(EtcdMethods.MAINTENANCE_ALARM, AlarmRequest.getDefaultInstance())
+                        .text())
+                .endsWith("use another member");
+
+        cluster.run(HANG);
+        assertThat(get(follower, GET).getHeader().getMemberId()).isEqualTo(follower.id());
+    }
+
+    @Test
+    void leaderAuthenticatesRelayedCalls() throws Exception {
+        leader.call(
+                        EtcdMethods.AUTH_USER_ADD,
+                        AuthUserAddRequest.newBuilder()
+                                .setName("root")
+                                .setPassword("p")
+                                .build())
+                .response();
+        leader.call(
+                        EtcdMethods.AUTH_ROLE_ADD,
+                        AuthRoleAddRequest.newBuilder().setName("root").build())
+                .response();
+        leader.call(
+                        EtcdMethods.AUTH_USER_GRANT_ROLE,
+                        AuthUserGrantRoleRequest.newBuilder()
+                                .setUser("root")
+                                .setRole("root")
+                                .build())
+                .response();
+        makeStuck();
+        leader.call(EtcdMethods.AUTH_ENABLE, AuthEnableRequest.getDefaultInstance())
+                .response();
+        AuthenticateRequest login = AuthenticateRequest.newBuilder()
+                .setName("root")
+                .setPassword("p")
+                .build();
+        String token = AuthenticateResponse.parseFrom(
+                        leader.call(EtcdMethods.AUTHENTICATE, login).response())
+                .getToken();
+
+        RecordedCall valid = follower.begin(EtcdMethods.KV_PUT, PUT, Map.of("token", token));
+        RecordedCall forged = follower.begin(EtcdMethods.KV_PUT, PUT, Map.of("token", "forged.1"));
+        cluster.runUntil("responses", () -> valid.isEnded() && forged.isEnded());
+
+        assertThat(valid.isOk()).isTrue();
+        assertThat(forged.text()).isEqualTo("etcdserver: invalid auth token");
+        assertThat(follower.call(EtcdMethods.KV_RANGE, GET).text()).isEqualTo("etcdserver: user name is empty");
+        assertThat(follower.call(EtcdMethods.AUTHENTICATE, login).text())
+                .as("a password does not cross a link without TLS")
+                .isEqualTo("there is no connection available");
+    }
+
+    @Test
+    void restartsWithStoreThatIsAheadOfTheLog() throws Exception {
+        hangDisk(follower);
+        write(List.of(leader), 1);
+        assertThat(get(follower, STALE_GET).getKvs(0).getVersion()).isGreaterThan(40);
+        follower.syncStore();
+        follower.kill();
+        follower.data.host.disk().crash();
+        follower.data.host.disk().stallSyncsUntil(0);
+        follower.restart();
+        cluster.awaitVoters(3);
+        leader.kill();
+        write(List.of(follower), 3);
+
+        assertEachPutAppliedOnce();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void isolatedMemberSendsClientsAwayButServesItsState(boolean onLeader) {
+        Machine isolated = onLeader ? leader : follower;
+        isolate(isolated);
+        cluster.run(Duration.ofSeconds(2));
+
+        for (RecordedCall local : List.of(
+                isolated.call(EtcdMethods.KV_RANGE, STALE_GET),
+                isolated.call(EtcdMethods.MAINTENANCE_STATUS, StatusRequest.getDefaultInstance()))) {
+            assertThat(local.isOk()).isTrue();
+            assertThat(local.wasSentAway()).isFalse();
+        }
+        RecordedCall put = isolated.put("key", "");
+        assertThat(put.wasSentAway()).isTrue();
+        assertThat(put.text()).isEqualTo("etcdserver: request timed out");
+
+        cluster.network.mend();
+        cluster.run(Duration.ofSeconds(1));
+        assertThat(isolated.put("key", "").wasSentAway()).isFalse();
+    }
+
+    /** Writes more than the follower can apply ahead of its hung log. */
+    private void makeStuck() {
+        hangDisk(follower);
+        for (int i = 0; i < 4; i++) {
+            leader.put("ballast", "x".repeat(1 << 20)).response();
+        }
+        cluster.run(Duration.ofSeconds(4));
+    }
+
+    private void hangDisk(Machine machine) {
+        machine.data.host.disk().stallSyncsUntil(cluster.simulation.now() + HANG.toNanos());
+    }
+
+    private void isolate(Machine machine) {
+        cluster.network.isolate(
+                machine.id(), cluster.machines.stream().map(Machine::id).toList());
+    }
+
+    private void write(List<Machine> machines, int seconds) {
+        for (int i = 0; i < 50 * seconds; i++) {
+            cluster.run(Duration.ofMillis(20));
+            machines.forEach(machine -> puts.add(machine.begin(EtcdMethods.KV_PUT, PUT, Map.of())));
+        }
+    }
+
+    private void assertEachPutAppliedOnce() throws InvalidProtocolBufferException {
+        cluster.runUntil("all responses", () -> puts.stream().allMatch(RecordedCall::isEnded));
+        assertThat(puts.stream().filter(put -> !put.isOk()).map(RecordedCall::text))
+                .isEmpty();
+        assertThat(get(cluster.leader(), GET).getKvs(0).getVersion()).isEqualTo(puts.size());
+    }
+
+    private static RangeResponse get(Machine machine, RangeRequest request) throws InvalidProtocolBufferException {
+        return RangeResponse.parseFrom(
+                machine.call(EtcdMethods.KV_RANGE, request).response());
+    }
+}
