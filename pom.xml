@@ -37,6 +37,9 @@
     <module>modules/protocol</module>
     <module>modules/etcd-files</module>
     <module>modules/core</module>
+    <module>modules/control</module>
+    <module>modules/backup</module>
+    <module>modules/node</module>
     <module>modules/compress</module>
     <module>modules/consensus-raft</module>
     <module>modules/consensus-shared-log</module>
@@ -229,6 +232,21 @@
       <dependency>
         <groupId>dev.quoin</groupId>
         <artifactId>quoin-core</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.quoin</groupId>
+        <artifactId>quoin-control</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.quoin</groupId>
+        <artifactId>quoin-backup</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.quoin</groupId>
+        <artifactId>quoin-node</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

@@ -72,11 +72,13 @@
         <artifactId>maven-jar-plugin</artifactId>
         <executions>
           <execution>
-            <!-- tests/metamorphic runs its members with the same fixture. -->
+            <!-- modules/node and tests/metamorphic use the same fixtures. -->
             <goals>
               <goal>test-jar</goal>
             </goals>
             <configuration>
+              <!-- Maven resolves the test dependencies of modules/node even in a build without tests. -->
+              <skip>false</skip>
               <includes>
                 <include>dev/quoin/core/fixture/**</include>
               </includes>

@@ -11,10 +11,13 @@ module dev.quoin.distribution {
     requires static jul.to.slf4j;
     requires dev.quoin.api;
     requires dev.quoin.backend.support;
+    requires dev.quoin.backup;
     requires dev.quoin.cli;
+    requires dev.quoin.control;
     requires dev.quoin.core;
     requires dev.quoin.etcd.files;
     requires dev.quoin.net;
+    requires dev.quoin.node;
     requires dev.quoin.seal;
     requires io.prometheus.metrics.core;
     requires io.prometheus.metrics.instrumentation.jvm;

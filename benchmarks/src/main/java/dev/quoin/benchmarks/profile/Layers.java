@@ -14,6 +14,9 @@ final class Layers {
     private static final List<Rule> RULES = List.of(
             new Rule("dev.quoin.consensus.raft.algorithm", "consensus: algorithm"),
             new Rule("dev.quoin.consensus", "consensus: log and runtime"),
+            new Rule("dev.quoin.control", "control"),
+            new Rule("dev.quoin.backup", "backup"),
+            new Rule("dev.quoin.node", "node"),
             new Rule("dev.quoin.backend", "backend"),
             new Rule("org.rocksdb", "backend: engine"),
             new Rule("org.lmdbjava", "backend: engine"),

@@ -23,7 +23,7 @@ import dev.quoin.core.kv.ResponseLimit;
 import dev.quoin.core.propose.Envelope;
 import dev.quoin.core.propose.PendingRequests;
 import dev.quoin.core.propose.Waiter;
-import dev.quoin.core.record.Recorder;
+import dev.quoin.core.recording.Recorder;
 import dev.quoin.core.response.HeapBudget;
 import dev.quoin.core.response.Outcome;
 import dev.quoin.core.response.RequestException;

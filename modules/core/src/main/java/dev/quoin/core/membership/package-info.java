@@ -1,4 +1,4 @@
-/** Membership changes and leadership transfers that this member initiates. */
+/** This member's role in the cluster, and leadership transfers to a given voter. */
 @NullMarked
 package dev.quoin.core.membership;
 

@@ -2,9 +2,9 @@ package dev.quoin.server.config;
 
 import dev.quoin.api.config.ConfigException;
 import dev.quoin.api.config.ConfigValues;
-import dev.quoin.core.corruption.CorruptionOptions;
+import dev.quoin.control.corruption.CorruptionOptions;
 import dev.quoin.core.maintenance.CompactionOptions;
-import dev.quoin.core.node.AuthOptions;
+import dev.quoin.node.AuthOptions;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -8,7 +8,7 @@ import dev.quoin.api.storage.StorageBackend;
 import dev.quoin.api.storage.StorageBackendContext;
 import dev.quoin.api.storage.StorageBackendProvider;
 import dev.quoin.backend.support.sealed.SealedBackendProvider;
-import dev.quoin.core.node.Node;
+import dev.quoin.node.Node;
 import dev.quoin.server.plugin.PluginCalls;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -2,7 +2,7 @@ package dev.quoin.server.node;
 
 import dev.quoin.api.config.ConfigException;
 import dev.quoin.api.peer.MemberIdentity;
-import dev.quoin.core.admission.Applicant.State;
+import dev.quoin.control.admission.Applicant.State;
 import dev.quoin.server.config.NodeOptions;
 import dev.quoin.server.data.Damage;
 import dev.quoin.server.data.DamagedFiles;

@@ -1,13 +1,13 @@
 package dev.quoin.server.utl;
 
 import dev.quoin.api.peer.MemberIdentity;
+import dev.quoin.backup.Checkpoint;
+import dev.quoin.backup.restore.RestorePlan;
+import dev.quoin.backup.restore.RestoredStore;
 import dev.quoin.cli.command.Arguments;
 import dev.quoin.cli.command.Command;
 import dev.quoin.cli.command.Flag;
 import dev.quoin.cli.print.Progress;
-import dev.quoin.core.backup.Checkpoint;
-import dev.quoin.core.backup.restore.RestorePlan;
-import dev.quoin.core.backup.restore.RestoredStore;
 import dev.quoin.core.cluster.ClusterHistory;
 import dev.quoin.server.config.UsageException;
 import dev.quoin.server.tool.ToolArguments;

@@ -1,9 +1,9 @@
 package dev.quoin.server.utl;
 
+import dev.quoin.backup.restore.CheckedRange;
+import dev.quoin.backup.restore.Histories;
+import dev.quoin.backup.restore.TimelineRange;
 import dev.quoin.cli.print.Table;
-import dev.quoin.core.backup.restore.CheckedRange;
-import dev.quoin.core.backup.restore.Histories;
-import dev.quoin.core.backup.restore.TimelineRange;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.ArrayList;

@@ -1,9 +1,9 @@
 package dev.quoin.server.utl;
 
+import dev.quoin.backup.Checkpoint;
+import dev.quoin.backup.restore.Replay;
+import dev.quoin.backup.restore.TimelineRange;
 import dev.quoin.cli.print.Progress;
-import dev.quoin.core.backup.Checkpoint;
-import dev.quoin.core.backup.restore.Replay;
-import dev.quoin.core.backup.restore.TimelineRange;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.util.List;

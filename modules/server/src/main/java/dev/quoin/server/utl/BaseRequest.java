@@ -1,10 +1,10 @@
 package dev.quoin.server.utl;
 
+import dev.quoin.backup.Checkpoint;
+import dev.quoin.backup.Timeline;
+import dev.quoin.backup.restore.TimelineRange;
 import dev.quoin.cli.command.Flag;
 import dev.quoin.cli.text.GoDuration;
-import dev.quoin.core.backup.Checkpoint;
-import dev.quoin.core.backup.Timeline;
-import dev.quoin.core.backup.restore.TimelineRange;
 import dev.quoin.server.config.UsageException;
 import java.io.IOException;
 import java.time.Duration;

@@ -1,8 +1,8 @@
 package dev.quoin.server.utl;
 
+import dev.quoin.backup.restore.Target;
 import dev.quoin.cli.command.Flag;
 import dev.quoin.cli.text.GoDuration;
-import dev.quoin.core.backup.restore.Target;
 import dev.quoin.server.config.UsageException;
 import dev.quoin.server.tool.ToolArguments;
 import java.time.DateTimeException;

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.quoin.api.host.Sealing;
-import dev.quoin.core.backup.DamagedObjectException;
-import dev.quoin.core.backup.ObjectStore;
+import dev.quoin.backup.DamagedObjectException;
+import dev.quoin.backup.ObjectStore;
 import dev.quoin.seal.KeySealing;
 import dev.quoin.seal.MasterKeys;
 import dev.quoin.testkit.archive.MemoryArchive;

@@ -18,6 +18,9 @@ enum Part {
     PROTOCOL("dev.quoin.protocol", 630),
     ETCD_FILES("dev.quoin.etcd.files", 35, API, PROTOCOL),
     CORE("dev.quoin.core", 450, API, PROTOCOL, ETCD_FILES),
+    CONTROL("dev.quoin.control", 90, API, PROTOCOL, CORE),
+    BACKUP("dev.quoin.backup", 50, API, PROTOCOL, CORE),
+    NODE("dev.quoin.node", 12, API, PROTOCOL, CORE, CONTROL, BACKUP),
     COMPRESS("dev.quoin.compress", 4),
     CONSENSUS_RAFT("dev.quoin.consensus.raft", 180, API, COMPRESS),
     CONSENSUS_SHARED_LOG("dev.quoin.consensus.sharedlog", 60, API),
@@ -44,7 +47,7 @@ enum Part {
     CLI("dev.quoin.cli", 30, API),
     CTL("dev.quoin.ctl", 180, API, CLI, PROTOCOL, SEAL),
     TRAINING("dev.quoin.training", 9, CTL, PROTOCOL),
-    SERVER("dev.quoin.server", 200, API, CLI, CORE, ETCD_FILES, BACKEND_SUPPORT, NET, SEAL),
+    SERVER("dev.quoin.server", 200, API, CLI, CORE, CONTROL, BACKUP, NODE, ETCD_FILES, BACKEND_SUPPORT, NET, SEAL),
     EMBEDDED("dev.quoin.embedded", 27, API, PROTOCOL, SERVER),
     JUNIT("dev.quoin.junit", 12, API, TESTKIT, EMBEDDED);
 
@@ -72,7 +75,8 @@ enum Part {
     /**
      * The modules that a simulator runs in virtual time. They get time, threads, randomness and files from their host.
      */
-    static final Set<Part> DETERMINISTIC = EnumSet.of(CORE, CONSENSUS_RAFT, CONSENSUS_SHARED_LOG);
+    static final Set<Part> DETERMINISTIC =
+            EnumSet.of(CORE, CONTROL, BACKUP, NODE, CONSENSUS_RAFT, CONSENSUS_SHARED_LOG);
 
     /** The root package. */
     final String root;

@@ -2,8 +2,8 @@ package dev.quoin.tests.metamorphic;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quoin.core.admission.Verdict;
-import dev.quoin.core.corruption.CorruptionOptions;
+import dev.quoin.control.admission.Verdict;
+import dev.quoin.control.corruption.CorruptionOptions;
 import dev.quoin.core.maintenance.StoreOptions;
 import dev.quoin.core.membership.ClusterOptions;
 import dev.quoin.protocol.method.EtcdMethods;

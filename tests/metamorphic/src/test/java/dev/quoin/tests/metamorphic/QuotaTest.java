@@ -8,7 +8,7 @@ import dev.quoin.backend.lmdb.LmdbBackendProvider;
 import dev.quoin.backend.mapdb.MapdbBackendProvider;
 import dev.quoin.backend.rocksdb.RocksdbBackendProvider;
 import dev.quoin.core.maintenance.StoreOptions;
-import dev.quoin.core.node.FeatureOptions;
+import dev.quoin.node.FeatureOptions;
 import dev.quoin.protocol.method.EtcdMethods;
 import dev.quoin.protocol.rpc.CompactionRequest;
 import dev.quoin.protocol.rpc.DefragmentRequest;

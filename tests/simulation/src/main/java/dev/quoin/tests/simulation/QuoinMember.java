@@ -4,7 +4,7 @@ import dev.quoin.api.consensus.ConsensusNode;
 import dev.quoin.api.consensus.ConsensusStatus;
 import dev.quoin.api.storage.ReadView;
 import dev.quoin.api.transport.ApiHandler;
-import dev.quoin.core.node.Node;
+import dev.quoin.node.Node;
 import dev.quoin.testkit.cluster.RunningMember;
 
 /** Adapts a node to the simulator's interface. */

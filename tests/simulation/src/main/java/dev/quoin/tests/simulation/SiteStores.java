@@ -2,8 +2,8 @@ package dev.quoin.tests.simulation;
 
 import dev.quoin.api.storage.StorageBackend;
 import dev.quoin.api.storage.StorageBackendContext;
-import dev.quoin.core.node.Node;
 import dev.quoin.core.snapshot.BackendHome;
+import dev.quoin.node.Node;
 import dev.quoin.testkit.cluster.MemberSite;
 import dev.quoin.testkit.storage.memory.MemoryBackendProvider;
 import java.nio.file.Path;

@@ -11,8 +11,13 @@ import java.util.Map;
  * factory, and replaces some of their classes with modified copies.
  */
 final class BuggyMembers {
-    private static final List<String> RELOADED_PACKAGES =
-            List.of("dev.quoin.core.", "dev.quoin.consensus.", "dev.quoin.tests.simulation.");
+    private static final List<String> RELOADED_PACKAGES = List.of(
+            "dev.quoin.core.",
+            "dev.quoin.control.",
+            "dev.quoin.backup.",
+            "dev.quoin.node.",
+            "dev.quoin.consensus.",
+            "dev.quoin.tests.simulation.");
 
     private BuggyMembers() {}
 

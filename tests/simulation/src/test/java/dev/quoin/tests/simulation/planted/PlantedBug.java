@@ -39,6 +39,14 @@ final class PlantedBug {
         return in("core", "dev/quoin/core/" + file, fragment, replacement);
     }
 
+    PlantedBug inControl(String file, String fragment, String replacement) {
+        return in("control", "dev/quoin/control/" + file, fragment, replacement);
+    }
+
+    PlantedBug inNode(String file, String fragment, String replacement) {
+        return in("node", "dev/quoin/node/" + file, fragment, replacement);
+    }
+
     PlantedBug inConsensus(String file, String fragment, String replacement) {
         return in("consensus-raft", "dev/quoin/consensus/raft/" + file, fragment, replacement);
     }

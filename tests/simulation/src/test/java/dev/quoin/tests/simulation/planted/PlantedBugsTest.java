@@ -78,8 +78,8 @@ class PlantedBugsTest {
     void leaseEndedByFollower() {
         find(
                 PlantedBug.of("a former leader keeps expiring leases")
-                        .inCore(
-                                "node/AppliedEvents",
+                        .inNode(
+                                "AppliedEvents",
                                 "storage.lessor.leading(leaderId == ownId);",
                                 "if (leaderId == ownId) { storage.lessor.leading(true); }"),
                 "lease");
@@ -134,7 +134,7 @@ class PlantedBugsTest {
     void leasesNotTakenOverAfterSnapshot() {
         find(
                 withoutLeaseBarrier("a leader does not time the leases of a snapshot that it installs")
-                        .inCore("node/AppliedEvents", "storage.lessor.storeReplaced();", "")
+                        .inNode("AppliedEvents", "storage.lessor.storeReplaced();", "")
                         .inConsensus("runtime/StallMonitor", "if (work.isInstalling()) {", "if (false) {"),
                 withSnapshotFiles(Scenario.INSTALLING_LEADER),
                 "all leases have ended");
@@ -207,12 +207,12 @@ class PlantedBugsTest {
     void snapshotDoesNotEnableTokens() {
         find(
                 PlantedBug.of("only a start enables tokens, and a snapshot does not")
-                        .inCore(
-                                "node/AuthParts",
+                        .inNode(
+                                "AuthParts",
                                 "tokens.disabled();",
                                 "tokens.disabled(); if (rules.now().enabled()) { tokens.enabled(); }")
-                        .inCore(
-                                "node/AuthParts",
+                        .inNode(
+                                "AuthParts",
                                 "if (AuthRows.enabled(state)) {",
                                 "if (AuthRows.enabled(state) && rules.now().revision() == 0) {"),
                 PlantedBugsTest::hasSimpleTokens,
@@ -222,7 +222,7 @@ class PlantedBugsTest {
     @Test
     void snapshotKeepsRevokedTokens() {
         find(
-                PlantedBug.of("a snapshot keeps revoked tokens").inCore("node/AuthParts", "tokens.disabled();", ""),
+                PlantedBug.of("a snapshot keeps revoked tokens").inNode("AuthParts", "tokens.disabled();", ""),
                 PlantedBugsTest::hasSimpleTokens,
                 "accepted a revoked token");
     }
@@ -253,11 +253,11 @@ class PlantedBugsTest {
     void lastVoterRemoved() {
         find(
                 PlantedBug.of("a removal is checked only once, and the last voter is not protected")
-                        .inCore(
+                        .inControl(
                                 "membership/ChangeQueue",
                                 "agent.schedule(RETRY, this);",
                                 "agent.schedule(RETRY, () -> consensus.change(change, this));")
-                        .inCore("membership/QuorumGuard", " && started(rest) > 0", "")
+                        .inControl("membership/QuorumGuard", " && started(rest) > 0", "")
                         .inConsensus("algorithm/confchange/ConfChange", "config.voters().size() == 1", "false"),
                 Scenario.SOLE_VOTER,
                 "would leave no voter");

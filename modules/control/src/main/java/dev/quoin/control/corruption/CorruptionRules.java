@@ -1,0 +1,79 @@
+package dev.quoin.control.corruption;
+
+/** Decides what follows from a comparison: the action, the fate of the alarm, and the next state. A pure function. */
+final class CorruptionRules {
+    private CorruptionRules() {}
+
+    /**
+     * The role and the abilities of the comparing member.
+     *
+     * @param repairs whether automatic repair is enabled
+     * @param canStop false for an embedded member, which raises the alarm instead of exiting
+     */
+    record Self(boolean leader, boolean learner, boolean repairs, boolean canStop) {}
+
+    enum Action {
+        NONE,
+        /** Records a success, or raises the CORRUPT alarm for a difference. */
+        REPORT,
+        /** Compares etcd's hashes, because the scan checksums differ. */
+        COMPARE_HASHES,
+        /** Logs that other members differ. One member's start must not stop the writes of all. */
+        WARN,
+        /** Tells all outvoted members to repair themselves. */
+        REPAIR_OUTVOTED,
+        /** Stops this member for a repair. */
+        REPAIR_SELF,
+        /** Marks this member's data as diverged, and stops the member without a repair. */
+        EXIT
+    }
+
+    /** A decision. If {@code clearsAlarm} is set, the alarm of a dispute is cleared before this member stops. */
+    record Decision(Action action, boolean clearsAlarm, CheckState next) {}
+
+    static Decision decide(CheckState state, Self self, Findings found) {
+        Action action = action(state, self, found);
+        boolean isOutvoted = found.outvoted().contains(found.ownId());
+        boolean stops = action == Action.EXIT || (action == Action.REPAIR_OUTVOTED && isOutvoted);
+        // A member that stops clears the alarm too, because the others may have no initial check that would.
+        boolean endsDispute = stops
+                ? state.isDue() && isOutvoted && found.outvoted().size() == 1
+                : state == CheckState.SETTLING && found.isConfirmed() && !found.hasDifference();
+        CheckState next = stops && state.isRunning() && self.canStop() ? CheckState.DIVERGED : next(state, found);
+        return new Decision(action, endsDispute && !found.missedRunningMember(), next);
+    }
+
+    private static Action action(CheckState state, Self self, Findings found) {
+        boolean judgesOthers = state.isRunning() || self.leader();
+        boolean isOutvoted = found.outvoted().contains(found.ownId());
+        if (!judgesOthers) {
+            return !found.isScan() && self.repairs() && isOutvoted ? Action.REPAIR_SELF : Action.NONE;
+        }
+        if (!found.hasDifference()) {
+            return Action.REPORT;
+        }
+        if (found.isScan()) {
+            return Action.COMPARE_HASHES;
+        }
+        boolean hasMajority = !found.outvoted().isEmpty();
+        if (hasMajority && self.repairs()) {
+            return Action.REPAIR_OUTVOTED;
+        }
+        // No quorum needs a learner, so it yields to a voter even without a majority.
+        if (state.isRunning() && self.canStop() && (hasMajority || self.learner())) {
+            return isOutvoted || (state.isDue() && !hasMajority && found.isContradicted()) ? Action.EXIT : Action.WARN;
+        }
+        return Action.REPORT;
+    }
+
+    private static CheckState next(CheckState state, Findings found) {
+        if (!state.isDue()) {
+            return state;
+        }
+        boolean isDisputed = state == CheckState.DISPUTED || found.isContradicted();
+        if (found.isConfirmed() && !(found.isScan() && found.hasDifference())) {
+            return isDisputed ? CheckState.SETTLING : CheckState.CONFIRMED;
+        }
+        return isDisputed ? CheckState.DISPUTED : CheckState.UNCHECKED;
+    }
+}

@@ -1,0 +1,129 @@
+package dev.quoin.control.corruption;
+
+import dev.quoin.api.host.Meters;
+import dev.quoin.api.peer.ClusterException;
+import dev.quoin.api.peer.ClusterException.Reason;
+import dev.quoin.api.peer.Completion;
+import dev.quoin.core.peer.PeerHub;
+import java.net.URI;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Tells a member that a majority of the voters contradicts its hash. That member repeats the comparison, and then stops
+ * and asks to be repaired, so the cluster needs no CORRUPT alarm. Thread-safe.
+ */
+public final class DivergentMembers {
+    private static final Logger LOG = LoggerFactory.getLogger(DivergentMembers.class);
+    private static final String METHOD = "hash-mismatch";
+
+    private final PeerHub peers;
+    private final long ownId;
+    private final boolean enabled;
+    private final Meters.Counter mismatches;
+    private final CompletableFuture<String> diverged = new CompletableFuture<>();
+    private final AtomicReference<@Nullable HashPoint> reported = new AtomicReference<>();
+    private volatile boolean canStop;
+    private volatile boolean isOutvoted;
+
+    /**
+     * Registers the RPC handler and the metric.
+     *
+     * @param enabled whether automatic repair is enabled on this member
+     */
+    public DivergentMembers(PeerHub peers, long ownId, boolean enabled, Meters meters) {
+        this.peers = peers;
+        this.ownId = ownId;
+        this.enabled = enabled;
+        this.mismatches = meters.counter(
+                "quoin_repair_hash_mismatches_total",
+                "Times that this member, as the leader, told a member with a wrong hash to stop and be repaired.");
+        if (enabled) {
+            peers.respond(METHOD, this::onRequest);
+        }
+    }
+
+    /** Runs a task with the reason when this member learns that its data is wrong. The task must not block. */
+    public void whenDiverged(Consumer<String> task) {
+        canStop = true;
+        diverged.thenAccept(task);
+    }
+
+    /** Returns false if {@link #diverge} has no effect, as in an embedded member. */
+    boolean canStop() {
+        return canStop;
+    }
+
+    boolean isEnabled() {
+        return enabled;
+    }
+
+    /**
+     * Tells a member, which may be this one, that its hash at a point is wrong. If the member does not respond, the
+     * next comparison tells it again.
+     *
+     * @param unsupported runs on any thread if the member does not repair itself
+     */
+    void tell(long member, List<URI> urls, HashPoint point, Runnable unsupported) {
+        LOG.atError()
+                .addKeyValue("member-id", Long.toHexString(member))
+                .addKeyValue("revision", point.revision())
+                .log("a member's hash differs from that of a majority of the voters; asking it to repair itself");
+        mismatches.increment();
+        if (member == ownId) {
+            diverge(point);
+            return;
+        }
+        for (URI url : urls) {
+            peers.call(url, METHOD, point.encode(), new Completion<>() {
+                @Override
+                public void done(byte[] response) {
+                    // If the member finds the same, it stops and sends a repair request.
+                }
+
+                @Override
+                public void failed(ClusterException cause) {
+                    if (cause.reason() == Reason.REJECTED || cause.reason() == Reason.UNSUPPORTED) {
+                        unsupported.run();
+                    }
+                }
+            });
+        }
+    }
+
+    private void onRequest(byte[] request, Completion<byte[]> respond) {
+        reported.set(HashPoint.decode(request));
+        respond.done(new byte[0]);
+    }
+
+    boolean hasReport() {
+        return reported.get() != null;
+    }
+
+    /** Returns and forgets the last point at which a peer reported this member's hash as wrong, or null. */
+    @Nullable
+    HashPoint takeReport() {
+        return reported.getAndSet(null);
+    }
+
+    /** Returns true if a majority of the voters has contradicted this member. */
+    public boolean isOutvoted() {
+        return isOutvoted;
+    }
+
+    /** Stops this learner, although no majority has shown whether its hash or the voter's is wrong. */
+    void yieldToVoter(HashPoint point) {
+        diverged.complete("a voter has a different hash at revision " + point.revision());
+    }
+
+    /** Stops this member, because its own comparison has shown that its hash is wrong. */
+    void diverge(HashPoint point) {
+        isOutvoted = true;
+        diverged.complete("a majority of the voters has a different hash at revision " + point.revision());
+    }
+}

@@ -1,0 +1,163 @@
+package dev.quoin.control.view;
+
+import dev.quoin.api.consensus.ConsensusStatus;
+import dev.quoin.core.cluster.MemberContext;
+import dev.quoin.core.peer.PeerHub;
+import java.net.URI;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+
+/**
+ * Polls the health of the other members, and provides {@link ClusterView}s. It polls on demand, and on a leader whose
+ * log grows, because a leader that stalls needs a successor at once. An idle, healthy cluster is not polled.
+ *
+ * <p>Polling is confined to the member's shared agent. Any thread may take a view: that uses no lock and does not read
+ * the store, so it works while the disk hangs.
+ */
+public final class MemberMonitor {
+    private static final long TICK_NANOS = 1_000_000_000L;
+    private static final long MIN_INTERVAL_NANOS = 200_000_000L;
+
+    private final MemberContext context;
+    private final PeerHub peers;
+    private final Supplier<Space> space;
+    private final int priority;
+    private final long createdAt;
+    private final Map<Long, Report> reports = new ConcurrentHashMap<>();
+    private final Set<Long> inFlight = new HashSet<>();
+    private volatile boolean ready;
+    private long polledAt;
+    private long seenIndex;
+
+    /** A report is as old as its request, because the response may have been delayed. */
+    private record Report(Health health, long askedAt) {}
+
+    /**
+     * Registers the RPC handlers.
+     *
+     * @param space returns the state of this member's volumes, on any thread and without blocking
+     * @param priority this member's priority for leadership
+     */
+    public MemberMonitor(MemberContext context, PeerHub peers, Supplier<Space> space, int priority) {
+        this.context = context;
+        this.peers = peers;
+        this.space = space;
+        this.priority = priority;
+        this.createdAt = context.clock().nanoTime();
+        this.polledAt = createdAt - MIN_INTERVAL_NANOS;
+        HealthRpc.respond(peers, () -> ownHealth(context.consensus().status()));
+    }
+
+    /**
+     * Starts the periodic polling. Call this on the agent, once the member is ready. Until then it is unfit to lead.
+     */
+    public void start() {
+        ready = true;
+        tick();
+    }
+
+    /** Returns a view with the last report of each member, whatever its age. */
+    public ClusterView lastView() {
+        return viewSince(createdAt);
+    }
+
+    /** Returns a view with only the reports that were requested at or after a time of the member's clock. */
+    public ClusterView viewSince(long nanoTime) {
+        ConsensusStatus status = context.consensus().status();
+        Map<Long, MemberState> members = new HashMap<>();
+        for (long id : peers.urls().keySet()) {
+            Report report = reports.get(id);
+            Health health = report != null && report.askedAt() - nanoTime >= 0 ? report.health() : Health.UNKNOWN;
+            members.put(id, new MemberState(peers.activeNanos(id), health));
+        }
+        members.put(context.id(), new MemberState(Long.MAX_VALUE, ownHealth(status)));
+        return new ClusterView(context.id(), status, context.consensus().needsQuorum(), members);
+    }
+
+    /** Asks each member that has responded to the previous poll, unless that poll was very recent. */
+    public void poll() {
+        if (now() - polledAt >= MIN_INTERVAL_NANOS) {
+            polledAt = now();
+            peers.urls().forEach((id, urls) -> {
+                if (inFlight.add(id)) {
+                    ask(id, urls, () -> inFlight.remove(id));
+                }
+            });
+        }
+    }
+
+    /**
+     * Asks the connected voters now, and waits for their responses or the timeout.
+     *
+     * @param extraId a further member to ask, or 0
+     * @param done receives a view without older reports, on the agent
+     */
+    public void refresh(long extraId, long timeoutNanos, Consumer<ClusterView> done) {
+        long since = now();
+        Set<Long> voters = context.consensus().status().membership().voters();
+        Map<Long, List<URI>> asked = new TreeMap<>(peers.urls());
+        asked.keySet().removeIf(id -> (id != extraId && !voters.contains(id)) || peers.activeNanos(id) < 0);
+        if (asked.isEmpty()) {
+            done.accept(viewSince(since));
+            return;
+        }
+        Set<Long> awaited = new HashSet<>(asked.keySet());
+        Consumer<Long> stopWaiting = id -> {
+            if (awaited.remove(id) && awaited.isEmpty()) {
+                done.accept(viewSince(since));
+            }
+        };
+        context.agent().schedule(timeoutNanos, () -> asked.keySet().forEach(stopWaiting));
+        asked.forEach((id, urls) -> ask(id, urls, () -> stopWaiting.accept(id)));
+    }
+
+    private void ask(long id, List<URI> urls, Runnable then) {
+        long askedAt = now();
+        // Unlike an offer, a timer is never refused.
+        HealthRpc.ask(
+                peers,
+                id,
+                urls,
+                health -> context.agent().schedule(0, () -> {
+                    reports.merge(
+                            id, new Report(health, askedAt), (old, next) -> old.askedAt() - askedAt > 0 ? old : next);
+                    reports.keySet().retainAll(peers.urls().keySet());
+                    then.run();
+                }));
+    }
+
+    private void tick() {
+        context.agent().schedule(TICK_NANOS, this::tick);
+        ConsensusStatus status = context.consensus().status();
+        Set<Long> voters = status.membership().voters();
+        boolean hasChoice = status.leader() && voters.size() > 2;
+        if (hasChoice && (status.lastIndex() != seenIndex || voters.stream().anyMatch(this::mayHaveChanged))) {
+            seenIndex = status.lastIndex();
+            poll();
+        }
+    }
+
+    /** Returns true if a connected peer may have recovered or restarted since its last report. */
+    private boolean mayHaveChanged(long id) {
+        long connectedNanos = id == context.id() ? -1 : peers.activeNanos(id);
+        Report report = reports.get(id);
+        return connectedNanos >= 0
+                && (report == null || !report.health().isFit() || now() - report.askedAt() > connectedNanos);
+    }
+
+    private Health ownHealth(ConsensusStatus status) {
+        boolean isStalled = !context.consensus().trouble().isEmpty();
+        return Health.of(ready, space.get(), isStalled, status.commitIndex() - status.appliedIndex(), priority);
+    }
+
+    private long now() {
+        return context.clock().nanoTime();
+    }
+}

@@ -1,0 +1,159 @@
+package dev.quoin.control.volume;
+
+import dev.quoin.api.consensus.ConsensusStatus;
+import dev.quoin.api.host.Meters;
+import dev.quoin.control.leadership.Leadership;
+import dev.quoin.control.view.ClusterView;
+import dev.quoin.control.view.MemberMonitor;
+import dev.quoin.control.view.Space;
+import dev.quoin.core.cluster.AlarmRaiser;
+import dev.quoin.core.cluster.MemberContext;
+import dev.quoin.core.maintenance.VolumeAlarm;
+import dev.quoin.core.membership.VolumeStatus;
+import dev.quoin.protocol.rpc.AlarmType;
+import java.util.List;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Acts on the {@link SpaceRules}, which decide whether a full volume concerns the cluster or only this member.
+ *
+ * <p>If a majority of the voters has ample space, a full member steps aside: it gives up leadership, fails its
+ * readiness check, and applies entries for as long as they fit. After that it is stuck, and sends its clients to other
+ * members. Without such a majority, it raises the NOSPACE alarm, which preserves the space that deletions need. A
+ * learner never raises it. Confined to the member's shared agent, except for the {@link VolumeStatus}.
+ */
+public final class VolumePolicy implements VolumeAlarm, VolumeStatus {
+    private static final Logger LOG = LoggerFactory.getLogger(VolumePolicy.class);
+
+    /** The time without progress in applying entries after which a full member is stuck. */
+    private static final long STUCK_NANOS = 5_000_000_000L;
+
+    private final MemberContext context;
+    private final Volumes volumes;
+    private final MemberMonitor monitor;
+    private final AlarmRaiser alarms;
+    private final Leadership leadership;
+    private volatile boolean isAside;
+    private volatile boolean isStuck;
+    private volatile boolean isClearing;
+    private volatile Runnable whileStuck = () -> {};
+    /** The start of the current incident. Earlier reports of the peers do not count. */
+    private long since;
+
+    private long appliedIndex;
+    private long progressAt;
+
+    /** Creates the policy and registers its metric. */
+    public VolumePolicy(
+            MemberContext context,
+            Volumes volumes,
+            MemberMonitor monitor,
+            AlarmRaiser alarms,
+            Leadership leadership,
+            Meters meters) {
+        this.context = context;
+        this.volumes = volumes;
+        this.monitor = monitor;
+        this.alarms = alarms;
+        this.leadership = leadership;
+        this.since = context.clock().nanoTime();
+        meters.gauge("quoin_volume_full", "Whether a volume of this member is nearly full.", () -> isFull() ? 1 : 0);
+    }
+
+    @Override
+    public boolean isFull() {
+        return volumes.space() == Space.FULL;
+    }
+
+    @Override
+    public boolean isAside() {
+        return isAside;
+    }
+
+    @Override
+    public boolean isStuck() {
+        return isStuck;
+    }
+
+    @Override
+    public void whileStuck(Runnable task) {
+        whileStuck = task;
+    }
+
+    @Override
+    public boolean needsAlarm(boolean belowQuota) {
+        boolean wasFull = isFull();
+        volumes.check();
+        if (isFull() && !wasFull) {
+            // Volumes of the same size fill together, so even a recent report of ample space may be wrong.
+            since = context.clock().nanoTime();
+        }
+        ConsensusStatus status = context.consensus().status();
+        isStuck = detectStuck(status);
+        if (isStuck) {
+            whileStuck.run();
+        }
+        if (isFull()) {
+            return decideWhileFull(status);
+        }
+        if (isAside) {
+            LOG.info("the volumes of this member have free space again");
+            isAside = false;
+        }
+        List<Long> owners = status.leader() && belowQuota ? alarms.owners(AlarmType.NOSPACE) : List.of();
+        if (owners.isEmpty()) {
+            since = context.clock().nanoTime();
+        } else {
+            monitor.poll();
+            owners.forEach(this::clearIfAbandoned);
+        }
+        return false;
+    }
+
+    private boolean detectStuck(ConsensusStatus status) {
+        long now = context.clock().nanoTime();
+        if (!isAside || status.appliedIndex() != appliedIndex || appliedIndex >= status.commitIndex()) {
+            appliedIndex = status.appliedIndex();
+            progressAt = now;
+        }
+        return isAside
+                && (now - progressAt >= STUCK_NANOS
+                        || !context.consensus().trouble().isEmpty());
+    }
+
+    private boolean decideWhileFull(ConsensusStatus status) {
+        if (status.leaderId() == 0) {
+            // This member may be the one that is cut off. Its alarm would reach a healthy majority later.
+            since = context.clock().nanoTime();
+        } else if (!status.learner()) {
+            monitor.poll();
+        }
+        ClusterView view = monitor.viewSince(since);
+        SpaceRules.Response response = SpaceRules.decide(view, alarms.isRaised(AlarmType.NOSPACE, context.id()));
+        switch (response) {
+            case ALARM -> isAside = false;
+            case STEP_ASIDE -> stepAside(view);
+            case WAIT -> {}
+        }
+        return response == SpaceRules.Response.ALARM;
+    }
+
+    private void stepAside(ClusterView view) {
+        if (!isAside) {
+            LOG.error(FULL + "; it is not ready until the volume has free space, and the other members continue");
+            isAside = true;
+        }
+        leadership.stepAside(view);
+    }
+
+    private void clearIfAbandoned(long owner) {
+        if (!isClearing && SpaceRules.isAbandoned(monitor.viewSince(since), owner)) {
+            LOG.atWarn()
+                    .addKeyValue("member-id", Long.toHexString(owner))
+                    .log("clearing the NOSPACE alarm of another member, because a majority has space");
+            isClearing = true;
+            alarms.clear(AlarmType.NOSPACE, owner, () -> isClearing = false);
+        }
+    }
+}

@@ -1,0 +1,90 @@
+package dev.quoin.control.corruption;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Set;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/**
+ * Tests the decisions of the corruption check. Each letter is the hash of one member, beginning with the local one.
+ * Voters are in upper case, learners in lower case, and a question mark is a silent voter.
+ */
+class CorruptionRulesTest {
+    @ParameterizedTest
+    @CsvSource({
+        "UNCHECKED, AAA, -, REPORT, false, CONFIRMED",
+        "UNCHECKED, A??, -, REPORT, false, UNCHECKED",
+        "UNCHECKED, AAB, -, WARN, false, SETTLING",
+        "UNCHECKED, ABB, scan, COMPARE_HASHES, false, DISPUTED",
+        "UNCHECKED, AB?, -, REPORT, false, DISPUTED",
+        "DISPUTED, A??, -, REPORT, false, DISPUTED",
+        "DISPUTED, ABB, -, EXIT, true, DIVERGED",
+        "DISPUTED, ABB, missed, EXIT, false, DIVERGED",
+        "DISPUTED, ABB, repairs, REPAIR_OUTVOTED, true, DIVERGED",
+        "DISPUTED, ABB, embedded, REPORT, false, DISPUTED",
+        "SETTLING, AA?, -, REPORT, true, SETTLING",
+        "SETTLING, AAB, -, WARN, false, SETTLING",
+        "UNCHECKED, aB, -, EXIT, false, DIVERGED",
+        "UNCHECKED, aB, repairs, EXIT, false, DIVERGED",
+        "UNCHECKED, aBa, -, EXIT, false, DIVERGED",
+        "UNCHECKED, aAB?, -, EXIT, false, DIVERGED",
+        "UNCHECKED, aAAB, -, WARN, false, SETTLING",
+        "UNCHECKED, aAb, -, WARN, false, UNCHECKED",
+        "IDLE, AAB, leader, REPORT, false, IDLE",
+        "IDLE, AAB, leader repairs, REPAIR_OUTVOTED, false, IDLE",
+        "IDLE, AAB, repairs, NONE, false, IDLE",
+        "IDLE, ABB, repairs, REPAIR_SELF, false, IDLE",
+    })
+    void decides(
+            CheckState state,
+            String hashes,
+            String traits,
+            CorruptionRules.Action action,
+            boolean clearsAlarm,
+            CheckState next) {
+        assertThat(decide(state, hashes, traits)).isEqualTo(new CorruptionRules.Decision(action, clearsAlarm, next));
+        for (CheckState any : CheckState.values()) {
+            CheckState decided = decide(any, hashes, traits).next();
+            assertThat(any.to(decided)).isEqualTo(decided);
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "DISPUTED, SKIPPED",
+        "DISPUTED, CONFIRMED",
+        "DIVERGED, CONFIRMED",
+        "CONFIRMED, UNCHECKED",
+        "IDLE, CONFIRMED",
+    })
+    void rejectsInvalidTransition(CheckState from, CheckState to) {
+        assertThatThrownBy(() -> from.to(to)).isInstanceOf(IllegalStateException.class);
+    }
+
+    private static CorruptionRules.Decision decide(CheckState state, String letters, String traits) {
+        Map<Long, Integer> hashes = new HashMap<>();
+        Set<Long> voters = new HashSet<>();
+        for (int i = 0; i < letters.length(); i++) {
+            int letter = letters.charAt(i);
+            if (letter != '?') {
+                hashes.put(i + 1L, Character.toUpperCase(letter));
+            }
+            if (!Character.isLowerCase(letter)) {
+                voters.add(i + 1L);
+            }
+        }
+        return CorruptionRules.decide(
+                state,
+                new CorruptionRules.Self(
+                        traits.contains("leader"),
+                        !voters.contains(1L),
+                        traits.contains("repairs"),
+                        !traits.contains("embedded")),
+                new Findings(1, traits.contains("scan"), hashes, letters.length(), voters, traits.contains("missed")));
+    }
+}

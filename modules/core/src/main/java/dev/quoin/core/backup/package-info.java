@@ -1,8 +1,0 @@
-/**
- * The format of a continuous backup: its objects, their names and their content. {@code docs/internals/formats.md}
- * specifies it. The subpackage {@code upload} writes an archive, and {@code restore} reads one.
- */
-@NullMarked
-package dev.quoin.core.backup;
-
-import org.jspecify.annotations.NullMarked;

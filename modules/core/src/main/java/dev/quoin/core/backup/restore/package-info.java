@@ -1,5 +1,0 @@
-/** Finds a point in an archive, and rebuilds the state at that point from a base and the commands after it. */
-@NullMarked
-package dev.quoin.core.backup.restore;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Detects members whose data differs from their peers'. */
-@NullMarked
-package dev.quoin.core.corruption;
-
-import org.jspecify.annotations.NullMarked;

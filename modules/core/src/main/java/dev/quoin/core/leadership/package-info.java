@@ -1,5 +1,0 @@
-/** The choice of the next leader, and the transfers that this member begins by itself. */
-@NullMarked
-package dev.quoin.core.leadership;
-
-import org.jspecify.annotations.NullMarked;

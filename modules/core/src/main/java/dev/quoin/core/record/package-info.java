@@ -1,5 +1,0 @@
-/** Streams the requests that a running member applies to a client, which can replay them elsewhere. */
-@NullMarked
-package dev.quoin.core.record;
-
-import org.jspecify.annotations.NullMarked;

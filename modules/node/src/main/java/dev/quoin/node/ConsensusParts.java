@@ -1,0 +1,295 @@
+package dev.quoin.node;
+
+import dev.quoin.api.consensus.ConsensusNode;
+import dev.quoin.api.consensus.Priority;
+import dev.quoin.api.consensus.StateMachine;
+import dev.quoin.api.host.Agent;
+import dev.quoin.api.host.Host;
+import dev.quoin.backup.upload.BackupOptions;
+import dev.quoin.backup.upload.BackupSource;
+import dev.quoin.backup.upload.CommandBuffer;
+import dev.quoin.backup.upload.ContinuousBackup;
+import dev.quoin.backup.upload.PeerLocations;
+import dev.quoin.control.corruption.BackgroundCheck;
+import dev.quoin.control.corruption.CheckSchedule;
+import dev.quoin.control.corruption.CorruptionCheck;
+import dev.quoin.control.corruption.DivergentMembers;
+import dev.quoin.control.corruption.RestoreCheck;
+import dev.quoin.control.leadership.Leadership;
+import dev.quoin.control.membership.ChangeQueue;
+import dev.quoin.control.membership.Removal;
+import dev.quoin.control.repair.RepairCoordinator;
+import dev.quoin.control.repair.RepairSteps;
+import dev.quoin.control.version.SettingsCheck;
+import dev.quoin.control.version.VersionGauge;
+import dev.quoin.control.version.VersionMonitor;
+import dev.quoin.control.view.MemberMonitor;
+import dev.quoin.control.volume.VolumePolicy;
+import dev.quoin.control.volume.Volumes;
+import dev.quoin.core.apply.Applier;
+import dev.quoin.core.apply.ApplyTimes;
+import dev.quoin.core.apply.CommandTap;
+import dev.quoin.core.apply.Operations;
+import dev.quoin.core.auth.change.AuthOperations;
+import dev.quoin.core.cluster.AlarmRaiser;
+import dev.quoin.core.cluster.MemberChanges;
+import dev.quoin.core.cluster.MemberContext;
+import dev.quoin.core.lease.CheckpointGuard;
+import dev.quoin.core.lease.LeaseProposer;
+import dev.quoin.core.lease.LeaseWrites;
+import dev.quoin.core.maintenance.AutoCompactor;
+import dev.quoin.core.maintenance.LogTrimmer;
+import dev.quoin.core.maintenance.PeriodicMaintenance;
+import dev.quoin.core.maintenance.Quota;
+import dev.quoin.core.maintenance.QuotaSize;
+import dev.quoin.core.membership.ClusterOptions;
+import dev.quoin.core.membership.LeadershipTransfers;
+import dev.quoin.core.membership.MemberRole;
+import dev.quoin.core.peer.DirectoryIdGuard;
+import dev.quoin.core.peer.HistoryGuard;
+import dev.quoin.core.peer.LeaderCalls;
+import dev.quoin.core.peer.MembersRpc;
+import dev.quoin.core.peer.PeerDirectory;
+import dev.quoin.core.peer.PeerHub;
+import dev.quoin.core.peer.VersionRpc;
+import dev.quoin.core.propose.PendingRequests;
+import dev.quoin.core.propose.Proposer;
+import dev.quoin.core.read.ConfirmedReads;
+import dev.quoin.core.read.LinearizableReads;
+import dev.quoin.core.recording.Recorder;
+import dev.quoin.core.response.HeapBudget;
+import dev.quoin.protocol.error.EtcdError;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/** The second stage of assembly: the state machine, the consensus engine, the proposer and the background tasks. */
+final class ConsensusParts {
+    private static final int MAX_PENDING = 1 << 16;
+    /** Large enough for the maximum number of pending leader RPCs plus the periodic tasks. */
+    private static final int HOUSEKEEPING_INBOX = 1 << 14;
+
+    final PeerHub peers;
+    final PendingRequests pending;
+    final Removal removal = new Removal();
+    final AppliedEvents events;
+    final Applier machine;
+    final Recorder recorder;
+    final ConsensusNode consensus;
+    final Proposer proposer;
+    final LinearizableReads reads;
+    final LinearizableReads renewals;
+    final Agent housekeeping;
+    final LeaderCalls leaderCalls;
+    final ChangeQueue changes;
+    final LeadershipTransfers moves;
+    final Quota quota;
+    final MemberMonitor monitor;
+    final LogTrimmer trimmer;
+    final PeriodicMaintenance maintenance;
+    final VersionMonitor versions;
+    final CorruptionCheck corruption;
+    final AutoCompactor autoCompactor;
+    final DirectoryIdGuard directoryIdGuard;
+    final HistoryGuard history;
+    final DivergentMembers divergent;
+    final MemberRole role;
+    private final QuotaSize quotaSize;
+    private final Leadership leadership;
+    private final RepairCoordinator repairs;
+    private final RestoreCheck restoreCheck;
+    private final @Nullable ContinuousBackup backup;
+    private final @Nullable SettingsCheck settings;
+
+    ConsensusParts(
+            NodeConfig config,
+            NodeEnvironment environment,
+            StorageParts storage,
+            Function<StateMachine, ConsensusNode> engine,
+            CloseStack parts) {
+        Host host = environment.host();
+        peers = environment.peers();
+        long ownId = config.member().id();
+        FeatureOptions options = config.options();
+        long timeout = options.requests().timeout().toNanos();
+
+        pending = new PendingRequests(ownId, host.clock().wallMillis(), MAX_PENDING);
+        PeerDirectory directory = new PeerDirectory(peers, ownId);
+        directory.hint(environment.known());
+        ConfirmedReads confirmed = new ConfirmedReads(storage.store.backend().appliedIndex());
+        events = new AppliedEvents(storage, pending, directory, removal, confirmed, this::chooseSuccessor, ownId);
+
+        LeaseWrites leases = new LeaseWrites(storage.lessor, options.leases().minSeconds());
+        recorder = new Recorder(host.clock());
+        BackupOptions archive = environment.backup();
+        CommandBuffer commands =
+                archive == null ? null : parts.add(new CommandBuffer(host.clock(), archive.bufferBytes()));
+        machine = new Applier(
+                storage.backend,
+                storage.store,
+                new Operations(
+                        storage.store,
+                        storage.headers,
+                        leases,
+                        storage.counts,
+                        storage.auth.rules,
+                        new AuthOperations(storage.auth.rules, storage.auth.tokens, storage.headers::message),
+                        storage.rules,
+                        options.corruption().atCompactions().isZero() ? revision -> {} : storage::compacting),
+                new MemberChanges(options.cluster().maxLearners()),
+                pending,
+                events,
+                new ApplyTimes(host, options.metering().slowApply(), environment.tracing()),
+                recorder,
+                commands == null ? CommandTap.NONE : commands,
+                new HeapBudget(
+                        storage.heap.parent(),
+                        "write-responses",
+                        options.requests().heapBytes()));
+
+        parts.add(() -> pending.failAll(EtcdError.STOPPED));
+        parts.add(peers.snapshots());
+        consensus = parts.add(engine.apply(machine));
+        proposer = new Proposer(
+                consensus,
+                pending,
+                host.clock(),
+                timeout,
+                options.requests().maxBytes(),
+                options.requests().heapBytes(),
+                storage.heap.parent(),
+                options.leases().urgentRevokes(),
+                environment.tracing());
+        events.proposer(proposer);
+        long waitingBytes = config.options().requests().heapBytes();
+        reads = parts.add(
+                new LinearizableReads(consensus, confirmed, host, timeout, waitingBytes, storage.heap.parent()));
+        storage.lessor.catchUpThrough((passed, refused) -> reads.barrier(Priority.URGENT, passed, refused));
+        renewals = options.leases().fastKeepAlive()
+                ? parts.add(LinearizableReads.ofLeader(consensus, host, timeout, waitingBytes, storage.heap.parent()))
+                : reads;
+        trimmer = parts.add(new LogTrimmer(host, storage.backend, consensus, machine::appliedBytes, options.store()));
+
+        housekeeping = parts.add(host.startAgent("housekeeping", HOUSEKEEPING_INBOX, () -> {}));
+        directory.start(housekeeping);
+        MemberContext context = new MemberContext(ownId, housekeeping, host.clock(), storage.store, consensus);
+        LeaseProposer leaseProposer = new LeaseProposer(reads, proposer, storage.auth.authentication::root);
+        storage.lessor.proposeThrough(
+                new CheckpointGuard(leaseProposer, context, reads, proposer, storage.peerVersions::mayHaveEtcd));
+        leaderCalls = new LeaderCalls(peers, context, timeout);
+        Volumes space = new Volumes(storage.store, consensus, trimmer);
+        monitor = new MemberMonitor(
+                context, peers, space::space, options.cluster().leaderPriority());
+        changes = new ChangeQueue(context, monitor, timeout);
+        moves = new LeadershipTransfers(consensus, ownId);
+        AlarmRaiser alarms = new AlarmRaiser(storage.store, proposer);
+        quotaSize = new QuotaSize(context, options.store(), storage.peerVersions, host.disk());
+        leadership = new Leadership(context, monitor, moves, options.cluster(), host.meters());
+        VolumePolicy volumes = new VolumePolicy(context, space, monitor, alarms, leadership, host.meters());
+        role = new MemberRole(context, options.cluster(), volumes);
+        quota = new Quota(storage.store, consensus, volumes, alarms, ownId, quotaSize);
+        maintenance = new PeriodicMaintenance(
+                context,
+                proposer,
+                reads,
+                pending,
+                quota,
+                config.member(),
+                options.cluster().electionTimeout().toNanos());
+        VersionGauge gauge =
+                new VersionGauge(host.meters(), storage.store, config.member().apiVersion());
+        versions = new VersionMonitor(
+                context, peers, proposer, storage.rules, config.member(), gauge, storage.peerVersions);
+        ClusterOptions cluster = options.cluster();
+        divergent = new DivergentMembers(peers, ownId, cluster.repairs(), host.meters());
+        corruption = new CorruptionCheck(
+                context,
+                peers,
+                alarms,
+                divergent,
+                new BackgroundCheck(peers.snapshots(), environment.home(), ownId),
+                storage.hashes,
+                new CheckSchedule(context, storage.hashes, options.corruption(), storage.hashPolicy, storage.rules));
+        RepairSteps steps = new RepairSteps(
+                context, peers, changes, alarms, storage.rules, cluster, storage.peerVersions, host.meters());
+        repairs = new RepairCoordinator(context, peers, reads, steps, corruption, cluster, host.meters());
+        autoCompactor = new AutoCompactor(context, proposer, options.compaction());
+        history = new HistoryGuard(storage.store, ownId, peers.joinsRestore());
+        restoreCheck =
+                new RestoreCheck(housekeeping, host.clock(), storage.store, peers, storage.hashes, history, ownId);
+        directoryIdGuard =
+                DirectoryIdGuard.of(storage.store, history, config.member().directoryId());
+        peers.guard(directoryIdGuard);
+        peers.whenRemoved(removal::happened);
+        MembersRpc.respond(peers, storage.store, storage.headers.message(0));
+        VersionRpc.respond(peers, storage.store, config.member().apiVersion(), quotaSize::report);
+        storage.hashes.respond(peers);
+        settings = config.sharedSettings().isEmpty()
+                ? null
+                : new SettingsCheck(context, peers, sharedSettings(config, archive), config.repairUrls());
+        backup = archive == null || commands == null
+                ? null
+                : parts.add(new ContinuousBackup(
+                        archive,
+                        new BackupSource(
+                                config.member().identity().clusterId(),
+                                config.member().directoryId(),
+                                storage.store,
+                                commands,
+                                consensus,
+                                new PeerLocations(
+                                        context, peers, config.member().directoryId(), archive.location()),
+                                options.leases().minSeconds(),
+                                housekeeping)));
+    }
+
+    private static Map<String, String> sharedSettings(NodeConfig config, @Nullable BackupOptions archive) {
+        Map<String, String> values = new HashMap<>(config.sharedSettings());
+        // A read replica never uploads.
+        if (!config.options().cluster().readReplica()) {
+            values.put("backup-url", archive == null ? "" : archive.url().toString());
+        }
+        if (archive != null) {
+            values.put("backup-key-file", Boolean.toString(archive.objects().isEncrypted()));
+        }
+        return values;
+    }
+
+    /** Called by the engine, and so only after {@link #start}. */
+    private long chooseSuccessor(List<Long> candidates) {
+        return leadership.successorAfterStall(candidates);
+    }
+
+    /** Transfers leadership before this member stops. */
+    void handOver(Runnable done) {
+        if (backup != null) {
+            backup.beforeHandOver();
+        }
+        leadership.leave(done);
+    }
+
+    void start() {
+        consensus.start();
+        trimmer.start();
+        maintenance.start();
+        versions.start();
+        corruption.start();
+        restoreCheck.start();
+        autoCompactor.start();
+        repairs.start();
+        if (settings != null) {
+            settings.start();
+        }
+        maintenance.whenReady(() -> {
+            quotaSize.caughtUp();
+            monitor.start();
+            leadership.start();
+            role.start();
+        });
+        if (backup != null) {
+            backup.start();
+        }
+    }
+}

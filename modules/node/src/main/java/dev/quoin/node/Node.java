@@ -1,0 +1,204 @@
+package dev.quoin.node;
+
+import dev.quoin.api.consensus.ConsensusNode;
+import dev.quoin.api.consensus.ConsensusStatus;
+import dev.quoin.api.consensus.StateMachine;
+import dev.quoin.api.internal.HeapAccounts;
+import dev.quoin.api.storage.Table;
+import dev.quoin.api.transport.ApiHandler;
+import dev.quoin.api.transport.Pages;
+import dev.quoin.control.admission.Verdict;
+import dev.quoin.control.corruption.InitialCheck;
+import dev.quoin.core.cluster.ImportMark;
+import dev.quoin.core.cluster.StoredMembership;
+import dev.quoin.core.quota.QuotaMetric;
+import dev.quoin.core.rpc.ApiMeters;
+import dev.quoin.core.store.StoreView;
+import dev.quoin.core.store.Tables;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.function.Function;
+
+/**
+ * A member. Assembles the components over a storage backend and a consensus engine, and exposes the API to transports.
+ * Depends on no plugin.
+ *
+ * <p>The constructor opens the backend and starts the components' threads. {@link #start} joins the cluster.
+ * {@link #close} closes the components in reverse order, the backend last.
+ */
+public final class Node implements AutoCloseable {
+    private final NodeConfig config;
+    private final NodeEnvironment environment;
+    private final CloseStack parts = new CloseStack();
+    private final StorageParts storage;
+    private final ConsensusParts log;
+    private final Services services;
+
+    /**
+     * Assembles a member. On failure, closes everything that it has opened.
+     *
+     * @param engine opens the consensus engine on the member's state machine
+     */
+    public Node(NodeConfig config, NodeEnvironment environment, Function<StateMachine, ConsensusNode> engine) {
+        this.config = config;
+        this.environment = environment;
+        try {
+            storage = new StorageParts(config, environment, parts);
+            log = new ConsensusParts(config, environment, storage, engine, parts);
+            services = new Services(config, environment, storage, log, parts);
+            NodeMeters.register(environment.host().meters(), config, storage, log);
+        } catch (RuntimeException | Error e) {
+            parts.close();
+            throw e;
+        }
+    }
+
+    /** Returns the tables that the backend must be opened with. */
+    public static List<Table> tables() {
+        return Tables.ALL;
+    }
+
+    /** Returns the API for transports to serve. */
+    public ApiHandler api() {
+        return services.methods;
+    }
+
+    /** Returns the health and version endpoints. */
+    public Pages pages() {
+        return services.pages;
+    }
+
+    /** Returns this member's view of the consensus status. */
+    public ConsensusStatus consensus() {
+        return log.consensus.status();
+    }
+
+    /** Returns this member's ID. */
+    public long memberId() {
+        return config.member().id();
+    }
+
+    /** Returns the heap budget, which the transports share. */
+    public HeapAccounts heap() {
+        return storage.heap.parent();
+    }
+
+    /** Returns the call metrics. */
+    public ApiMeters calls() {
+        return services.meters;
+    }
+
+    /** Returns the metrics of the prefix quotas. */
+    public List<QuotaMetric> quotaMetrics() {
+        return QuotaMetric.all(storage.quotas);
+    }
+
+    /** Returns the etcd-compatible HTTP endpoints of the peer port. */
+    public Pages peerPages() {
+        return services.peerPages;
+    }
+
+    /**
+     * Checks whether this member may start. Verifies its stored membership and, if the initial corruption check is
+     * enabled, compares its data with the data of its peers. A large store is compared after the start instead. The
+     * caller must wait for the result before it calls {@link #start}.
+     *
+     * @param done receives {@code Join}, {@code Repair} or {@code Refuse}; must not block
+     */
+    public void check(Consumer<Verdict> done) {
+        long timeout = config.options().requests().timeout().toNanos();
+        String conflict;
+        InitialCheck check;
+        try (StoreView view = storage.store.openView()) {
+            conflict = StoredMembership.conflict(view.backend());
+            check = new InitialCheck(
+                    environment.host(), environment.peers(), config.member().identity(), view.backend(), timeout);
+        }
+        if (conflict != null) {
+            done.accept(new Verdict.Refuse(Verdict.Cause.OTHER_MEMBERS, conflict));
+        } else if (ImportMark.isUnconfirmed(storage.store.backend())) {
+            check.compareMembers(verdict -> checkData(check, verdict, done));
+        } else {
+            checkData(check, new Verdict.Join(config.member().identity(), List.of(), false), done);
+        }
+    }
+
+    private void checkData(InitialCheck check, Verdict soFar, Consumer<Verdict> done) {
+        boolean repairs = config.options().cluster().repairs();
+        // The peers of a restored member may have another history, and must not get it repaired.
+        boolean protectsRestore = repairs && log.history.isUnconfirmed();
+        boolean compares = soFar instanceof Verdict.Join
+                && config.options().corruption().initial()
+                && !protectsRestore
+                && !log.corruption.takeOverInitialCheck();
+        if (soFar instanceof Verdict.Join && environment.home().isDiverged()) {
+            check.confirmHash(storage.store, storage.hashes, repairs && !protectsRestore, environment.home(), done);
+        } else if (compares) {
+            check.compareHashes(storage.store, storage.hashes, repairs, done);
+        } else {
+            done.accept(soFar);
+        }
+    }
+
+    /** Starts to take part in the cluster. */
+    public void start() {
+        log.start();
+        storage.compactor.start();
+    }
+
+    /**
+     * Runs a task after this member has published its attributes and can serve clients.
+     *
+     * @param task runs on an agent; must not block
+     */
+    public void whenReady(Runnable task) {
+        log.maintenance.whenReady(task);
+    }
+
+    /** Runs a task when this member learns that it was removed from the cluster. */
+    public void whenRemoved(Runnable task) {
+        log.removal.onRemoved(task);
+    }
+
+    /**
+     * Runs a task when a majority of the voters contradicts this member's hash, in the initial check or with automatic
+     * repair. In the initial check of a learner, one voter suffices. The caller must then stop the member.
+     *
+     * @param task receives a one-line reason; must not block
+     */
+    public void whenDiverged(Consumer<String> task) {
+        log.divergent.whenDiverged(reason -> {
+            if (!config.options().cluster().repairs() || !log.history.isUnconfirmed()) {
+                task.accept(reason);
+            }
+        });
+    }
+
+    /** Returns true if a majority has contradicted this member. Only then may a repair replace its diverged data. */
+    public boolean isOutvoted() {
+        return log.divergent.isOutvoted();
+    }
+
+    /**
+     * Runs a task when this member learns of a data directory ID mismatch. In a mismatch, peers have recorded an ID for
+     * this member that differs from its current ID. Those peers drop this member's messages.
+     */
+    public void onDirectoryIdMismatch(Runnable task) {
+        log.directoryIdGuard.onDirectoryIdMismatch(task);
+    }
+
+    /**
+     * Transfers leadership if this member is the leader and another voter is reachable.
+     *
+     * @param done runs after success or failure; must not block
+     */
+    public void handOver(Runnable done) {
+        log.handOver(done);
+    }
+
+    /** Stops the member. Requests in flight fail with an error. */
+    @Override
+    public void close() {
+        parts.close();
+    }
+}

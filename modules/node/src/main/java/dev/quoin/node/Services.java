@@ -1,0 +1,287 @@
+package dev.quoin.node;
+
+import dev.quoin.api.host.Agent;
+import dev.quoin.api.host.Host;
+import dev.quoin.api.transport.PageHandler;
+import dev.quoin.api.transport.Pages;
+import dev.quoin.control.membership.ClusterService;
+import dev.quoin.control.membership.MemberControl;
+import dev.quoin.control.membership.PromotionService;
+import dev.quoin.core.cluster.MemberContext;
+import dev.quoin.core.concurrency.Contenders;
+import dev.quoin.core.concurrency.ElectionService;
+import dev.quoin.core.concurrency.LocalApi;
+import dev.quoin.core.concurrency.LockService;
+import dev.quoin.core.health.HealthPages;
+import dev.quoin.core.lease.LeaseQueries;
+import dev.quoin.core.lease.LeaseTable;
+import dev.quoin.core.maintenance.Defragmenter;
+import dev.quoin.core.peer.EtcdPages;
+import dev.quoin.core.peer.PeerHub;
+import dev.quoin.core.quota.PacedRejections;
+import dev.quoin.core.quota.QuotaAdmission;
+import dev.quoin.core.read.LocalState;
+import dev.quoin.core.read.RangeServer;
+import dev.quoin.core.read.RangeStreams;
+import dev.quoin.core.read.RangeTimes;
+import dev.quoin.core.read.Readers;
+import dev.quoin.core.read.TxnReads;
+import dev.quoin.core.recording.RecorderService;
+import dev.quoin.core.relay.Relay;
+import dev.quoin.core.response.HeapBudget;
+import dev.quoin.core.rpc.ApiMeters;
+import dev.quoin.core.rpc.ApiMethods;
+import dev.quoin.core.rpc.AuthService;
+import dev.quoin.core.rpc.Authorizer;
+import dev.quoin.core.rpc.CallAdmission;
+import dev.quoin.core.rpc.CallObservers;
+import dev.quoin.core.rpc.FullScanTimes;
+import dev.quoin.core.rpc.HashService;
+import dev.quoin.core.rpc.HealthService;
+import dev.quoin.core.rpc.KvService;
+import dev.quoin.core.rpc.LeaderStreams;
+import dev.quoin.core.rpc.LeaseService;
+import dev.quoin.core.rpc.LoginHandler;
+import dev.quoin.core.rpc.MaintenanceService;
+import dev.quoin.core.rpc.QuotaService;
+import dev.quoin.core.rpc.ReflectionService;
+import dev.quoin.core.rpc.RequestOptions;
+import dev.quoin.core.rpc.RevisionHashPage;
+import dev.quoin.core.rpc.StatusService;
+import dev.quoin.core.rpc.WritePath;
+import dev.quoin.core.watch.WatchLister;
+import dev.quoin.protocol.method.EtcdMethods;
+import java.util.function.IntSupplier;
+
+/** The third stage of assembly: the client services and the HTTP endpoints. */
+final class Services {
+    final ApiMethods methods;
+    final Pages pages;
+    final Pages peerPages;
+    final LeaderStreams leaderStreams;
+    final ApiMeters meters;
+    private final NodeConfig config;
+    private final NodeEnvironment environment;
+    private final StorageParts storage;
+    private final ConsensusParts log;
+    private final LocalState state;
+    private final WritePath writes;
+    private final Authorizer authorizer;
+    private final Readers readers;
+    /** The budget for large requests that wait for a read barrier or a reader thread. */
+    private final HeapBudget requests;
+    /**
+     * A separate thread for hashes. A hash scans the whole store and would delay lists and counts on the reader
+     * threads.
+     */
+    private final Readers hasher;
+
+    Services(
+            NodeConfig config,
+            NodeEnvironment environment,
+            StorageParts storage,
+            ConsensusParts log,
+            CloseStack parts) {
+        this.config = config;
+        this.environment = environment;
+        this.storage = storage;
+        this.log = log;
+        Host host = environment.host();
+        readers = parts.add(new Readers(host, config.options().requests().readerThreads()));
+        RequestOptions limits = config.options().requests();
+        requests = requestBudget(storage, "read-requests", limits);
+        hasher = parts.add(new Readers(host, "hasher", 1));
+        state = new LocalState(storage.store, storage.headers, storage.tuning);
+        authorizer = new Authorizer(storage.auth.authentication, storage.store, log.reads);
+        PacedRejections rejections =
+                new PacedRejections(log.housekeeping, host.clock(), storage.tuning.pacedRejections());
+        QuotaAdmission prefixes =
+                new QuotaAdmission(storage.quotas, storage.store, log.proposer, rejections, host.clock());
+        writes = new WritePath(log.quota, storage.heap, authorizer, prefixes, log.proposer);
+        leaderStreams = new LeaderStreams(
+                log.housekeeping,
+                log.consensus,
+                log.role,
+                config.options().cluster().electionTimeout().toNanos());
+        meters = new ApiMeters(host, config.options().metering());
+        CallObservers observers = new CallObservers(
+                environment.audit(), storage.auth.authentication, environment.tracing(), host.clock());
+        Relay relay = relay(parts.add(host.startAgent("relay", Relay.INBOX, () -> {})));
+        methods = new ApiMethods(
+                new CallAdmission(
+                        log.consensus,
+                        log.role,
+                        leaderStreams,
+                        storage.heap,
+                        relay,
+                        limits,
+                        storage.auth.authentication::isOn),
+                authorizer,
+                storage.auth.arriving,
+                observers,
+                meters);
+        keys();
+        leases();
+        users();
+        members();
+        maintenance(parts.add(new Defragmenter(host, storage.backend)));
+        new QuotaService(storage.quotas, log.proposer).register(methods);
+        new HealthService().register(methods);
+        new ReflectionService(methods).register();
+        methods.streaming(
+                EtcdMethods.RECORDER_RECORD, new RecorderService(log.recorder, log.reads, storage.store)::open);
+        WatchLister watches = new WatchLister(storage.watches, storage.auth.authentication);
+        methods.unary(EtcdMethods.WATCHERS_LIST, (call, caller, request) -> watches.list(call));
+        Contenders contenders = new Contenders(
+                new LocalApi(methods),
+                log.proposer,
+                storage.auth.authentication::root,
+                log.housekeeping,
+                requestBudget(storage, "locks", limits),
+                storage.peerVersions::mayHaveEtcd);
+        new LockService(contenders).register(methods);
+        new ElectionService(contenders).register(methods);
+        relay.start(methods, leaderStreams::memberStuck);
+        HealthPages health = new HealthPages(
+                storage.store,
+                log.consensus,
+                log.reads,
+                log.role,
+                config.member().apiVersion(),
+                host.meters());
+        pages = health;
+        peerPages = forPeers(health);
+    }
+
+    private Relay relay(Agent agent) {
+        Host host = environment.host();
+        return new Relay(
+                new MemberContext(config.member().id(), agent, host.clock(), storage.store, log.consensus),
+                config.member(),
+                log.role,
+                environment.peers(),
+                log.reads,
+                requestBudget(storage, "waiting-writes", config.options().requests()),
+                config.options().cluster().electionTimeout().toNanos(),
+                host.meters());
+    }
+
+    /** Returns a budget that holds at least one request of the maximum size. */
+    private static HeapBudget requestBudget(StorageParts storage, String name, RequestOptions limits) {
+        return new HeapBudget(storage.heap.parent(), name, Math.max(limits.heapBytes() / 2, 3L * limits.maxBytes()));
+    }
+
+    /** Returns the HTTP endpoints for joining members and etcd peers. */
+    private Pages forPeers(HealthPages health) {
+        long cluster = config.member().identity().clusterId();
+        PageHandler members = health.members(cluster);
+        PageHandler hashes = new RevisionHashPage(
+                storage.store,
+                hasher,
+                storage.hashCache,
+                cluster,
+                environment.host().clock(),
+                config.options().requests().timeout());
+        return health.forPeers(members)
+                .or(new EtcdPages(environment.peers(), members))
+                .or(path -> path.equals("/members/hashkv") ? hashes : null);
+    }
+
+    private void keys() {
+        HeapBudget heap = new HeapBudget(
+                storage.heap.parent(),
+                "read-responses",
+                config.options().requests().heapBytes() / 2);
+        RangeServer ranges = new RangeServer(
+                state,
+                readers,
+                storage.counts,
+                storage.auth.authentication::requireRead,
+                new RangeTimes(environment.host(), config.options().metering().slowApply()),
+                heap);
+        new KvService(
+                        writes,
+                        log.reads,
+                        ranges,
+                        new TxnReads(
+                                state,
+                                authorizer::requireTxn,
+                                readers,
+                                heap,
+                                environment.host().clock(),
+                                LeaseTable::exists),
+                        storage.compactor,
+                        requests,
+                        config.options().requests().maxTxnOps(),
+                        storage.peerVersions)
+                .register(methods);
+        methods.streaming(
+                EtcdMethods.KV_RANGE_STREAM,
+                new RangeStreams(
+                        storage.store,
+                        log.reads,
+                        readers,
+                        storage.headers,
+                        storage.auth.authentication::requireRead,
+                        heap));
+        methods.streaming(EtcdMethods.WATCH, storage.watches.handler());
+    }
+
+    private void leases() {
+        LeaseQueries replies = new LeaseQueries(log.reads, log.renewals, storage.lessor, state, log.leaderCalls);
+        replies.register(environment.peers());
+        new LeaseService(
+                        state,
+                        writes,
+                        replies,
+                        storage.lessor,
+                        environment.host().random("lease-id"))
+                .register(methods);
+    }
+
+    private void users() {
+        AuthParts auth = storage.auth;
+        LoginHandler logIns = new LoginHandler(
+                storage.store, log.reads, auth.authentication, auth.tokens, auth.passwords, log.proposer, requests);
+        new AuthService(log.proposer, auth.passwords, logIns, auth.rules::now, storage.heap).register(methods);
+    }
+
+    private void members() {
+        PeerHub peers = environment.peers();
+        boolean strict = config.options().cluster().strictReconfig() && log.consensus.needsQuorum();
+        MemberControl control = new MemberControl(log.consensus, log.monitor, strict, log.changes, storage.rules);
+        log.removal.start(
+                new MemberContext(
+                        config.member().id(),
+                        log.housekeeping,
+                        environment.host().clock(),
+                        storage.store,
+                        log.consensus),
+                peers);
+        int configured = config.options().cluster().maxLearners();
+        IntSupplier maxLearners = () -> storage.peerVersions.maxLearners(configured);
+        new ClusterService(
+                        state,
+                        log.reads,
+                        control,
+                        maxLearners,
+                        storage.auth.authentication,
+                        environment.host().clock())
+                .register(methods);
+        new PromotionService(
+                        state,
+                        log.reads,
+                        control,
+                        log.leaderCalls,
+                        environment.host().meters())
+                .register(methods, peers);
+    }
+
+    private void maintenance(Defragmenter defragmenter) {
+        FullScanTimes times = new FullScanTimes(environment.host());
+        new StatusService(state, log.consensus, log.role, config.member(), log.quota::bytes).register(methods);
+        new HashService(state, hasher, storage.hashCache, times).register(methods);
+        new MaintenanceService(state, readers, writes, times)
+                .register(methods, storage.compactor, defragmenter, log.maintenance, log.moves);
+    }
+}

@@ -1,0 +1,11 @@
+/** Assembles a member from the core, cluster control and backup. Depends on no plugin. */
+module dev.quoin.node {
+    requires static org.jspecify;
+    requires transitive dev.quoin.backup;
+    requires transitive dev.quoin.control;
+    requires transitive dev.quoin.core;
+    requires com.google.protobuf;
+    requires org.slf4j;
+
+    exports dev.quoin.node;
+}
