@@ -16,8 +16,11 @@ import dev.quoin.testkit.history.Operations;
 import dev.quoin.testkit.history.StateHistory;
 import dev.quoin.testkit.history.Violations;
 import dev.quoin.testkit.host.Simulation;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.BiConsumer;
@@ -37,6 +40,9 @@ final class Checks implements Violations {
     final LeaseHistory leases = new LeaseHistory(this);
     final StateHistory states = new StateHistory(this);
     private final boolean hasSmallQuota;
+
+    /** The IDs of the members for which a fault justifies an alarm, by the type of the alarm. */
+    private final Set<Map.Entry<AlarmType, Long>> justifiedAlarms = new HashSet<>();
 
     /** Replays each entry of the ledger into the checks of a recovered cluster. */
     private final NavigableMap<Long, Consumer<Checks>> replays = new TreeMap<>();
@@ -69,9 +75,14 @@ final class Checks implements Violations {
         simulation.runFailed(new AssertionError(what));
     }
 
+    void allowAlarm(AlarmType type, long memberId) {
+        justifiedAlarms.add(Map.entry(type, memberId));
+    }
+
     /** Adopts the entries of a lost cluster up to an index. */
     void inherit(Checks lost, long index) {
         predecessor = lost;
+        justifiedAlarms.addAll(lost.justifiedAlarms);
         if (index > ledger.lastIndex()) {
             lost.replays.subMap(ledger.lastIndex(), false, index, true).values().forEach(replay -> replay.accept(this));
         }
@@ -129,6 +140,7 @@ final class Checks implements Violations {
         require(
                 !request.hasAlarm()
                         || alarm.getMemberID() == MaintenanceClient.ALARM_OWNER
+                        || justifiedAlarms.contains(Map.entry(alarm.getAlarm(), alarm.getMemberID()))
                         || hasSmallQuota && alarm.getAlarm() == AlarmType.NOSPACE,
                 () -> "members raise an alarm: " + oneLine(request));
         long lease = request.getLeaseRevoke().getID();
@@ -207,7 +219,7 @@ final class Checks implements Violations {
         @Override
         public void applied(long index) {
             member.highestApplied = Math.max(member.highestApplied, index);
-            if (index % STATE_EVERY == 0 && member.isRunning()) {
+            if (index % STATE_EVERY == 0 && member.isRunning() && !member.isCorrupt) {
                 try (ReadView state = member.running().openState()) {
                     states.state(member.name(), index, StateDigest.of(state, tables));
                 }

@@ -44,6 +44,9 @@ final class ClusterMember {
     /** True if the current process has installed a snapshot. */
     boolean hasInstalled;
 
+    /** True if the simulator has changed the member's store. Clients then avoid the member. */
+    boolean isCorrupt;
+
     /** Assembles a new process. */
     interface Opener {
         RunningMember open(MemberSite site);
@@ -91,7 +94,7 @@ final class ClusterMember {
 
     boolean isReady() {
         MemberProcess now = process;
-        return now != null && now.ready && isRunning();
+        return now != null && now.ready && isRunning() && !isCorrupt;
     }
 
     /** Returns true if the member has permanently left the cluster. */
@@ -137,7 +140,8 @@ final class ClusterMember {
         return Objects.requireNonNull(machine).membership();
     }
 
-    void start() {
+    /** @param diverged receives the reason if the process must exit because of its data */
+    void start(Consumer<String> diverged) {
         if (process != null) {
             // The previous process exited on its own.
             kill();
@@ -149,6 +153,7 @@ final class ClusterMember {
             started.ready = true;
             hasServed = true;
         });
+        member.whenDiverged(diverged);
         member.start();
     }
 

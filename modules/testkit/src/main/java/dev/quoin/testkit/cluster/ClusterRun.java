@@ -97,6 +97,8 @@ public final class ClusterRun {
         RandomGenerator random = world.simulation.random("founders");
         int size = switch (world.scenario) {
             case SOLE_VOTER -> 1;
+            case STALE_MEMBER_LISTS -> 3;
+            case DIVERGED_MEMBER -> random.nextBoolean() ? 1 : random.nextInt(2, 6);
             case SLOW_LINKS -> random.nextBoolean() ? 5 : 3;
             case MIXED, LARGE_REQUESTS -> random.nextBoolean() ? 3 : random.nextInt(1, 6);
             default -> random.nextBoolean() ? 3 : random.nextInt(3, 6);
@@ -144,8 +146,19 @@ public final class ClusterRun {
             serveWithFaultyMember();
         } else if (world.scenario == Scenario.SLOW_LINKS) {
             new Liveness(world, "the links are slow").check(roster.members());
+        } else if (world.scenario == Scenario.FULL_VOLUME && world.has(Feature.FULL_VOLUMES)) {
+            new FullVolumeScript(world, roster).run();
         }
         settle();
+        if (world.scenario == Scenario.DIVERGED_MEMBER) {
+            new DivergenceScript(world, roster).run();
+            awaitAgreement();
+        } else if (world.scenario == Scenario.STALE_MEMBER_LISTS && world.has(Feature.REPAIR)) {
+            lostDisks = new LostDisks(world, roster, false);
+            lostDisks.stop();
+            new StaleListsScript(world, roster).run(lostDisks);
+            settle();
+        }
     }
 
     private void recover() {
@@ -158,7 +171,7 @@ public final class ClusterRun {
 
     private int faultMillis() {
         return switch (world.scenario) {
-            case FAULTY_MEMBER -> random.nextInt(1000, 4000);
+            case FAULTY_MEMBER, FULL_VOLUME, DIVERGED_MEMBER, STALE_MEMBER_LISTS -> random.nextInt(1000, 4000);
             case LONG_LEASES, INSTALLING_LEADER, LARGE_REQUESTS -> random.nextInt(4000, 7000);
             default -> random.nextInt(5000, 12_000);
         };

@@ -15,21 +15,28 @@ public enum Feature {
     /** Members repair themselves, and disks are wiped. */
     REPAIR,
     /** The run includes a disaster, after which an operator restores a snapshot or forces a new cluster. */
-    RECOVERY;
+    RECOVERY,
+    /** Volumes fill up. In {@link Scenario#FULL_VOLUME}, members must use the strict reconfiguration check. */
+    FULL_VOLUMES,
+    /**
+     * A starting member compares its data with that of its peers. In {@link Scenario#DIVERGED_MEMBER}, members with
+     * this feature must run no periodic comparison, which could raise an alarm first.
+     */
+    INITIAL_CHECK;
 
     /** Returns true if the run of a seed has this feature. */
     public boolean isOn(long seed, MemberFactory factory) {
         if (this == REPAIR && factory.repairs()) {
             return true;
         }
-        if (this == ADMISSION) {
+        Scenario scenario = Scenario.of(seed);
+        if (this == ADMISSION || this == FULL_VOLUMES || this == REPAIR && scenario == Scenario.STALE_MEMBER_LISTS) {
             return factory.features().contains(this);
         }
-        boolean fits = this == AUTHENTICATION
-                || this == SIGNED_TOKENS
-                || !Scenario.of(seed).hasFixedMembers();
-        return fits
-                && factory.features().contains(this)
-                && new Simulation(seed).random("feature " + name()).nextInt(this == AUTHENTICATION ? 3 : 4) == 0;
+        boolean fits =
+                this == AUTHENTICATION || this == SIGNED_TOKENS || this == INITIAL_CHECK || !scenario.hasFixedMembers();
+        int dice = new Simulation(seed).random("feature " + name()).nextInt(this == AUTHENTICATION ? 3 : 4);
+        boolean isUsual = this == INITIAL_CHECK && scenario == Scenario.DIVERGED_MEMBER;
+        return fits && factory.features().contains(this) && (isUsual ? dice != 0 : dice == 0);
     }
 }

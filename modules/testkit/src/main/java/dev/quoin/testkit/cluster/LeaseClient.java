@@ -1,6 +1,7 @@
 package dev.quoin.testkit.cluster;
 
 import com.google.protobuf.ByteString;
+import dev.quoin.protocol.error.EtcdError;
 import dev.quoin.protocol.method.EtcdMethods;
 import dev.quoin.protocol.rpc.LeaseGrantRequest;
 import dev.quoin.protocol.rpc.LeaseGrantResponse;
@@ -22,7 +23,7 @@ import java.util.TreeSet;
 
 /**
  * A client that holds one lease at a time. It attaches keys to the lease, renews it for a while, and then revokes it or
- * lets it expire.
+ * lets it expire. It also asks for leases that have ended.
  */
 class LeaseClient extends Client {
     private static final int MAX_TTL_SECONDS = 3;
@@ -34,6 +35,11 @@ class LeaseClient extends Client {
     private long lease;
     private int puts;
 
+    /** The last lease that this client has revoked or abandoned, or 0. */
+    private long former;
+
+    private boolean hasJustRevoked;
+
     LeaseClient(World world, int number) {
         super(world, "lease" + number);
         this.number = number;
@@ -42,7 +48,7 @@ class LeaseClient extends Client {
 
     @Override
     long maxPauseMillis() {
-        return 500;
+        return hasJustRevoked ? 5 : 500;
     }
 
     @Override
@@ -50,11 +56,23 @@ class LeaseClient extends Client {
         ClusterMember member = member();
         if (member == null) {
             scheduleNext();
+        } else if (hasJustRevoked || former != 0 && random.nextInt(8) == 0) {
+            hasJustRevoked = false;
+            switch (random.nextInt(6)) {
+                case 0 -> revoke(member, former);
+                case 1, 2 -> checkTimeToLive(member, former);
+                default -> renew(member, former);
+            }
         } else if (lease == 0 || history.endOf(lease) != null) {
             grant(member);
         } else {
             switch (random.nextInt(12)) {
-                case 0 -> revoke(member);
+                case 0, 7 -> {
+                    former = lease;
+                    lease = 0;
+                    hasJustRevoked = true;
+                    revoke(member, former);
+                }
                 case 1 -> abandonLease();
                 case 2, 3, 4 -> put(member);
                 case 5 -> list(member);
@@ -65,6 +83,7 @@ class LeaseClient extends Client {
     }
 
     private void abandonLease() {
+        former = lease;
         lease = 0;
         scheduleNext();
     }
@@ -80,17 +99,28 @@ class LeaseClient extends Client {
             if (reply.isOk()) {
                 LeaseGrantResponse response = reply.as(LeaseGrantResponse.parser());
                 history.promised(id, requestedAt, response.getTTL());
+                world.checks.require(
+                        world.checks.ledger.store().leases().contains(id) || history.endOf(id) != null,
+                        () -> "the grant of lease " + Long.toHexString(id) + " is not in the log");
                 lease = id;
             }
         });
     }
 
-    private void revoke(ClusterMember member) {
-        history.revoking(lease);
-        LeaseRevokeRequest request =
-                LeaseRevokeRequest.newBuilder().setID(lease).build();
-        lease = 0;
-        send(member, EtcdMethods.LEASE_REVOKE, request, reply -> {});
+    private void revoke(ClusterMember member, long id) {
+        if (history.endOf(id) == null) {
+            history.revoking(id);
+        }
+        LeaseRevokeRequest request = LeaseRevokeRequest.newBuilder().setID(id).build();
+        long requestedAt = world.simulation.now();
+        send(member, EtcdMethods.LEASE_REVOKE, request, reply -> {
+            if (reply.isOk()) {
+                history.found(id, requestedAt);
+            }
+            if (reply.isOk() || reply.is(EtcdError.LEASE_NOT_FOUND)) {
+                history.gone(id);
+            }
+        });
     }
 
     /** Checks that the list has every lease that existed throughout the call, and none that had ended before it. */
@@ -113,17 +143,20 @@ class LeaseClient extends Client {
 
     final void checkTimeToLive(ClusterMember member, long id) {
         long until = history.promisedUntil(id);
+        long requestedAt = world.simulation.now();
         LeaseTimeToLiveRequest request = LeaseTimeToLiveRequest.newBuilder()
                 .setID(id)
                 .setKeys(random.nextBoolean())
                 .build();
         send(member, EtcdMethods.LEASE_TIME_TO_LIVE, request, reply -> {
             if (reply.isOk()) {
-                history.remaining(
-                        id,
-                        until,
-                        world.simulation.now(),
-                        reply.as(LeaseTimeToLiveResponse.parser()).getTTL());
+                long seconds = reply.as(LeaseTimeToLiveResponse.parser()).getTTL();
+                history.remaining(id, until, world.simulation.now(), seconds);
+                if (seconds < 0) {
+                    history.gone(id);
+                } else {
+                    history.found(id, requestedAt);
+                }
             }
         });
     }
@@ -145,6 +178,7 @@ class LeaseClient extends Client {
     /** Renews a lease. Each renewal uses a new stream, because only the correctness of the response is checked. */
     final void renew(ClusterMember member, long id) {
         long requestedAt = world.simulation.now();
+        boolean wasGranted = history.promisedUntil(id) != 0;
         boolean[] finished = new boolean[1];
         SimCall[] call = new SimCall[1];
         Runnable done = () -> {
@@ -164,8 +198,8 @@ class LeaseClient extends Client {
                     world.trace.add(name, () -> "from " + member.name() + ": kept alive " + Checks.oneLine(response));
                     if (response.getTTL() > 0) {
                         history.promised(id, requestedAt, response.getTTL());
-                    } else if (id == lease) {
-                        lease = 0;
+                    } else if (wasGranted) {
+                        history.gone(id);
                     }
                     done.run();
                 },

@@ -70,7 +70,12 @@ final class Liveness {
 
     /** Repeats a call until it succeeds, and returns its reply. */
     Reply await(ClusterMember member, EtcdMethods method, Message request) {
-        return retry(member, method, () -> request).reply();
+        return await(member, method, () -> request);
+    }
+
+    /** Repeats a call, with a new request each time, until it succeeds. */
+    Reply await(ClusterMember member, EtcdMethods method, Supplier<Message> requests) {
+        return retry(member, method, requests).reply();
     }
 
     /** Opens a watch that requires a leader. The returned check waits until the member has closed that watch. */

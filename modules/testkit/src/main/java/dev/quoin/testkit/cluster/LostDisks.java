@@ -94,6 +94,11 @@ final class LostDisks {
                 || !isTolerable(victim)) {
             return;
         }
+        wipe(victim, peer);
+    }
+
+    /** Wipes a disk, and soon starts a process on it. */
+    void wipe(ClusterMember victim, KnownPeer peer) {
         world.fault("wipes the disk of " + victim.name());
         Machine machine = machines.computeIfAbsent(peer.url(), url -> new Machine(peer));
         machine.owesVoter |= roster.voters().contains(victim.id());

@@ -95,6 +95,16 @@ public interface MemberFactory {
         throw new UnsupportedOperationException("these members do not enroll themselves");
     }
 
+    /**
+     * Changes the stored value of a key on a stopped member, so that only a comparison with its peers can detect it.
+     *
+     * @param value the key's current value
+     * @return false if this factory cannot do that
+     */
+    default boolean corrupt(MemberSite site, String key, String value) {
+        return false;
+    }
+
     /** Returns true if members repair themselves. The simulator then wipes disks, and calls {@link #rejoin}. */
     default boolean repairs() {
         return false;

@@ -23,6 +23,7 @@ public final class MemberSite {
     private List<KnownPeer> known;
     private boolean forcesNewCluster;
     private boolean awaitsRestore;
+    private boolean failedCheck;
     private int store = 1;
     private int lastStore = 1;
 
@@ -95,6 +96,16 @@ public final class MemberSite {
 
     void awaitRestore(boolean on) {
         awaitsRestore = on;
+    }
+
+    /** Returns the last value of {@link #setFailedCheck}, which survives crashes. */
+    public boolean hasFailedCheck() {
+        return failedCheck;
+    }
+
+    /** Records whether the member's initial corruption check has failed. */
+    public void setFailedCheck(boolean failed) {
+        failedCheck = failed;
     }
 
     /** Returns the scenario of the run. */

@@ -50,7 +50,8 @@ final class Nemesis {
         LAGGING_THREADS,
         LAGGING_SUCCESSOR,
         OVERTAKING_SNAPSHOT,
-        INSTALLING_LEADER
+        INSTALLING_LEADER,
+        FULL_VOLUME
     }
 
     Nemesis(World world, Roster roster) {
@@ -67,14 +68,14 @@ final class Nemesis {
         this.maxPauseMillis = switch (world.scenario) {
             case LONG_LEASES, OVERTAKING_SNAPSHOTS, INSTALLING_LEADER, SLOW_LINKS -> 2500;
             case SOLE_VOTER, LARGE_REQUESTS -> 1000;
-            case MIXED, FAULTY_MEMBER -> 200 << random.nextInt(4);
+            default -> 200 << random.nextInt(4);
         };
         world.trace.add("plan", () -> world.scenario + ": " + faults + ", at most " + maxPauseMillis + " ms apart");
     }
 
     private List<Fault> choose() {
         return switch (world.scenario) {
-            case MIXED, FAULTY_MEMBER, SLOW_LINKS -> chooseAtRandom();
+            case MIXED, FAULTY_MEMBER, SLOW_LINKS, FULL_VOLUME, DIVERGED_MEMBER, STALE_MEMBER_LISTS -> chooseAtRandom();
             case LARGE_REQUESTS ->
                 List.of(
                         Fault.KILL,
@@ -135,6 +136,7 @@ final class Nemesis {
             resetDiskLatency(member);
             member.site().host().disk().heal();
             member.site().host().disk().stallSyncsUntil(0);
+            member.site().host().disk().reportFullUntil(0);
             if (member.isPaused()) {
                 member.resume();
             }
@@ -173,7 +175,28 @@ final class Nemesis {
             case LAGGING_SUCCESSOR -> threads.electLaggingFollower();
             case OVERTAKING_SNAPSHOT -> threads.overtakeApply(member);
             case INSTALLING_LEADER -> threads.electInstallingMember(member);
+            case FULL_VOLUME -> fillVolume(random.nextBoolean() ? member : world.leaderOr(member));
         }
+    }
+
+    /** Fills a volume. Once the preallocated space is used up too, the log or the store waits for free space. */
+    private void fillVolume(ClusterMember member) {
+        if (!world.has(Feature.FULL_VOLUMES)) {
+            return;
+        }
+        long end = world.fillVolume(member, Duration.ofMillis(random.nextInt(4000)));
+        world.later(random, 1500, () -> {
+            long leftMillis = (end - world.simulation.now()) / 1_000_000;
+            if (stopped || leftMillis <= 0) {
+                return;
+            }
+            if (random.nextBoolean()) {
+                world.fault("makes the log of " + member.name() + " wait for space");
+                member.site().host().disk().stallSyncsUntil(end);
+            } else {
+                threads.lagApply(member, (int) leftMillis);
+            }
+        });
     }
 
     private void stallSyncs(ClusterMember member) {

@@ -15,7 +15,7 @@ enum PermanentFault {
     ISOLATED;
 
     /** Longer than any run. */
-    private static final Duration FOREVER = Duration.ofDays(1);
+    static final Duration FOREVER = Duration.ofDays(1);
 
     void inflict(World world, ClusterMember member) {
         world.fault(member.name() + " fails permanently: " + this);
@@ -39,6 +39,7 @@ enum PermanentFault {
         world.fault("resets " + member.name());
         member.crash();
         member.site().host().disk().stallSyncsUntil(0);
+        member.site().host().disk().reportFullUntil(0);
         world.network.mend();
     }
 }

@@ -44,7 +44,7 @@ final class Roster {
 
     private Consumer<ClusterMember> onStart = member -> {};
 
-    /** False while a forced cluster still lists the members that were lost. */
+    /** False while a forced cluster still lists the members that were lost, or a script withholds new machines. */
     boolean startsNewMembers = true;
 
     /** A member's address and role. */
@@ -91,17 +91,24 @@ final class Roster {
     }
 
     /**
-     * Returns true if a wiped disk makes the quorum depend on a voter that has never started, while the survivors list
-     * different voters. That voter must wait: by the longer list, it could have started and lost its data.
+     * Returns true if the quorum depends on a voter that has never started, and automatic repair cannot confirm that.
+     * By a survivor's longer member list, or after a change in its log, the voter could have started and lost its data.
      */
     boolean needsUnconfirmedVoter() {
         int lost = lostVoters().size();
         long unstarted = voters().stream().filter(id -> world.byId(id) == null).count();
-        return lost > 0
+        return world.has(Feature.REPAIR)
                 && (lost + unstarted) * 2 >= voters().size()
                 && members().stream()
                         .filter(ClusterMember::isRunning)
-                        .anyMatch(member -> member.storedMembership().voters().size() > voters().size());
+                        .anyMatch(member -> hasUncommittedChange(member)
+                                || lost > 0
+                                        && member.storedMembership().voters().size() > voters().size());
+    }
+
+    private boolean hasUncommittedChange(ClusterMember member) {
+        long committed = member.running().status().commitIndex();
+        return world.factory.loggedChanges(member.site()).stream().anyMatch(index -> index > committed);
     }
 
     /** Returns the address of a current member, or null. */
@@ -283,11 +290,17 @@ final class Roster {
         if (!member.isRunning() && !member.isRetired() && !world.ended) {
             world.trace.add("op", () -> "starts " + member.name());
             member.site().host().disk().heal();
-            member.start();
+            member.start(reason -> diverged(member, reason));
             world.checks.quorumsOverlap(member, world.factory.loggedChanges(member.site()));
             onStart.accept(member);
             member.running().whenRemoved(() -> world.simulation.after(Duration.ZERO, () -> retire(member)));
         }
+    }
+
+    private void diverged(ClusterMember member, String reason) {
+        world.checks.require(member.isCorrupt, () -> member.name() + " exits, although its data is intact: " + reason);
+        world.trace.add(member.name(), () -> "exits: " + reason);
+        world.simulation.after(Duration.ZERO, member::kill);
     }
 
     /** Shuts down the machine of a removed member, as soon as the member list of the leader confirms the removal. */

@@ -3,6 +3,7 @@ package dev.quoin.testkit.cluster;
 import dev.quoin.api.consensus.ConsensusStatus;
 import dev.quoin.api.storage.ReadView;
 import dev.quoin.api.transport.ApiHandler;
+import java.util.function.Consumer;
 
 /** One process of a member. After the process is killed, none of these methods is called. */
 public interface RunningMember extends AutoCloseable {
@@ -23,6 +24,9 @@ public interface RunningMember extends AutoCloseable {
 
     /** Runs a task once the member has learned that it was removed from the cluster. */
     void whenRemoved(Runnable task);
+
+    /** Runs a task, with the reason, once the process must exit because it disagrees with its peers on the data. */
+    default void whenDiverged(Consumer<String> task) {}
 
     /**
      * Transfers leadership if this member is the leader and a successor is available. Runs {@code done} when finished.

@@ -1,13 +1,14 @@
 package dev.quoin.testkit.cluster;
 
 import dev.quoin.testkit.host.Simulation;
+import java.util.List;
 
 /**
  * The kind of a run. Some bugs need several rare events in a row, which random faults alone would seldom produce. The
  * last digit of the seed selects the scenario. All scenarios run all checks.
  */
 public enum Scenario {
-    /** Last digits 0 to 2: a random selection of all faults. */
+    /** Last digits 0 and 1, and 2 in turn with the last three scenarios: a random selection of all faults. */
     MIXED,
     /** Last digit 3: requests change many keys, some with large values, and members crash often. */
     LARGE_REQUESTS,
@@ -28,11 +29,19 @@ public enum Scenario {
     /** Last digit 8: a member is asked to lead before it has installed a snapshot. */
     INSTALLING_LEADER,
     /** Last digit 9: a cluster starts with one voter and changes its members often, while apply threads lag. */
-    SOLE_VOTER;
+    SOLE_VOTER,
+    /** Seeds 12, 52, 92 and so on: one voter's volume stays full while an operator changes the membership. */
+    FULL_VOLUME,
+    /** Seeds 22, 62, 102 and so on: a member starts with a wrong value in its store. */
+    DIVERGED_MEMBER,
+    /** Seeds 32, 72, 112 and so on: a wiped voter reaches only peers that missed its first start. */
+    STALE_MEMBER_LISTS;
 
     /** Returns the scenario that a seed runs. */
     public static Scenario of(long seed) {
         return switch (Math.floorMod(seed, 10)) {
+            case 2 ->
+                List.of(MIXED, FULL_VOLUME, DIVERGED_MEMBER, STALE_MEMBER_LISTS).get(Math.floorMod(seed / 10, 4));
             case 3 -> LARGE_REQUESTS;
             case 4 -> FAULTY_MEMBER;
             case 5 -> SLOW_LINKS;
@@ -54,7 +63,12 @@ public enum Scenario {
 
     /** Returns true if the scenario's own checks need the founders to remain the only members, and to accept writes. */
     boolean hasFixedMembers() {
-        return this == FAULTY_MEMBER || this == SLOW_LINKS || this == LONG_LEASES;
+        return this == FAULTY_MEMBER || this == SLOW_LINKS || this == LONG_LEASES || isScripted();
+    }
+
+    /** Returns true if a script follows the random faults, and makes the only membership changes. */
+    boolean isScripted() {
+        return this == FULL_VOLUME || this == DIVERGED_MEMBER || this == STALE_MEMBER_LISTS;
     }
 
     /** Returns the factor by which members must raise their heartbeat interval and their timeouts. */

@@ -3,6 +3,7 @@ package dev.quoin.testkit.cluster;
 import com.google.protobuf.ByteString;
 import dev.quoin.api.consensus.StateMachine;
 import dev.quoin.api.peer.MemberIdentity;
+import dev.quoin.protocol.rpc.AlarmType;
 import dev.quoin.testkit.host.Simulation;
 import dev.quoin.testkit.sim.SimNetwork;
 import java.time.Duration;
@@ -184,6 +185,15 @@ final class World {
                 .filter(id -> id != member.id())
                 .toList();
         network.isolate(member.id(), others);
+    }
+
+    /** Makes a member's volume report no free space for a while, and returns the virtual time at which that ends. */
+    long fillVolume(ClusterMember member, Duration time) {
+        fault("fills the volume of " + member.name() + " for " + time.toMillis() + " ms");
+        long end = simulation.now() + time.toNanos();
+        checks.allowAlarm(AlarmType.NOSPACE, member.id());
+        member.site().host().disk().reportFullUntil(end);
+        return end;
     }
 
     /** Adds the injection or removal of a fault to the trace. */

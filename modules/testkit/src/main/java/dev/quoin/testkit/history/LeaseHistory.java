@@ -9,6 +9,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * Checks that no lease ends early, and that no lease is renewed after it has ended. Each grant or renewal guarantees
  * its TTL, counted from the time of the request. A lease that a client has asked to revoke may end at any time.
+ *
+ * <p>Also checks that lease requests are linearizable. No ID may be granted twice. A lease ends when the first member
+ * applies its revocation, because a client can learn of that at once.
  */
 public final class LeaseHistory {
     private static final double NANOS = 1e9;
@@ -41,6 +44,22 @@ public final class LeaseHistory {
                     () -> "lease " + Long.toHexString(lease) + " was promised at " + requestedAt / NANOS
                             + " s, but ended at " + end / NANOS + " s");
         }
+    }
+
+    /** Checks that a lease, which a request has found, had not ended before that request. */
+    public void found(long lease, long requestedAt) {
+        long end = ended.getOrDefault(lease, Long.MAX_VALUE);
+        violations.require(
+                end >= requestedAt,
+                () -> "lease " + Long.toHexString(lease) + " was found at " + requestedAt / NANOS + " s, but ended at "
+                        + end / NANOS + " s");
+    }
+
+    /** Checks a response that reports the end of a lease whose grant was acknowledged before the request. */
+    public void gone(long lease) {
+        violations.require(
+                ended.containsKey(lease),
+                () -> "lease " + Long.toHexString(lease) + " was reported as gone, but has not ended");
     }
 
     /** Returns the time until which a lease is currently guaranteed to exist, or 0. */

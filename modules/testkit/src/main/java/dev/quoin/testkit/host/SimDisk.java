@@ -29,6 +29,7 @@ public final class SimDisk implements Disk {
     private LongSupplier reached = () -> 0;
     private long maxSyncNanos;
     private long stalledUntil;
+    private long fullUntil;
     private Sealing sealing = Sealing.NONE;
     private int generation;
 
@@ -65,8 +66,19 @@ public final class SimDisk implements Disk {
         whenFull = task;
     }
 
+    /**
+     * Reports no free space until the given virtual time. Writes still succeed, as they do in preallocated files. Use
+     * {@link #stallSyncsUntil} for a writer that waits for space.
+     */
+    public void reportFullUntil(long nanoTime) {
+        fullUntil = nanoTime;
+    }
+
     @Override
     public long room(Path directory) {
+        if (fullUntil > now()) {
+            return 0;
+        }
         return capacity == Long.MAX_VALUE ? capacity : Math.max(0, capacity - used());
     }
 

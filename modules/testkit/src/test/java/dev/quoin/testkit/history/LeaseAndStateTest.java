@@ -26,6 +26,26 @@ class LeaseAndStateTest {
     }
 
     @Test
+    void detectsLeaseThatIsFoundAfterItsEnd() {
+        leases.ended(1, SECOND);
+        leases.found(1, SECOND);
+        assertThat(fed.found).isEmpty();
+
+        leases.found(1, SECOND + 1);
+
+        assertThat(fed.found).singleElement().asString().contains("lease 1 was found at");
+    }
+
+    @Test
+    void detectsLeaseThatIsGoneBeforeItsEnd() {
+        leases.ended(1, SECOND);
+        leases.gone(1);
+        leases.gone(2);
+
+        assertThat(fed.found).singleElement().asString().contains("lease 2 was reported as gone");
+    }
+
+    @Test
     void detectsEarlyLeaseExpiry() {
         leases.promised(1, SECOND, 2);
         leases.ended(1, 3 * SECOND - 1);

@@ -4,14 +4,25 @@ import dev.quoin.api.consensus.ConsensusNode;
 import dev.quoin.api.consensus.ConsensusStatus;
 import dev.quoin.api.storage.ReadView;
 import dev.quoin.api.transport.ApiHandler;
+import dev.quoin.control.admission.Verdict;
 import dev.quoin.node.Node;
 import dev.quoin.testkit.cluster.RunningMember;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 
 /** Adapts a node to the simulator's interface. */
-record QuoinMember(Node node, ConsensusNode engine, SiteStores stores) implements RunningMember {
+record QuoinMember(Node node, ConsensusNode engine, SiteStores stores, CompletableFuture<String> diverged)
+        implements RunningMember {
     @Override
     public void start() {
-        node.start();
+        node.whenDiverged(diverged::complete);
+        node.check(verdict -> {
+            if (verdict instanceof Verdict.Join) {
+                node.start();
+            } else {
+                diverged.complete(verdict.toString());
+            }
+        });
     }
 
     @Override
@@ -37,6 +48,11 @@ record QuoinMember(Node node, ConsensusNode engine, SiteStores stores) implement
     @Override
     public void whenRemoved(Runnable task) {
         node.whenRemoved(task);
+    }
+
+    @Override
+    public void whenDiverged(Consumer<String> task) {
+        diverged.thenAccept(task);
     }
 
     @Override

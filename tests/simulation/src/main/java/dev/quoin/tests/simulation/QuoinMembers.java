@@ -13,6 +13,7 @@ import dev.quoin.api.peer.MemberIdentity;
 import dev.quoin.api.peer.PeerTransport;
 import dev.quoin.api.storage.StorageBackend;
 import dev.quoin.api.storage.Table;
+import dev.quoin.api.storage.WriteTxn;
 import dev.quoin.control.admission.Applicant;
 import dev.quoin.control.admission.Verdict;
 import dev.quoin.control.corruption.CorruptionOptions;
@@ -32,6 +33,7 @@ import dev.quoin.core.membership.ClusterOptions;
 import dev.quoin.core.peer.PeerHub;
 import dev.quoin.core.rpc.MeteringOptions;
 import dev.quoin.core.rpc.RequestOptions;
+import dev.quoin.core.store.Tables;
 import dev.quoin.core.watch.WatchOptions;
 import dev.quoin.node.AuthOptions;
 import dev.quoin.node.FeatureOptions;
@@ -108,7 +110,7 @@ public final class QuoinMembers implements MemberFactory {
     public Set<Feature> features() {
         return engine == Engine.RAFT
                 ? EnumSet.allOf(Feature.class)
-                : EnumSet.complementOf(EnumSet.of(Feature.REPAIR, Feature.RECOVERY));
+                : EnumSet.complementOf(EnumSet.of(Feature.REPAIR, Feature.RECOVERY, Feature.FULL_VOLUMES));
     }
 
     private boolean has(MemberSite site, Feature feature) {
@@ -166,6 +168,21 @@ public final class QuoinMembers implements MemberFactory {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
+    }
+
+    @Override
+    public boolean corrupt(MemberSite site, String key, String value) {
+        byte[] name = key.getBytes(StandardCharsets.UTF_8);
+        try (StorageBackend store = new SiteStores(site).open();
+                WriteTxn txn = store.begin()) {
+            ByteBuffer row = Objects.requireNonNull(txn.get(Tables.HEAD, name));
+            byte[] record = new byte[row.remaining()];
+            row.get(row.position(), record);
+            record[new String(record, StandardCharsets.ISO_8859_1).indexOf(value)] ^= 1;
+            txn.put(Tables.HEAD, name, record);
+            txn.commit(store.appliedIndex());
+        }
+        return true;
     }
 
     @Override
@@ -268,6 +285,9 @@ public final class QuoinMembers implements MemberFactory {
                         : null);
         PeerHub peers = new PeerHub(site.network().connect(site.identity().memberId()), site.awaitsRestore());
         SiteStores stores = new SiteStores(site);
+        // Simulated stores are far below the size from which the initial check runs after the start.
+        boolean isLarge = site.host().random("initial check").nextBoolean();
+        site.host().setKnob("core.check-after-start-bytes", isLarge ? 1 : Integer.MAX_VALUE);
         ConsensusProvider consensus = engine.within(site.host().simulation());
         AtomicReference<ConsensusNode> member = new AtomicReference<>();
         Node node = new Node(config(site), new NodeEnvironment(site.host(), stores, peers, known(site)), machine -> {
@@ -283,7 +303,7 @@ public final class QuoinMembers implements MemberFactory {
             member.set(opened);
             return opened;
         });
-        return new QuoinMember(node, Objects.requireNonNull(member.get()), stores);
+        return new QuoinMember(node, Objects.requireNonNull(member.get()), stores, new CompletableFuture<>());
     }
 
     private static List<KnownMember> known(MemberSite site) {
@@ -329,7 +349,7 @@ public final class QuoinMembers implements MemberFactory {
         RandomGenerator member = site.host().simulation().random("options of " + site.name());
         boolean repairing = has(site, Feature.REPAIR);
         int maxLearners = repairing ? REPAIR_LIMIT : cluster.nextInt(1, 4);
-        boolean strict = cluster.nextInt(4) != 0;
+        boolean strict = cluster.nextInt(4) != 0 || site.scenario() == Scenario.FULL_VOLUME;
         int priority = cluster.nextInt(3) == 0
                 ? member.nextInt(3) * ClusterOptions.MAX_PRIORITY / 2
                 : ClusterOptions.MAX_PRIORITY;
@@ -341,6 +361,13 @@ public final class QuoinMembers implements MemberFactory {
                 repairing ? REPAIR_LIMIT : 0,
                 priority,
                 replica);
+    }
+
+    private CorruptionOptions corruptionOptions(MemberSite site) {
+        boolean initial = has(site, Feature.INITIAL_CHECK);
+        return initial && site.scenario() == Scenario.DIVERGED_MEMBER
+                ? new CorruptionOptions(Duration.ZERO, Duration.ZERO, true)
+                : new CorruptionOptions(Duration.ofSeconds(1), Duration.ofMillis(800), initial);
     }
 
     private NodeConfig config(MemberSite site) {
@@ -361,7 +388,7 @@ public final class QuoinMembers implements MemberFactory {
                         watchOptions(site),
                         new StoreOptions(quota, 25, 64L << 10, Duration.ofSeconds(1), Duration.ZERO),
                         clusterOptions(site),
-                        new CorruptionOptions(Duration.ofSeconds(1), Duration.ofMillis(800)),
+                        corruptionOptions(site),
                         CompactionOptions.OFF,
                         authOptions(site),
                         MeteringOptions.DEFAULT));

@@ -49,6 +49,16 @@ final class SiteStores implements BackendHome {
     }
 
     @Override
+    public boolean isDiverged() {
+        return site.hasFailedCheck();
+    }
+
+    @Override
+    public void setDiverged(boolean isDiverged) {
+        site.setFailedCheck(isDiverged);
+    }
+
+    @Override
     public Staged stage() {
         int number = site.newStore();
         return new Staged() {

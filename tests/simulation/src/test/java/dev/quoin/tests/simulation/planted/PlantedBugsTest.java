@@ -264,6 +264,43 @@ class PlantedBugsTest {
     }
 
     @Test
+    void revokedLeaseRenewed() {
+        find(
+                PlantedBug.of("a leader renews a lease whose revocation it has not applied")
+                        .inCore("lease/LeaseQueries", "!lessor.revocations().mayBePending(id) && ", "")
+                        .inCore("lease/LeaseQueries", "!lessor.revocations().contains(id)", "true"),
+                Scenario.FAULTY_MEMBER,
+                "was promised at");
+    }
+
+    @Test
+    void outdatedMemberListsAdmitWipedVoter() {
+        find(
+                PlantedBug.of("a peer with an uncommitted membership change confirms that an ID is unused")
+                        .inConsensus("runtime/RaftMember", "published.hasUncommittedChange()", "false"),
+                Scenario.STALE_MEMBER_LISTS,
+                "which had other data");
+    }
+
+    @Test
+    void fullVoterCountsAsHealthy() {
+        find(
+                PlantedBug.of("a membership change may make the quorum depend on a full voter")
+                        .inControl("view/MemberState", " && !health.isImpaired()", ""),
+                Scenario.FULL_VOLUME,
+                "while a volume is full");
+    }
+
+    @Test
+    void divergedLearnerRaisesAlarm() {
+        find(
+                PlantedBug.of("a starting learner that differs from the only voter raises an alarm")
+                        .inControl("corruption/CorruptionRules", " || self.learner()", ""),
+                Scenario.DIVERGED_MEMBER,
+                "members raise an alarm");
+    }
+
+    @Test
     void nothingIsFoundInCleanCopy() {
         MemberFactory members = BuggyMembers.members(java.util.Map.of());
         for (long seed = 1; seed <= CLEAN_SEEDS; seed++) {
