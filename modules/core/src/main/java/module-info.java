@@ -44,8 +44,6 @@ module dev.quoin.core {
             dev.quoin.node;
     exports dev.quoin.core.concurrency to
             dev.quoin.node;
-    exports dev.quoin.core.health to
-            dev.quoin.node;
     exports dev.quoin.core.kv to
             dev.quoin.node;
     exports dev.quoin.core.memory to

@@ -12,7 +12,6 @@ import dev.quoin.core.concurrency.Contenders;
 import dev.quoin.core.concurrency.ElectionService;
 import dev.quoin.core.concurrency.LocalApi;
 import dev.quoin.core.concurrency.LockService;
-import dev.quoin.core.health.HealthPages;
 import dev.quoin.core.lease.LeaseQueries;
 import dev.quoin.core.lease.LeaseTable;
 import dev.quoin.core.maintenance.Defragmenter;
@@ -50,6 +49,7 @@ import dev.quoin.core.rpc.RevisionHashPage;
 import dev.quoin.core.rpc.StatusService;
 import dev.quoin.core.rpc.WritePath;
 import dev.quoin.core.watch.WatchLister;
+import dev.quoin.node.health.HealthPages;
 import dev.quoin.protocol.method.EtcdMethods;
 import java.util.function.IntSupplier;
 

@@ -1,4 +1,4 @@
-package dev.quoin.core.health;
+package dev.quoin.node.health;
 
 import dev.quoin.api.host.Meters;
 import dev.quoin.api.internal.JsonStrings;

@@ -1,4 +1,4 @@
-package dev.quoin.core.health;
+package dev.quoin.node.health;
 
 import dev.quoin.api.internal.JsonStrings;
 import dev.quoin.api.transport.Page;

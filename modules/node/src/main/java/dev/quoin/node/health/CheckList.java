@@ -1,11 +1,11 @@
-package dev.quoin.core.health;
+package dev.quoin.node.health;
 
 import dev.quoin.api.host.Label;
 import dev.quoin.api.host.Meters;
 import dev.quoin.api.transport.Page;
 import dev.quoin.api.transport.PageHandler;
 import dev.quoin.api.transport.PageRequest;
-import dev.quoin.core.health.Checks.Check;
+import dev.quoin.node.health.Checks.Check;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;

@@ -1,5 +1,5 @@
 /** HTTP endpoints that report this member's health to operators and probes. */
 @NullMarked
-package dev.quoin.core.health;
+package dev.quoin.node.health;
 
 import org.jspecify.annotations.NullMarked;
