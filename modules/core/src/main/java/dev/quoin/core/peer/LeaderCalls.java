@@ -13,8 +13,12 @@ import dev.quoin.core.store.Store;
 import dev.quoin.core.store.StoreView;
 import dev.quoin.protocol.rpc.Member;
 import java.net.URI;
+import java.util.Collections;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.jspecify.annotations.Nullable;
 
 /** Sends RPCs to the current leader, and retries during leader changes until the timeout. Thread-safe; never blocks. */
 public final class LeaderCalls {
@@ -28,6 +32,15 @@ public final class LeaderCalls {
     private final Clock clock;
     private final long timeoutNanos;
     private final AtomicInteger open = new AtomicInteger();
+
+    /** The RPCs that await a response. Whoever removes one decides how it continues. */
+    private final Set<Attempt> sent = Collections.synchronizedSet(new LinkedHashSet<>());
+
+    /** The URL that responded last. RPCs begin there, because another URL of the leader may drop packets. */
+    private volatile @Nullable URI lastResponding;
+
+    /** Owned by the agent. */
+    private boolean isWatching;
 
     /**
      * Creates a client for leader RPCs.
@@ -53,14 +66,57 @@ public final class LeaderCalls {
         }
     }
 
-    private List<URI> leaderUrls() {
+    /**
+     * Sends RPCs again if their leader was replaced. If it is frozen or cut off, they would wait longer than a lease
+     * lasts.
+     */
+    private void watchLeader() {
         long leader = consensus.status().leaderId();
+        for (Attempt attempt : sent.toArray(new Attempt[0])) {
+            if (leader != 0 && leader != attempt.leader && sent.remove(attempt)) {
+                attempt.rpc.run();
+            }
+        }
+        isWatching = !sent.isEmpty();
+        if (isWatching) {
+            agent.schedule(RETRY, this::watchLeader);
+        }
+    }
+
+    private List<URI> urls(long leader) {
         if (leader == 0) {
             return List.of();
         }
         try (StoreView view = store.openView()) {
             Member member = ClusterTable.member(view.backend(), leader);
             return member == null ? List.of() : PeerDirectory.urls(member);
+        }
+    }
+
+    private final class Attempt implements Completion<byte[]> {
+        private final PendingRpc rpc;
+        private final long leader;
+        private final URI url;
+
+        Attempt(PendingRpc rpc, long leader, URI url) {
+            this.rpc = rpc;
+            this.leader = leader;
+            this.url = url;
+        }
+
+        @Override
+        public void done(byte[] reply) {
+            lastResponding = url;
+            if (sent.remove(this)) {
+                rpc.done(reply);
+            }
+        }
+
+        @Override
+        public void failed(ClusterException cause) {
+            if (sent.remove(this)) {
+                rpc.failed(cause);
+            }
         }
     }
 
@@ -84,11 +140,20 @@ public final class LeaderCalls {
                 end(new ClusterException(Reason.LEADER_CHANGED, "this member leads now"));
                 return;
             }
-            List<URI> urls = leaderUrls();
+            long leader = consensus.status().leaderId();
+            List<URI> urls = urls(leader);
             if (urls.isEmpty()) {
                 again(new ClusterException(Reason.NO_LEADER, "there is no leader"));
             } else {
-                peers.call(urls.get(attempts++ % urls.size()), method, request, this);
+                URI preferred = lastResponding;
+                int first = preferred == null ? 0 : Math.max(0, urls.indexOf(preferred));
+                Attempt attempt = new Attempt(this, leader, urls.get((first + attempts++) % urls.size()));
+                sent.add(attempt);
+                if (!isWatching) {
+                    isWatching = true;
+                    agent.schedule(RETRY, LeaderCalls.this::watchLeader);
+                }
+                peers.call(attempt.url, method, request, attempt);
             }
         }
 
