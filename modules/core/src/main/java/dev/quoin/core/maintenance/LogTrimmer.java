@@ -1,6 +1,7 @@
 package dev.quoin.core.maintenance;
 
 import dev.quoin.api.consensus.ConsensusNode;
+import dev.quoin.api.consensus.ConsensusStatus;
 import dev.quoin.api.host.Agent;
 import dev.quoin.api.host.Host;
 import dev.quoin.api.host.Meters;
@@ -41,6 +42,9 @@ public final class LogTrimmer implements AutoCloseable {
     /** The retry delay after a sync failed for lack of disk space. */
     private static final long RETRY_NANOS = 500_000_000L;
 
+    /** The time that a member has to step aside after something else has filled its volume. */
+    private static final long STEP_ASIDE_NANOS = 2_000_000_000L;
+
     private static final Logger LOG = LoggerFactory.getLogger(LogTrimmer.class);
 
     private final StorageBackend backend;
@@ -54,6 +58,8 @@ public final class LogTrimmer implements AutoCloseable {
     private long lastBytes;
     private long seenIndex;
     private int ticks = 1;
+    private boolean lacksSpace;
+    private long lacksSpaceSince;
     /** True if the last sync failed for lack of disk space. */
     private volatile boolean full;
 
@@ -88,7 +94,7 @@ public final class LogTrimmer implements AutoCloseable {
     }
 
     private void tick() {
-        if (isDue()) {
+        if (isDue() && !isPostponed()) {
             lastSync = host.clock().nanoTime();
             // Read the byte count before the sync, so that entries applied during this sync count toward the next sync.
             lastBytes = appliedBytes.getAsLong();
@@ -123,6 +129,22 @@ public final class LogTrimmer implements AutoCloseable {
             }
             full = true;
         }
+    }
+
+    /**
+     * Returns true if a sync that is unlikely to fit must wait. After a failed sync, a backend may block the apply
+     * thread, and the writes of this member's clients would then time out although the other members commit them.
+     */
+    private boolean isPostponed() {
+        long now = host.clock().nanoTime();
+        if (!lacksSpace) {
+            lacksSpaceSince = now;
+        }
+        lacksSpace = appliedBytes.getAsLong() - lastBytes > backend.roomForDeletions();
+        ConsensusStatus status = consensus.status();
+        boolean othersContinue =
+                status.learner() || status.membership().voters().size() > 2;
+        return lacksSpace && othersContinue && now - lacksSpaceSince < STEP_ASIDE_NANOS;
     }
 
     private boolean isDue() {

@@ -57,6 +57,7 @@ final class RaftDriver {
     private final StallMonitor stalls;
     private final PeerContact contact;
     private final EarlyElection earlyElection;
+    private final long maxAheadBytes;
     private long applied;
     private long deliveredIndex;
 
@@ -83,7 +84,7 @@ final class RaftDriver {
             OutgoingSnapshots snapshots,
             Trackers trackers,
             Reporters reporters,
-            int electionTicks) {
+            RaftOptions options) {
         this.node = node;
         this.applied = applied;
         this.work = work;
@@ -98,7 +99,8 @@ final class RaftDriver {
         this.stages = reporters.stages;
         this.elections = reporters.elections;
         this.stalls = reporters.stalls;
-        this.contact = new PeerContact(node, links::send, stalls::isApplyDelayed, electionTicks);
+        this.contact = new PeerContact(node, links::send, stalls::isApplyDelayed, options.electionTicks());
+        this.maxAheadBytes = options.windowBytes();
         this.earlyElection = new EarlyElection(node, contact, elections);
         history.put(applied, node.config());
     }
@@ -322,7 +324,7 @@ final class RaftDriver {
             admission.admit(node, work.now());
         }
         reads.begin(node, work.now());
-        node.setAppliesAhead(stalls.isLogSlow() && work.canApplyAhead());
+        node.setAppliesAhead(stalls.isLogSlow() && work.canApplyAhead(maxAheadBytes));
         while (node.hasReady()) {
             dispatch(node.ready());
         }

@@ -346,7 +346,7 @@ final class RaftThreads {
                         stages,
                         new ElectionLog(host),
                         new StallMonitor(work, published, host.meters(), options.electionTicks())),
-                options.electionTicks());
+                options);
         driver = begun;
         started = true;
         if (isNew && !context.bootstrap().initialMembers().isEmpty()) {

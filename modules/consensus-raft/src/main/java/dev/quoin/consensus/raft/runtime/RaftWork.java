@@ -27,7 +27,6 @@ import org.jspecify.annotations.Nullable;
  * otherwise.
  */
 final class RaftWork {
-    private static final long MAX_AHEAD_BYTES = 2 << 20;
 
     private final Host host;
     private final LogQueue toLog;
@@ -137,9 +136,9 @@ final class RaftWork {
         return installations > 0;
     }
 
-    /** Returns true if the state machine can run ahead of the log, and the entries in between use little memory. */
-    boolean canApplyAhead() {
-        return ahead != null && toLog.backlogBytes() <= MAX_AHEAD_BYTES && !toLog.isFull();
+    /** Returns true if the state machine can run ahead of the log, and the entries in between fit the limit. */
+    boolean canApplyAhead(long maxBytes) {
+        return ahead != null && toLog.backlogBytes() <= maxBytes && !toLog.isFull();
     }
 
     void apply(StorageApply apply, long durableIndex) {
