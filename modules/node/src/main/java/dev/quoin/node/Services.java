@@ -115,7 +115,8 @@ final class Services {
                         storage.heap,
                         relay,
                         limits,
-                        storage.auth.authentication::isOn),
+                        call -> storage.auth.arriving.isLoginPending(call)
+                                || storage.auth.authentication.isTokenAhead(call)),
                 authorizer,
                 storage.auth.arriving,
                 observers,

@@ -18,7 +18,11 @@ public final class ReconnectPauses {
     /** Limits the rate of handshakes, because all members drain connections while the cluster has no majority. */
     private static final int MAX_PAUSES = 256;
 
+    /** A watch keeps its drained connection open, so their number needs a limit. */
+    private static final int MAX_DRAINING = 1024;
+
     private final Deque<Pause> pauses = new ArrayDeque<>();
+    private int draining;
 
     private static final class Pause {
         final Object host;
@@ -31,12 +35,23 @@ public final class ReconnectPauses {
         }
     }
 
-    /** Begins a pause, and returns true if the transport should now drain the client's connection. */
+    /**
+     * Begins a pause, and returns true if the transport should now drain the client's connection. It must then call
+     * {@link #drained} when that connection closes.
+     */
     public synchronized boolean begin(@Nullable SocketAddress client, long nowNanos) {
         expire(nowNanos);
-        return client instanceof InetSocketAddress inet
-                && pauses.size() < MAX_PAUSES
-                && pauses.add(new Pause(inet.getAddress(), nowNanos + PAUSE_NANOS));
+        if (!(client instanceof InetSocketAddress inet) || pauses.size() >= MAX_PAUSES || draining >= MAX_DRAINING) {
+            return false;
+        }
+        pauses.add(new Pause(inet.getAddress(), nowNanos + PAUSE_NANOS));
+        draining++;
+        return true;
+    }
+
+    /** Records that a drained connection has closed. */
+    public synchronized void drained() {
+        draining--;
     }
 
     /** Returns the time for which a new connection must wait, which is usually 0. */

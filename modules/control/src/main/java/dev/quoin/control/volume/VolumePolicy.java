@@ -19,8 +19,8 @@ import org.slf4j.LoggerFactory;
  * Acts on the {@link SpaceRules}, which decide whether a full volume concerns the cluster or only this member.
  *
  * <p>If a majority of the voters has ample space, a full member steps aside: it gives up leadership, fails its
- * readiness check, and applies entries for as long as they fit. After that it is stuck, and sends its clients to other
- * members. Without such a majority, it raises the NOSPACE alarm, which preserves the space that deletions need. A
+ * readiness check, and applies entries for as long as they fit. After that it is stuck. The leader serves its clients
+ * in both cases. Without such a majority, it raises the NOSPACE alarm, which preserves the space that deletions need. A
  * learner never raises it. Confined to the member's shared agent, except for the {@link VolumeStatus}.
  */
 public final class VolumePolicy implements VolumeAlarm, VolumeStatus {
@@ -37,7 +37,7 @@ public final class VolumePolicy implements VolumeAlarm, VolumeStatus {
     private volatile boolean isAside;
     private volatile boolean isStuck;
     private volatile boolean isClearing;
-    private volatile Runnable whileStuck = () -> {};
+
     /** The start of the current incident. Earlier reports of the peers do not count. */
     private long since;
 
@@ -77,11 +77,6 @@ public final class VolumePolicy implements VolumeAlarm, VolumeStatus {
     }
 
     @Override
-    public void whileStuck(Runnable task) {
-        whileStuck = task;
-    }
-
-    @Override
     public boolean needsAlarm(boolean belowQuota) {
         boolean wasFull = isFull();
         volumes.check();
@@ -91,9 +86,7 @@ public final class VolumePolicy implements VolumeAlarm, VolumeStatus {
         }
         ConsensusStatus status = context.consensus().status();
         isStuck = detectStuck(status);
-        if (isStuck) {
-            whileStuck.run();
-        }
+
         if (isFull()) {
             return decideWhileFull(status);
         }

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Records in the store which entries were applied before they were durable in the local log. The row has no effect once
- * a later entry is applied, so it is never removed. It is not part of the replicated state. Owned by the apply thread.
+ * a later entry is applied, so it is never removed. No hash covers it. Owned by the apply thread.
  */
 final class AheadMark implements AheadOfLog {
     private static final byte[] ROW = "ahead_of_log".getBytes(UTF_8);

@@ -4,6 +4,7 @@ import dev.quoin.api.auth.Identity;
 import dev.quoin.api.internal.InProcessCall;
 import dev.quoin.api.transport.Call;
 import dev.quoin.api.transport.StatusCode;
+import dev.quoin.core.relay.Relay;
 import dev.quoin.protocol.error.EtcdError;
 import dev.quoin.protocol.method.EtcdMethods;
 import java.nio.ByteBuffer;
@@ -50,7 +51,8 @@ final class InnerCall extends InProcessCall {
 
     @Override
     public @Nullable String header(String name) {
-        return client.header(name);
+        // A waiter alternates between ranges and watches. It would spin if only the ranges worked.
+        return name.equals(Relay.LOCAL_ONLY) ? "true" : client.header(name);
     }
 
     @Override

@@ -61,11 +61,6 @@ public final class MemberRole {
         return volumes.isAside();
     }
 
-    /** Sets the task that runs repeatedly while this member is stuck. It must not block. */
-    public void whileStuck(Runnable task) {
-        volumes.whileStuck(task);
-    }
-
     private void tick() {
         context.agent().schedule(electionNanos, this::tick);
         cutOff = context.clock().nanoTime() - confirmedAt > MAX_SILENT_TIMEOUTS * electionNanos;

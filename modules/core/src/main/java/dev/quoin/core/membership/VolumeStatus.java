@@ -10,7 +10,4 @@ public interface VolumeStatus {
 
     /** Returns true if this member is aside, and can no longer follow the others. */
     boolean isStuck();
-
-    /** Sets the task that runs repeatedly while this member is stuck. It must not block. */
-    void whileStuck(Runnable task);
 }

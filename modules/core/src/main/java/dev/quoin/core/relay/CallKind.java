@@ -5,6 +5,7 @@ import dev.quoin.core.kv.TxnDecoding;
 import dev.quoin.core.kv.TxnExecution;
 import dev.quoin.core.response.Decoding;
 import dev.quoin.protocol.method.EtcdMethods;
+import dev.quoin.protocol.rpc.AlarmRequest;
 import dev.quoin.protocol.rpc.MemberListRequest;
 import dev.quoin.protocol.rpc.TxnRequest;
 import java.nio.ByteBuffer;
@@ -30,6 +31,12 @@ public enum CallKind {
             case KV_RANGE -> RangeQuery.parse(request.duplicate()).serializable() ? SERIALIZABLE : READ;
             case KV_TXN ->
                 of(TxnDecoding.received(request.duplicate(), maxTxnOps).txn());
+            case MAINTENANCE_ALARM ->
+                Decoding.parse(() -> AlarmRequest.parseFrom(request.duplicate()))
+                                        .getAction()
+                                == AlarmRequest.AlarmAction.GET
+                        ? LOCAL
+                        : WRITE;
             case MEMBER_LIST ->
                 Decoding.parse(() -> MemberListRequest.parseFrom(request.duplicate()))
                                 .getLinearizable()
@@ -69,7 +76,6 @@ public enum CallKind {
                     LOCK_UNLOCK -> WRITE;
             case AUTHENTICATE, AUTH_USER_ADD, AUTH_USER_CHANGE_PASSWORD -> SECRET;
             case MAINTENANCE_STATUS,
-                    MAINTENANCE_ALARM,
                     MAINTENANCE_DEFRAGMENT,
                     MAINTENANCE_HASH,
                     MAINTENANCE_HASH_KV,

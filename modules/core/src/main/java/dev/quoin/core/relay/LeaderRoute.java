@@ -26,6 +26,9 @@ final class LeaderRoute {
     private static final Logger LOG = LoggerFactory.getLogger(LeaderRoute.class);
     private static final int CHECKS_PER_TIMEOUT = 10;
 
+    /** A shorter wait costs watchers less than moving to another member does. */
+    private static final int BEHIND_TIMEOUTS = 3;
+
     private final MemberContext context;
     private final MemberInfo member;
     private final MemberRole role;
@@ -73,7 +76,7 @@ final class LeaderRoute {
     }
 
     /**
-     * Returns true if a healthy leader is ahead, and this member has applied nothing for an election timeout.
+     * Returns true if a healthy leader is ahead, and this member has applied nothing for several election timeouts.
      * Thread-safe.
      */
     boolean isBehind() {
@@ -102,6 +105,13 @@ final class LeaderRoute {
                 || declined && context.consensus().status().term() == term;
     }
 
+    /** Stops using a URL until it has accepted another probe. */
+    void failed(URI target) {
+        if (target.equals(url)) {
+            use(null);
+        }
+    }
+
     /** Starts to look for the leader now, instead of at the next periodic check. */
     void wake() {
         if (!active) {
@@ -123,7 +133,7 @@ final class LeaderRoute {
             use(null);
             declined = false;
         }
-        behind = url() != null && now - progressAt >= electionNanos;
+        behind = url() != null && now - progressAt >= BEHIND_TIMEOUTS * electionNanos;
         if (active && mayExist()) {
             peers.urls(status.leaderId()).forEach(this::probe);
         }

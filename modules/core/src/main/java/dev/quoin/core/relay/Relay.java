@@ -14,11 +14,12 @@ import dev.quoin.core.peer.PeerHub;
 import dev.quoin.core.read.LinearizableReads;
 import dev.quoin.core.response.CallResponses;
 import dev.quoin.core.response.HeapBudget;
-import dev.quoin.core.response.RequestException;
 import dev.quoin.protocol.error.EtcdError;
 import java.net.URI;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.Queue;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
@@ -33,6 +34,9 @@ import java.util.function.Consumer;
 public final class Relay {
     /** The size of the agent's inbox. It has space for the tasks of all calls that this member relays and serves. */
     public static final int INBOX = 1 << 14;
+
+    /** A request header that keeps a call from being relayed. */
+    public static final String LOCAL_ONLY = "quoin-local-only";
 
     private static final int MAX_CALLS = 8192;
     private static final int MAX_IN_FLIGHT = 64;
@@ -55,7 +59,9 @@ public final class Relay {
     private final Meters.Counter relayed;
     private final AtomicInteger calls = new AtomicInteger();
     private final Queue<Exchange> waiting = new ArrayDeque<>();
-    private int inFlight;
+
+    /** The number of RPCs in flight by URL, so that a frozen leader does not hold up the calls for its successor. */
+    private final Map<URI, Integer> inFlight = new HashMap<>();
 
     /** The highest index that a relayed response may have reflected. */
     private volatile long shownIndex;
@@ -111,6 +117,11 @@ public final class Relay {
         return route.isStalled() && route.mayExist();
     }
 
+    /** Returns true if the local state lacks writes that this member has relayed, and the leader is within reach. */
+    public boolean lacksRelayedWrites() {
+        return route.isBehind() && hasShownNewerState();
+    }
+
     private boolean hasShownNewerState() {
         return shownIndex != 0 && shownIndex > context.store().backend().appliedIndex();
     }
@@ -129,7 +140,7 @@ public final class Relay {
                         && context.consensus().status().leaderId() != 0;
             case READ, WRITE, SECRET -> route.isActive() && route.mayExist();
         };
-        if (!wanted || RelayServer.isRelayed(call)) {
+        if (!wanted || call.header(LOCAL_ONLY) != null) {
             return false;
         }
         Exchange exchange =
@@ -158,9 +169,9 @@ public final class Relay {
             } else if (route.isHopeless()
                     || context.clock().nanoTime() - next.arrival > MAX_WAIT_TIMEOUTS * electionNanos) {
                 next.handleLocally();
-            } else if (url == null || inFlight >= MAX_IN_FLIGHT) {
+            } else if (url == null || inFlight.getOrDefault(url, 0) >= MAX_IN_FLIGHT) {
                 return;
-            } else if (next.kind == CallKind.SECRET && !ListenUrl.isTls(url)) {
+            } else if (next.isSecret && !ListenUrl.isTls(url)) {
                 next.handleLocally();
             } else {
                 next.send(url);
@@ -174,6 +185,7 @@ public final class Relay {
         private final CallKind kind;
         private final Call call;
         private final byte[] encoded;
+        private final boolean isSecret;
         private final Consumer<ByteBuffer> local;
         private final HeapBudget.Reservation memory = heap.newReservation();
         private final long arrival = context.clock().nanoTime();
@@ -182,16 +194,12 @@ public final class Relay {
             this.kind = kind;
             this.call = call;
             this.encoded = encoded;
+            this.isSecret = kind == CallKind.SECRET || RelayRequest.hasSignedToken(call);
             this.local = local;
         }
 
         boolean reserve(int bytes) {
-            try {
-                memory.reserve(bytes);
-                return true;
-            } catch (RequestException e) {
-                return false;
-            }
+            return RelayServer.reserve(memory, bytes);
         }
 
         void release() {
@@ -220,16 +228,55 @@ public final class Relay {
         }
 
         void send(URI url) {
-            inFlight++;
-            route.call(url, encoded, reply -> replied(url, reply), cause -> lost());
+            ask(url, encoded, reply -> {
+                if (reply.isDeclined()) {
+                    handleLocally();
+                } else {
+                    replied(url, reply);
+                }
+            });
+        }
+
+        /** Asks for more of a call that the leader has accepted. The leader cancels a call that nobody asks for. */
+        private void fetch(URI url, long handle, Consumer<RelayReply> next) {
+            if (CallResponses.closeIfCancelled(call)) {
+                release();
+                return;
+            }
+            ask(url, RelayRequest.fetch(member, handle), reply -> {
+                if (reply.isDeclined()) {
+                    lost();
+                } else {
+                    next.accept(reply);
+                }
+            });
+        }
+
+        private void ask(URI url, byte[] request, Consumer<RelayReply> next) {
+            inFlight.merge(url, 1, Integer::sum);
+            route.call(
+                    url,
+                    request,
+                    reply -> {
+                        next.accept(reply);
+                        landed(url);
+                    },
+                    cause -> {
+                        route.failed(url);
+                        lost();
+                        landed(url);
+                    });
         }
 
         @SuppressWarnings("NonAtomicVolatileUpdate") // Only the agent writes the index.
         private void replied(URI url, RelayReply reply) {
+            if (reply.isRunning()) {
+                fetch(url, reply.handle(), next -> replied(url, next));
+                return;
+            }
             // A simple token can be valid here, and have expired on the leader.
-            if (reply.isDeclined() || reply.code() == StatusCode.UNAUTHENTICATED && !isStuck()) {
+            if (reply.code() == StatusCode.UNAUTHENTICATED && !isStuck()) {
                 handleLocally();
-                landed();
                 return;
             }
             RareBranch.RAFT_CALL_RELAYED.reached();
@@ -250,11 +297,7 @@ public final class Relay {
             if (!reply.chunk().hasRemaining() || reply.chunk().remaining() > response.remaining()) {
                 lost();
             } else if (response.put(reply.chunk()).hasRemaining()) {
-                route.call(
-                        url,
-                        RelayRequest.fetch(member, reply.handle()),
-                        next -> collect(url, response, next),
-                        cause -> lost());
+                fetch(url, reply.handle(), next -> collect(url, response, next));
             } else {
                 end(() -> call.complete(response.flip()));
             }
@@ -267,7 +310,6 @@ public final class Relay {
         private void withoutResponse(StatusCode code, String text) {
             if (kind.isRead()) {
                 handleLocally();
-                landed();
             } else {
                 end(() -> call.fail(code, text));
             }
@@ -278,11 +320,10 @@ public final class Relay {
                 release();
                 respond.run();
             });
-            landed();
         }
 
-        private void landed() {
-            inFlight--;
+        private void landed(URI url) {
+            inFlight.computeIfPresent(url, (same, count) -> count == 1 ? null : count - 1);
             sendWaiting();
         }
     }

@@ -3,7 +3,11 @@ package dev.quoin.core.relay;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.quoin.api.transport.StatusCode;
+import dev.quoin.core.response.Decoding;
 import dev.quoin.core.wire.WireBuffer;
+import dev.quoin.core.wire.WireReader;
+import dev.quoin.protocol.rpc.PutResponse;
+import dev.quoin.protocol.rpc.ResponseHeader;
 import java.nio.ByteBuffer;
 
 /**
@@ -12,7 +16,8 @@ import java.nio.ByteBuffer;
  * @param applied the leader's applied index, or 0 if the leader declined the request, which then had no effect
  * @param size the size of the whole response. If it exceeds the chunk and there is no handle, the response was too
  *     large.
- * @param handle identifies the rest of the response, or is 0
+ * @param handle identifies the rest of the response, or is 0. A handle without a size means that the call is still
+ *     running.
  */
 record RelayReply(long applied, StatusCode code, String text, int size, long handle, ByteBuffer chunk) {
     static final RelayReply DECLINED = at(0);
@@ -41,6 +46,10 @@ record RelayReply(long applied, StatusCode code, String text, int size, long han
                 in.bytes(CHUNK));
     }
 
+    boolean isRunning() {
+        return handle != 0 && size == 0;
+    }
+
     boolean isDeclined() {
         return applied == 0;
     }
@@ -57,5 +66,25 @@ record RelayReply(long applied, StatusCode code, String text, int size, long han
                 .put(head.wrap())
                 .put(chunk.duplicate())
                 .array();
+    }
+
+    /**
+     * Copies a response, and names the member that the client has called in its header. Clients identify members by it.
+     */
+    static ByteBuffer withMemberId(ByteBuffer response, long memberId) {
+        WireReader in = new WireReader().reset(response.slice());
+        if (!in.next() || in.field() != PutResponse.HEADER_FIELD_NUMBER || !in.isLengthDelimited()) {
+            return response.slice();
+        }
+        ResponseHeader header = Decoding.parse(() -> ResponseHeader.parseFrom(in.bytes()));
+        WireBuffer head = new WireBuffer(64)
+                .message(
+                        PutResponse.HEADER_FIELD_NUMBER,
+                        header.toBuilder().setMemberId(memberId).build().toByteArray());
+        ByteBuffer rest = response.slice().position(in.to());
+        return ByteBuffer.allocate(head.size() + rest.remaining())
+                .put(head.wrap())
+                .put(rest)
+                .flip();
     }
 }

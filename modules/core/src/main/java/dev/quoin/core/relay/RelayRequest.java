@@ -62,6 +62,16 @@ record RelayRequest(Fields fields) {
                 .array();
     }
 
+    /**
+     * Returns true if the encoded call would hold a signed token. Unlike a simple token, it is not in the log anyway.
+     */
+    static boolean hasSignedToken(Call call) {
+        return !call.identity().isByToken()
+                && HEADERS.stream()
+                        .map(call::header)
+                        .anyMatch(value -> value != null && value.indexOf('.') != value.lastIndexOf('.'));
+    }
+
     private static WireBuffer from(MemberInfo sender) {
         return new WireBuffer(256).varint(SENDER, sender.id()).varint(DIRECTORY_ID, sender.directoryId());
     }

@@ -8,7 +8,6 @@ import dev.quoin.api.peer.Completion;
 import dev.quoin.api.storage.StorageException;
 import dev.quoin.api.transport.ApiHandler;
 import dev.quoin.api.transport.ApiMethod;
-import dev.quoin.api.transport.Call;
 import dev.quoin.api.transport.StatusCode;
 import dev.quoin.core.cluster.ClusterTable;
 import dev.quoin.core.cluster.MemberContext;
@@ -30,20 +29,22 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Serves the calls that other members relay, with the same checks, metrics and audit records as for its own clients.
- * The relay agent is the event loop of these calls, and owns the responses that have not been fetched completely.
+ * The relay agent is the event loop of these calls, and owns their state.
  */
 final class RelayServer implements PeerHub.RpcHandler {
     private static final Logger LOG = LoggerFactory.getLogger(RelayServer.class);
-
-    /** A header that keeps a call, and the calls that its handler makes, from being relayed again. */
-    private static final String RELAYED = "quoin-relayed";
-
-    private static final int MAX_RPCS = 1024;
+    private static final int MAX_CALLS = 1024;
 
     /** The sender fetches a large response in chunks, so that neither member holds it outside its heap budget. */
     private static final int CHUNK_BYTES = 64 << 10;
 
+    /** An RPC is answered after this time even if its call is still running, because peer RPCs have a short timeout. */
+    private static final long POLL_NANOS = 500_000_000L;
+
+    /** A call is canceled if its sender does not ask for it for this long. */
     private static final long FETCH_TIMEOUT_NANOS = 5_000_000_000L;
+
+    private static final ByteBuffer EMPTY = ByteBuffer.allocate(0);
 
     private final MemberContext context;
     private final ApiHandler api;
@@ -51,8 +52,8 @@ final class RelayServer implements PeerHub.RpcHandler {
     private final HeapBudget heap;
     private final BooleanSupplier isUnfit;
     private final Executor loop = this::execute;
-    private final AtomicInteger rpcs = new AtomicInteger();
-    private final Map<Long, RelayedCall> unfetched = new HashMap<>();
+    private final AtomicInteger queued = new AtomicInteger();
+    private final Map<Long, RelayedCall> calls = new HashMap<>();
     private long lastHandle;
 
     RelayServer(
@@ -62,24 +63,66 @@ final class RelayServer implements PeerHub.RpcHandler {
         this.reads = reads;
         this.heap = heap;
         this.isUnfit = isUnfit;
-        // A handle from before a restart must not identify another call's response.
+        // A handle from before a restart must not identify another call.
         this.lastHandle = context.clock().wallMillis() << 16;
-    }
-
-    static boolean isRelayed(Call call) {
-        return call.header(RELAYED) != null;
     }
 
     @Override
     public void handle(byte[] message, Completion<byte[]> done) {
-        RelayedCall call = new RelayedCall(new RelayRequest(new Fields(message)), done);
-        boolean hasSpace = rpcs.incrementAndGet() <= MAX_RPCS
-                && (!call.request.message().hasRemaining() || call.admit(message.length));
-        if (hasSpace && !isUnfit.getAsBoolean()) {
-            execute(call::begin);
-        } else {
-            call.end(RelayReply.DECLINED);
+        RelayRequest request = new RelayRequest(new Fields(message));
+        HeapBudget.Reservation memory = heap.newReservation();
+        Runnable decline = () -> {
+            memory.close();
+            done.done(RelayReply.DECLINED.encode());
+        };
+        boolean isFetch = request.handle() != 0;
+        if (queued.incrementAndGet() > MAX_CALLS
+                || !isFetch
+                        && (isUnfit.getAsBoolean()
+                                || request.message().hasRemaining() && !reserve(memory, message.length))) {
+            queued.decrementAndGet();
+            decline.run();
+            return;
         }
+        execute(() -> {
+            queued.decrementAndGet();
+            if (!(isFetch ? resume(request, done) : begin(request, memory, done))) {
+                decline.run();
+            }
+        });
+    }
+
+    private boolean resume(RelayRequest request, Completion<byte[]> done) {
+        RelayedCall call = calls.get(request.handle());
+        if (call == null || call.request.sender() != request.sender()) {
+            return false;
+        }
+        call.await(done);
+        return true;
+    }
+
+    private boolean begin(RelayRequest request, HeapBudget.Reservation memory, Completion<byte[]> done) {
+        if (!isFromMember(request)) {
+            return false;
+        }
+        if (request.method().isEmpty()) {
+            memory.close();
+            done.done(RelayReply.at(applied()).encode());
+            return true;
+        }
+        if (calls.size() >= MAX_CALLS || !(api.method(request.method()) instanceof ApiMethod.Unary unary)) {
+            return false;
+        }
+        RelayedCall call = new RelayedCall(request, ++lastHandle, memory);
+        calls.put(call.handle, call);
+        call.await(done);
+        Runnable serve = () -> unary.handler().handle(call, request.message());
+        if (request.needsBarrier()) {
+            reads.barrier(Priority.NORMAL, () -> execute(serve), error -> execute(() -> call.end(RelayReply.DECLINED)));
+        } else {
+            serve.run();
+        }
+        return true;
     }
 
     /** Runs a task as a transport's event loop does: its failure must not end the process. */
@@ -94,7 +137,7 @@ final class RelayServer implements PeerHub.RpcHandler {
     }
 
     /**
-     * The sender vouches for the client's certificate, so it must be a current member with its recorded data directory.
+     * Keeps out removed members and those of another history. Only peer TLS authenticates the sender, as for proposals.
      */
     private boolean isFromMember(RelayRequest request) {
         try (StoreView view = context.store().openView()) {
@@ -109,52 +152,48 @@ final class RelayServer implements PeerHub.RpcHandler {
         return context.store().backend().appliedIndex();
     }
 
+    static boolean reserve(HeapBudget.Reservation memory, int bytes) {
+        try {
+            memory.reserve(bytes);
+            return true;
+        } catch (RequestException e) {
+            return false;
+        }
+    }
+
+    /** The responding thread owns the response and its memory until it closes the call. */
     private final class RelayedCall extends InProcessCall {
         private final RelayRequest request;
-        private final Completion<byte[]> done;
-        private final HeapBudget.Reservation memory = heap.newReservation();
+        private final long handle;
+        private final HeapBudget.Reservation memory;
         private final AtomicBoolean closed = new AtomicBoolean();
         private volatile boolean tooLarge;
-        private ByteBuffer response = ByteBuffer.allocate(0);
-        private Agent.@Nullable Timer expiry;
+        private volatile boolean abandoned;
+        private ByteBuffer response = EMPTY;
+        private @Nullable StatusCode code;
+        private String text = "";
+        private @Nullable Completion<byte[]> rpc;
+        private Agent.@Nullable Timer timer;
 
-        RelayedCall(RelayRequest request, Completion<byte[]> done) {
+        RelayedCall(RelayRequest request, long handle, HeapBudget.Reservation memory) {
             super(request.method());
             this.request = request;
-            this.done = done;
+            this.handle = handle;
+            this.memory = memory;
         }
 
-        void begin() {
-            if (!isFromMember(request)) {
-                end(RelayReply.DECLINED);
-            } else if (request.handle() != 0) {
-                RelayedCall owner = unfetched.get(request.handle());
-                end(
-                        owner == null || owner.request.sender() != request.sender()
-                                ? RelayReply.DECLINED
-                                : owner.nextChunk(request.handle()));
-            } else if (method().isEmpty()) {
-                end(RelayReply.at(applied()));
-            } else if (request.needsBarrier()) {
-                reads.barrier(Priority.NORMAL, () -> execute(this::serve), error -> end(RelayReply.DECLINED));
+        void await(Completion<byte[]> done) {
+            rpc = done;
+            if (code != null) {
+                sendResult(code);
             } else {
-                serve();
-            }
-        }
-
-        private void serve() {
-            if (api.method(method()) instanceof ApiMethod.Unary unary) {
-                unary.handler().handle(this, request.message());
-            } else {
-                end(RelayReply.DECLINED);
+                after(POLL_NANOS, () -> pause(new RelayReply(applied(), StatusCode.OK, "", 0, handle, EMPTY)));
             }
         }
 
         @Override
         protected boolean admit(int bytes) {
-            try {
-                memory.reserve(bytes);
-            } catch (RequestException e) {
+            if (!reserve(memory, bytes)) {
                 tooLarge = true;
             }
             return !tooLarge;
@@ -164,64 +203,76 @@ final class RelayServer implements PeerHub.RpcHandler {
         public void send(ByteBuffer message) {
             memory.close();
             if (message.remaining() <= CHUNK_BYTES || admit(message.remaining())) {
-                response = message.slice();
+                response = RelayReply.withMemberId(message, request.sender());
             }
         }
 
         @Override
-        public void close(StatusCode code, String text) {
+        public void close(StatusCode status, String message) {
             if (closed.compareAndSet(false, true)) {
-                execute(() -> finish(code, text));
+                execute(() -> {
+                    code = status;
+                    text = message;
+                    if (abandoned) {
+                        end(RelayReply.DECLINED);
+                    } else if (rpc != null) {
+                        sendResult(status);
+                    }
+                });
             }
         }
 
-        private void finish(StatusCode code, String text) {
+        private void sendResult(StatusCode status) {
             if (tooLarge) {
-                end(new RelayReply(applied(), StatusCode.OK, "", Integer.MAX_VALUE, 0, ByteBuffer.allocate(0)));
-            } else if (code != StatusCode.OK) {
-                end(new RelayReply(applied(), code, text, 0, 0, ByteBuffer.allocate(0)));
+                end(new RelayReply(applied(), StatusCode.OK, "", Integer.MAX_VALUE, 0, EMPTY));
+            } else if (response.remaining() <= CHUNK_BYTES) {
+                end(new RelayReply(applied(), status, text, response.limit(), 0, response));
             } else {
-                respond(nextChunk(++lastHandle));
+                ByteBuffer chunk = response.slice(response.position(), CHUNK_BYTES);
+                response.position(response.position() + CHUNK_BYTES);
+                pause(new RelayReply(applied(), status, text, response.limit(), handle, chunk));
             }
         }
 
-        private RelayReply nextChunk(long handle) {
-            ByteBuffer chunk = response.slice(response.position(), Math.min(response.remaining(), CHUNK_BYTES));
-            response.position(response.position() + chunk.remaining());
-            if (expiry != null) {
-                expiry.cancel();
-            }
-            if (response.hasRemaining()) {
-                unfetched.put(handle, this);
-                expiry = context.agent().schedule(FETCH_TIMEOUT_NANOS, () -> discard(handle));
-            }
-            RelayReply reply = new RelayReply(applied(), StatusCode.OK, "", response.limit(), handle, chunk);
-            if (!response.hasRemaining()) {
-                discard(handle);
-            }
-            return reply;
+        private void pause(RelayReply reply) {
+            respond(reply);
+            after(FETCH_TIMEOUT_NANOS, this::abandon);
         }
 
-        private void discard(long handle) {
-            unfetched.remove(handle);
-            // A canceled timer may still refer to this call.
-            response = ByteBuffer.allocate(0);
-            memory.close();
+        private void abandon() {
+            abandoned = true;
+            calls.remove(handle);
+            if (code != null) {
+                memory.close();
+            }
         }
 
         void end(RelayReply reply) {
-            memory.close();
             respond(reply);
+            calls.remove(handle);
+            memory.close();
         }
 
         private void respond(RelayReply reply) {
-            rpcs.decrementAndGet();
-            done.done(reply.encode());
+            if (timer != null) {
+                timer.cancel();
+            }
+            if (rpc != null) {
+                rpc.done(reply.encode());
+                rpc = null;
+            }
+        }
+
+        private void after(long nanos, Runnable task) {
+            if (timer != null) {
+                timer.cancel();
+            }
+            timer = context.agent().schedule(nanos, task);
         }
 
         @Override
         public @Nullable String header(String name) {
-            return name.equals(RELAYED) ? "true" : request.header(name);
+            return name.equals(Relay.LOCAL_ONLY) ? "true" : request.header(name);
         }
 
         @Override
@@ -251,7 +302,7 @@ final class RelayServer implements PeerHub.RpcHandler {
 
         @Override
         public boolean isCancelled() {
-            return tooLarge;
+            return tooLarge || abandoned;
         }
     }
 }

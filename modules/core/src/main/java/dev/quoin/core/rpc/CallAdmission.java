@@ -17,8 +17,8 @@ import dev.quoin.protocol.error.EtcdError;
 import dev.quoin.protocol.method.EtcdMethods;
 import dev.quoin.protocol.method.MethodKind;
 import java.nio.ByteBuffer;
-import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 
 /**
  * The admission check that runs before every handler. On a learner that is not a read replica, the check admits only
@@ -42,13 +42,14 @@ public final class CallAdmission {
     private final OpenStreams open;
     private final Relay relay;
     private final RequestOptions limits;
-    private final BooleanSupplier authEnabled;
+    private final Predicate<Call> hasUnknownToken;
 
     /**
      * Creates the check.
      *
      * @param streams tracks the streams that require a leader, and closes them when the leader is lost
      * @param heap limits the number of open streams
+     * @param hasUnknownToken tests whether this member must apply more entries before it can check a token
      */
     public CallAdmission(
             ConsensusNode consensus,
@@ -57,10 +58,10 @@ public final class CallAdmission {
             HeapLimit heap,
             Relay relay,
             RequestOptions limits,
-            BooleanSupplier authEnabled) {
+            Predicate<Call> hasUnknownToken) {
         this.relay = relay;
         this.limits = limits;
-        this.authEnabled = authEnabled;
+        this.hasUnknownToken = hasUnknownToken;
         this.role = role;
         this.open = new OpenStreams(heap);
         this.consensus = consensus;
@@ -92,7 +93,7 @@ public final class CallAdmission {
             if (relay.isStuck() && kind.needsCluster()) {
                 call.preferOtherMembers();
                 call.fail(StatusCode.UNAVAILABLE, TRY_ELSEWHERE);
-            } else if (isHealthCheck(method) && (relay.isStuck() || relay.masksStall())) {
+            } else if (kind == CallKind.LOCAL && mustFailHealthCheck(method)) {
                 call.fail(StatusCode.UNAVAILABLE, LeaderStreams.STUCK);
             } else {
                 local.handle(call, message);
@@ -111,8 +112,9 @@ public final class CallAdmission {
      * {@code etcdctl endpoint health} reads a key and lists the alarms. It must not pass on a member that stores
      * nothing.
      */
-    private static boolean isHealthCheck(EtcdMethods method) {
-        return method == EtcdMethods.MAINTENANCE_ALARM || method == EtcdMethods.HEALTH_CHECK;
+    private boolean mustFailHealthCheck(EtcdMethods method) {
+        return method == EtcdMethods.MAINTENANCE_ALARM && (relay.isStuck() || relay.masksStall())
+                || method == EtcdMethods.HEALTH_CHECK && role.isStuck();
     }
 
     /**
@@ -133,11 +135,15 @@ public final class CallAdmission {
             if (needsLeader && !role.hasLeader(status)) {
                 return EndedStream.with(call, EtcdError.NO_LEADER);
             }
-            if (relay.isStuck() && !worksWhileStuck(method)) {
+            if (relay.isStuck() && !worksWhileStuck(method, call)) {
                 return EndedStream.with(call, new RequestException(EtcdError.NO_LEADER, LeaderStreams.STUCK));
             }
             if (needsLeader) {
                 return streams.open(call, counted);
+            }
+            // A stream that opens during isolation waits, because its client may know no other member.
+            if (method == EtcdMethods.LEASE_KEEP_ALIVE && !consensus.isIsolated()) {
+                return streams.openRenewals(call, counted);
             }
             boolean watches = method == EtcdMethods.WATCH || method == EtcdMethods.ELECTION_OBSERVE;
             return watches ? streams.openWatch(call, counted) : counted.open(call);
@@ -149,9 +155,9 @@ public final class CallAdmission {
     }
 
     /** The leader renews leases in any case, but this member checks the permissions, and may not know the token. */
-    private boolean worksWhileStuck(EtcdMethods method) {
-        return method == EtcdMethods.MAINTENANCE_SNAPSHOT
-                || method == EtcdMethods.LEASE_KEEP_ALIVE && !authEnabled.getAsBoolean();
+    private boolean worksWhileStuck(EtcdMethods method, Call call) {
+        return method == EtcdMethods.MAINTENANCE_SNAPSHOT && !relay.lacksRelayedWrites()
+                || method == EtcdMethods.LEASE_KEEP_ALIVE && !hasUnknownToken.test(call);
     }
 
     private static boolean isForLearners(EtcdMethods method, ByteBuffer request) {

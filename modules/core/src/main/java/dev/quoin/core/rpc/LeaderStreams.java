@@ -16,11 +16,12 @@ import java.util.stream.Stream;
 /**
  * The streams whose clients require a leader. The streams are closed after three consecutive election timeouts without
  * a leader. This delay gives an election time to finish, which is worthwhile because reopening a stream costs more than
- * retrying a request. A stuck member closes all watches. Thread-safe.
+ * retrying a request. A stuck member closes all watches, and an isolated one its lease renewals, so that their clients
+ * move in time. Thread-safe.
  */
 public final class LeaderStreams {
     /** Clients resume a watch on another member after this error, whereas "no leader" ends the watch. */
-    static final String STUCK = "etcdserver: the disk of this member hangs or is full; use another member";
+    static final String STUCK = "etcdserver: this member cannot keep up with the cluster; use another member";
 
     private static final int MAX_LEADERLESS_CHECKS = 3;
 
@@ -34,6 +35,9 @@ public final class LeaderStreams {
     private final AtomicBoolean pollScheduled = new AtomicBoolean();
 
     private int leaderlessChecks;
+
+    private final Set<LeaderBoundCall> renewals = ConcurrentHashMap.newKeySet();
+    private final AtomicBoolean isolationPollScheduled = new AtomicBoolean();
 
     /**
      * Creates an empty set of streams.
@@ -68,6 +72,31 @@ public final class LeaderStreams {
         LeaderBoundCall bound = new LeaderBoundCall(call, otherWatches::remove);
         otherWatches.add(bound);
         return bound.open(handler);
+    }
+
+    /** Opens a stream of lease renewals, which ends if this member is isolated. */
+    CallListener openRenewals(Call call, StreamHandler handler) {
+        LeaderBoundCall bound = new LeaderBoundCall(call, renewals::remove);
+        renewals.add(bound);
+        scheduleIsolationPoll();
+        return bound.open(handler);
+    }
+
+    private void scheduleIsolationPoll() {
+        if (!renewals.isEmpty() && isolationPollScheduled.compareAndSet(false, true)) {
+            agent.schedule(electionNanos / 4, () -> {
+                isolationPollScheduled.set(false);
+                if (consensus.isIsolated()) {
+                    renewals.forEach(call -> sendAway(call, EtcdError.TIMEOUT.text()));
+                }
+                scheduleIsolationPoll();
+            });
+        }
+    }
+
+    private static void sendAway(LeaderBoundCall call, String reason) {
+        call.preferOtherMembers();
+        call.abort(reason);
     }
 
     private void schedulePoll() {

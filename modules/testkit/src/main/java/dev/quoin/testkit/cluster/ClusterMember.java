@@ -7,8 +7,10 @@ import dev.quoin.api.host.Agent;
 import dev.quoin.api.transport.ApiMethod;
 import dev.quoin.api.transport.StatusCode;
 import dev.quoin.protocol.method.EtcdMethods;
+import dev.quoin.testkit.host.RecordingMeters;
 import java.nio.ByteBuffer;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
@@ -220,12 +222,26 @@ final class ClusterMember {
         return process == null ? 1 : process.seenRevision;
     }
 
-    /** Records that a client saw a revision in a response from the given process. */
+    /**
+     * Records that a client saw a revision in a response, unless the {@link #sourceKey} has changed since the request.
+     */
     void recordRevision(Object of, long revision) {
         MemberProcess now = process;
-        if (now != null && now == of) {
+        if (now != null && of.equals(sourceKey())) {
             now.seenRevision = Math.max(now.seenRevision, revision);
         }
+    }
+
+    /**
+     * Returns a value that changes when the process restarts or relays a call, or null if there is no process. A member
+     * that cannot reach the leader serves serializable reads from its own state, which may be older than a relayed
+     * response.
+     */
+    @Nullable
+    Object sourceKey() {
+        String relayed = "quoin_relayed_requests_total";
+        RecordingMeters meters = site.host().meters();
+        return process == null ? null : List.of(process, meters.has(relayed) ? meters.value(relayed) : 0);
     }
 
     /** Returns an object that identifies the current process, or null if there is none. */

@@ -15,7 +15,6 @@ import dev.quoin.protocol.rpc.RangeRequest;
 import dev.quoin.protocol.rpc.RangeResponse;
 import dev.quoin.protocol.rpc.RangeStreamResponse;
 import dev.quoin.protocol.rpc.RequestOp;
-import dev.quoin.protocol.rpc.ResponseHeader;
 import dev.quoin.protocol.rpc.TxnRequest;
 import dev.quoin.protocol.rpc.TxnResponse;
 import dev.quoin.testkit.history.Operations;
@@ -94,12 +93,12 @@ final class KeyClient extends Client {
                 .setPrevKv(random.nextBoolean())
                 .build();
         long began = operations.begin();
-        Object process = member.processKey();
+        Object process = member.sourceKey();
         send(member, EtcdMethods.KV_PUT, request, reply -> {
             if (reply.isOk()) {
                 PutResponse response = reply.as(PutResponse.parser());
                 operations.put(began, request, response);
-                recordRevision(member, process, response.getHeader());
+                recordRevision(member, process, response.getHeader().getRevision());
                 seen.put(request.getKey().toStringUtf8(), response.getHeader().getRevision());
             }
         });
@@ -113,12 +112,12 @@ final class KeyClient extends Client {
                 .setPrevKv(random.nextBoolean())
                 .build();
         long began = operations.begin();
-        Object process = member.processKey();
+        Object process = member.sourceKey();
         send(member, EtcdMethods.KV_DELETE_RANGE, request, reply -> {
             if (reply.isOk()) {
                 DeleteRangeResponse response = reply.as(DeleteRangeResponse.parser());
                 operations.delete(began, request, response);
-                recordRevision(member, process, response.getHeader());
+                recordRevision(member, process, response.getHeader().getRevision());
             }
         });
     }
@@ -166,12 +165,12 @@ final class KeyClient extends Client {
         }
         TxnRequest request = txn.build();
         long began = operations.begin();
-        Object process = member.processKey();
+        Object process = member.sourceKey();
         send(member, EtcdMethods.KV_TXN, request, reply -> {
             if (reply.isOk()) {
                 TxnResponse response = reply.as(TxnResponse.parser());
                 operations.txn(began, request, response);
-                recordRevision(member, process, response.getHeader());
+                recordRevision(member, process, response.getHeader().getRevision());
                 recordModRevision(key, response);
             }
         });
@@ -208,7 +207,7 @@ final class KeyClient extends Client {
                 .setRevision(random.nextInt(6) == 0 ? 1 + random.nextLong(current) : 0)
                 .build();
         long began = request.getSerializable() ? member.seenRevision() : operations.begin();
-        Object process = member.processKey();
+        Object process = member.sourceKey();
         boolean streamed = random.nextInt(8) == 0;
         RangeResponse.Builder merged = RangeResponse.newBuilder();
         Consumer<byte[]> merge = message -> merged.mergeFrom(
@@ -219,15 +218,14 @@ final class KeyClient extends Client {
             if (reply.isOk()) {
                 RangeResponse response = merged.build();
                 operations.range(began, request, response);
-                recordRevision(member, process, response.getHeader());
+                recordRevision(member, process, response.getHeader().getRevision());
             }
         });
     }
 
-    private static void recordRevision(ClusterMember member, @Nullable Object process, ResponseHeader header) {
-        // The leader serves relayed calls. If it becomes unreachable, serializable reads return to the local state.
-        if (process != null && header.getMemberId() == member.id()) {
-            member.recordRevision(process, header.getRevision());
+    private static void recordRevision(ClusterMember member, @Nullable Object process, long revision) {
+        if (process != null) {
+            member.recordRevision(process, revision);
         }
     }
 

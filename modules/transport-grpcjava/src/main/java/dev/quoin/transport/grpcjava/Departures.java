@@ -26,9 +26,11 @@ final class Departures extends ChannelInboundHandlerAdapter {
         return channel;
     }
 
-    void sendAway(@Nullable SocketAddress client) {
+    synchronized void sendAway(@Nullable SocketAddress client) {
         Channel channel = client == null ? null : connections.get(client);
-        if (channel != null && pauses.begin(client, System.nanoTime()) && connections.remove(client, channel)) {
+        if (channel != null && pauses.begin(client, System.nanoTime())) {
+            connections.remove(client, channel);
+            channel.closeFuture().addListener(closed -> pauses.drained());
             // grpc-java sends GOAWAY, and closes the connection after its calls have ended.
             channel.close();
         }

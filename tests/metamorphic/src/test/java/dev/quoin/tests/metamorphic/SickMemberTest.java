@@ -7,6 +7,7 @@ import com.google.protobuf.InvalidProtocolBufferException;
 import dev.quoin.api.transport.StatusCode;
 import dev.quoin.core.fixture.RecordedCall;
 import dev.quoin.core.membership.ClusterOptions;
+import dev.quoin.protocol.lock.LockRequest;
 import dev.quoin.protocol.method.EtcdMethods;
 import dev.quoin.protocol.rpc.AlarmRequest;
 import dev.quoin.protocol.rpc.AuthEnableRequest;
@@ -15,10 +16,13 @@ import dev.quoin.protocol.rpc.AuthUserAddRequest;
 import dev.quoin.protocol.rpc.AuthUserGrantRoleRequest;
 import dev.quoin.protocol.rpc.AuthenticateRequest;
 import dev.quoin.protocol.rpc.AuthenticateResponse;
+import dev.quoin.protocol.rpc.LeaseGrantRequest;
+import dev.quoin.protocol.rpc.LeaseKeepAliveRequest;
 import dev.quoin.protocol.rpc.MoveLeaderRequest;
 import dev.quoin.protocol.rpc.PutRequest;
 import dev.quoin.protocol.rpc.RangeRequest;
 import dev.quoin.protocol.rpc.RangeResponse;
+import dev.quoin.protocol.rpc.SnapshotRequest;
 import dev.quoin.protocol.rpc.StatusRequest;
 import dev.quoin.protocol.rpc.WatchCreateRequest;
 import dev.quoin.protocol.rpc.WatchRequest;
@@ -39,6 +43,7 @@ class SickMemberTest {
             RangeRequest.newBuilder().setKey(KEY).build();
     private static final RangeRequest STALE_GET =
             GET.toBuilder().setSerializable(true).build();
+    private static final String RELAYED = "quoin_relayed_requests_total";
     private static final Duration HANG = Duration.ofSeconds(60);
 
     private final RepairingCluster cluster = new RepairingCluster(3, ClusterOptions.DEFAULT).start();
@@ -116,8 +121,79 @@ class SickMemberTest {
                         .text())
                 .endsWith("use another member");
 
-        cluster.run(HANG);
         assertThat(get(follower, GET).getHeader().getMemberId()).isEqualTo(follower.id());
+        assertThat(follower.call(EtcdMethods.MAINTENANCE_SNAPSHOT, SnapshotRequest.getDefaultInstance())
+                        .text())
+                .as("the snapshot would lack the put")
+                .endsWith("use another member");
+
+        cluster.run(HANG);
+        double relayed = follower.metric(RELAYED);
+        assertThat(get(follower, GET).getKvs(0).getValue().toStringUtf8()).isEqualTo(large);
+        assertThat(follower.metric(RELAYED)).isEqualTo(relayed);
+    }
+
+    @Test
+    void relayedWriteMayTakeLongerThanPeerRpc() throws Exception {
+        makeStuck();
+        cluster.followers()
+                .getLast()
+                .data
+                .host
+                .disk()
+                .stallSyncsUntil(
+                        cluster.simulation.now() + Duration.ofSeconds(6).toNanos());
+        write(List.of(follower), 1);
+
+        assertEachPutAppliedOnce();
+    }
+
+    @Test
+    void lockWaiterOnStuckMemberFailsWithoutLoadingTheLeader() {
+        LockRequest.Builder lock = LockRequest.newBuilder().setName(KEY);
+        leader.call(EtcdMethods.LOCK_LOCK, lock.setLease(grant(1)).build()).response();
+        RecordedCall waiter =
+                follower.begin(EtcdMethods.LOCK_LOCK, lock.setLease(grant(2)).build(), Map.of());
+        cluster.run(Duration.ofSeconds(1));
+        makeStuck();
+        cluster.runUntil("the end of the wait", waiter::isEnded);
+
+        assertThat(waiter.text()).isEqualTo("there is no connection available");
+        assertThat(follower.metric(RELAYED)).isZero();
+    }
+
+    @Test
+    void renewalMovesToNewLeaderWithoutWaitingForTheOldOne() {
+        LeaseKeepAliveRequest renew =
+                LeaseKeepAliveRequest.newBuilder().setID(grant(1)).build();
+        leader.data.host.pause();
+        RecordedCall renewal = follower.begin(EtcdMethods.LEASE_KEEP_ALIVE, renew, Map.of());
+        cluster.machines.forEach(machine -> cluster.network.reportExit(leader.id(), machine.id()));
+        cluster.run(Duration.ofSeconds(1));
+
+        assertThat(renewal.messages()).hasSize(1);
+    }
+
+    @Test
+    void isolatedMemberEndsRenewalsBeforeShortLeaseExpires() {
+        RecordedCall renewal = follower.begin(
+                EtcdMethods.LEASE_KEEP_ALIVE,
+                LeaseKeepAliveRequest.newBuilder().setID(grant(1)).build(),
+                Map.of());
+        cluster.run(Duration.ofSeconds(1));
+        isolate(follower);
+        cluster.run(Duration.ofSeconds(2));
+
+        assertThat(renewal.status()).isEqualTo(StatusCode.UNAVAILABLE);
+        assertThat(renewal.wasSentAway()).isTrue();
+    }
+
+    private long grant(long id) {
+        leader.call(
+                        EtcdMethods.LEASE_GRANT,
+                        LeaseGrantRequest.newBuilder().setID(id).setTTL(600).build())
+                .response();
+        return id;
     }
 
     @Test
@@ -205,10 +281,10 @@ class SickMemberTest {
     /** Writes more than the follower can apply ahead of its hung log. */
     private void makeStuck() {
         hangDisk(follower);
-        for (int i = 0; i < 4; i++) {
+        for (int i = 0; i < 20; i++) {
             leader.put("ballast", "x".repeat(1 << 20)).response();
         }
-        cluster.run(Duration.ofSeconds(4));
+        cluster.run(Duration.ofSeconds(6));
     }
 
     private void hangDisk(Machine machine) {

@@ -106,6 +106,9 @@ final class CallOpener implements StreamOpener {
     void sendAway(Http2Connection connection) {
         if (!sentAway && service.pauses().begin(client.channel().remoteAddress(), System.nanoTime())) {
             sentAway = true;
+            client.channel()
+                    .closeFuture()
+                    .addListener(closed -> service.pauses().drained());
             connection.drain();
         }
     }
