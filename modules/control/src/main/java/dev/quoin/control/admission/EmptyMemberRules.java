@@ -199,7 +199,8 @@ final class EmptyMemberRules {
         List<KnownMember> others = new ArrayList<>(applicant.others(cluster));
         List<KnownMember> voters =
                 others.stream().filter(peer -> !peer.isLearner()).toList();
-        int confirming = voters.size() - missing(voters, confirms).size();
+        List<KnownMember> vouching = voters.stream().filter(this::vouches).toList();
+        int confirming = vouching.size() - missing(vouching, confirms).size();
         if (others.stream().noneMatch(KnownMember::hasStarted)) {
             // The list may be incomplete, because its sender is still applying the first entries of the log.
             others.addAll(applicant.others());
@@ -213,6 +214,12 @@ final class EmptyMemberRules {
                 && list.members().isEmpty();
         return missing(others, confirms.or(awaitsRestore).or(list -> list.id() == 0))
                 .isEmpty();
+    }
+
+    /** A peer that does not vouch may hold a membership change that allows other quorums than its list does. */
+    private boolean vouches(KnownMember peer) {
+        Map<String, RepairResponse> repairs = round.repairs();
+        return repairs != null && peer.peerUrls().stream().map(repairs::get).anyMatch(RepairResponse.VOUCH::equals);
     }
 
     /** Admits the process under an unused ID. */

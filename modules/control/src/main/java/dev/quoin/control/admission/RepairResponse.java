@@ -6,9 +6,15 @@ import static java.nio.charset.StandardCharsets.UTF_8;
  * The response to a repair request.
  *
  * @param memberId the ID to use, or 0 unless the kind is {@code JOIN}
- * @param reason the reason to wait, or empty unless the kind is {@code WAIT} or {@code CONNECTED}
+ * @param reason the reason to wait, if the kind is {@code WAIT} or {@code CONNECTED}
  */
 public record RepairResponse(Kind kind, long memberId, String reason) {
+    /**
+     * States that the sender's log holds no unapplied membership change, and that it has applied all entries that it
+     * knows to be committed. The text is part of the wire format. Earlier releases ignore it, and never send it.
+     */
+    public static final RepairResponse VOUCH = new RepairResponse(Kind.NO_OPINION, 0, "the member list is current");
+
     private static final int FIELDS = 3;
 
     /** The end of the reason in {@link #stillConnected}. It is part of the wire format. */
@@ -26,7 +32,7 @@ public record RepairResponse(Kind kind, long memberId, String reason) {
         NOT_A_MEMBER,
         /** Only a leader can decide, and the listed ID is not available to the process. */
         NEEDS_LEADER,
-        /** The responding member is not the leader and has no objection. */
+        /** The responding member does not decide, and has no objection. */
         NO_OPINION
     }
 

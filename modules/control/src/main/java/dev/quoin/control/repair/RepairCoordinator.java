@@ -51,7 +51,7 @@ public final class RepairCoordinator {
 
     private long lastRefused;
 
-    /** Registers the metric and, if automatic repair is enabled, the RPC handler. */
+    /** Registers the metric and the RPC handler. Without automatic repair, the handler only confirms unused IDs. */
     public RepairCoordinator(
             MemberContext context,
             PeerHub peers,
@@ -68,9 +68,7 @@ public final class RepairCoordinator {
         this.refusals = meters.counter(
                 "quoin_repair_refusals_total",
                 "Repair requests that this member refused as the leader, for a reason that needs an operator.");
-        if (options.repairs()) {
-            peers.respond(RepairRequest.METHOD, this::onRequest);
-        }
+        peers.respond(RepairRequest.METHOD, this::onRequest);
     }
 
     /** Starts to advance repairs, if automatic repair is enabled. */
@@ -106,7 +104,7 @@ public final class RepairCoordinator {
         });
     }
 
-    /** Responds from a state that may be stale. Such a response can only keep the process from joining. */
+    /** Responds from a state that may be stale. The process needs such a response from half of the voters. */
     private RepairResponse advise(ReadView state, RepairRequest request) {
         Member listed = listed(state, request);
         // After a membership change, the member may have started with a quorum that this member's list rules out.
@@ -114,13 +112,20 @@ public final class RepairCoordinator {
         ConsensusStatus status = context.consensus().status();
         // An entry that is not applied yet may show that the member has started.
         boolean current = !mayHaveChanged && status.appliedIndex() >= status.commitIndex();
-        return RepairResponse.of(
-                current && (listed == null || isUnused(state, listed)) ? Kind.NO_OPINION : Kind.NEEDS_LEADER);
+        return current && (listed == null || isUnused(state, listed))
+                ? RepairResponse.VOUCH
+                : RepairResponse.of(Kind.NEEDS_LEADER);
     }
 
     private RepairResponse decide(ReadView state, RepairRequest request) {
         Member listed = listed(state, request);
         Repair running = RepairTable.active(state);
+        if (!options.repairs()) {
+            // Under load, some peer always has entries to apply and objects, so the leader must confirm an unused ID.
+            return running == null && listed != null && listed.getID() != request.formerId() && isUnused(state, listed)
+                    ? RepairResponse.join(listed.getID())
+                    : advise(state, request);
+        }
         if (running != null
                 && request.isAt(running.peerUrls())
                 && (listed == null || listed.getID() == running.oldId())) {

@@ -27,6 +27,7 @@ class AdmissionTest {
             new InitialMembers(Map.of("a", List.of("a"), "b", List.of("b"), "c", List.of("c")), "token");
     private static final MemberIdentity SELF = INITIAL.identity("a");
     private static final long NEW_ID = 99;
+    private static final byte[] VOUCH = "NO_OPINION\n0\nthe member list is current".getBytes(UTF_8);
 
     /** The responses of a peer. Most are named after the state in which the peer lists member a. */
     enum Peer {
@@ -153,14 +154,28 @@ class AdmissionTest {
     @Test
     void waitsUnlessEveryListConfirmsThatTheIdIsUnused() {
         Applicant applicant = new Applicant("a", List.of("a"), INITIAL, "3.7.1", true, State.EXISTING, null, "test");
-        RepairResponse none = RepairResponse.of(Kind.NO_OPINION);
+        RepairResponse vouch = RepairResponse.decode(VOUCH);
 
         for (boolean firstIsStale : List.of(true, false)) {
             Map<String, KnownCluster> lists = Map.of("b", listOfFive(firstIsStale), "c", listOfFive(!firstIsStale));
             assertThat(decide(new Evidence.Empty(
-                            applicant, Past.NONE, lists, Map.of(), Map.of("b", none, "c", none), null)))
+                            applicant, Past.NONE, lists, Map.of(), Map.of("b", vouch, "c", vouch), null)))
                     .isEqualTo("wait NO_LEADER");
         }
+    }
+
+    @Test
+    void onlyPeersThatVouchCountTowardHalfOfTheVoters() {
+        Applicant applicant = new Applicant("a", List.of("a"), INITIAL, "3.7.1", true, State.EXISTING, null, "test");
+        Map<String, KnownCluster> lists = Map.of("b", listOfFive(true), "c", listOfFive(true));
+        RepairResponse vouch = RepairResponse.decode(VOUCH);
+        RepairResponse released = RepairResponse.decode("NO_OPINION\n0\n".getBytes(UTF_8));
+        List<Map<String, RepairResponse>> rounds = List.of(
+                Map.of(), Map.of("b", vouch), Map.of("b", vouch, "c", released), Map.of("b", vouch, "c", vouch));
+
+        assertThat(rounds)
+                .extracting(repairs -> decide(new Evidence.Empty(applicant, Past.NONE, lists, Map.of(), repairs, null)))
+                .containsExactly("wait NO_LEADER", "wait NO_LEADER", "wait NO_LEADER", "join");
     }
 
     private static KnownCluster listOfFive(boolean lastIsLearner) {
@@ -168,6 +183,11 @@ class AdmissionTest {
         members.add(new KnownMember(4, List.of("d"), true, false));
         members.add(new KnownMember(5, List.of("e"), true, lastIsLearner));
         return new KnownCluster(SELF.clusterId(), members, false, false);
+    }
+
+    @Test
+    void earlierReleasesReadVouchAsNoOpinion() {
+        assertThat(RepairResponse.VOUCH.encode()).isEqualTo(VOUCH);
     }
 
     @Test

@@ -177,8 +177,25 @@ class RepairTest {
     }
 
     @Test
-    void addedVoterRestoresQuorumWhileAnotherMemberIsDown() {
-        RepairingCluster cluster = startWithKey(3, REPAIR);
+    void leaderWithoutRepairAdmitsUnusedIdButReplacesNoMember() {
+        RepairingCluster cluster = new RepairingCluster(3, ClusterOptions.DEFAULT);
+        cluster.machines.subList(0, 2).forEach(Machine::startEmpty);
+        Machine leader = cluster.leader();
+        Machine late = cluster.machines.getLast();
+        late.options = REPAIR;
+        late.startEmpty();
+        cluster.awaitVoters(3);
+
+        late.startEmpty();
+        cluster.run(LONG);
+        assertThat(late.admission).isNull();
+        assertThat(leader.metric(steps("begin"))).isZero();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void addedVoterRestoresQuorumWhileAnotherMemberIsDown(boolean peersRepair) {
+        RepairingCluster cluster = startWithKey(3, peersRepair ? REPAIR : ClusterOptions.DEFAULT);
         Machine added = cluster.new Machine("added", REPAIR);
         cluster.run(LONG);
         Machine down = cluster.followers().getFirst();
