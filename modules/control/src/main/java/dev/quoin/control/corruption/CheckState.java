@@ -27,7 +27,10 @@ enum CheckState {
     SETTLING,
     CONFIRMED,
     SKIPPED,
-    /** This member is stopping, because it was outvoted, or because it is a learner that a voter contradicts. */
+    /**
+     * This member is stopping, because it was outvoted, or because it is a learner that all responding voters
+     * contradict.
+     */
     DIVERGED;
 
     /**

@@ -306,10 +306,10 @@ public final class CorruptionCheck {
             case REPAIR_SELF -> divergent.diverge(point);
             case EXIT -> {
                 logDifference(found);
-                initial.markDiverged();
                 if (found.outvoted().isEmpty()) {
                     divergent.yieldToVoter(point);
                 } else {
+                    initial.markDiverged();
                     divergent.diverge(point);
                 }
             }

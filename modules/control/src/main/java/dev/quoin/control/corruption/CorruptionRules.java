@@ -24,7 +24,7 @@ final class CorruptionRules {
         REPAIR_OUTVOTED,
         /** Stops this member for a repair. */
         REPAIR_SELF,
-        /** Marks this member's data as diverged, and stops the member without a repair. */
+        /** Stops this member without a repair. If it was outvoted, also marks its data as diverged. */
         EXIT
     }
 
@@ -59,9 +59,13 @@ final class CorruptionRules {
         if (hasMajority && self.repairs()) {
             return Action.REPAIR_OUTVOTED;
         }
-        // No quorum needs a learner, so it yields to a voter even without a majority.
+        if (state.isRunning() && !found.isContradicted()) {
+            // Only learners differ.
+            return Action.WARN;
+        }
+        // No quorum needs a learner, so it yields even without a majority, unless a voter agrees with it.
         if (state.isRunning() && self.canStop() && (hasMajority || self.learner())) {
-            return isOutvoted || (state.isDue() && !hasMajority && found.isContradicted()) ? Action.EXIT : Action.WARN;
+            return isOutvoted || (state.isDue() && !found.isSupported()) ? Action.EXIT : Action.WARN;
         }
         return Action.REPORT;
     }

@@ -118,7 +118,9 @@ public final class DivergentMembers {
 
     /** Stops this learner, although no majority has shown whether its hash or the voter's is wrong. */
     void yieldToVoter(HashPoint point) {
-        diverged.complete("a voter has a different hash at revision " + point.revision());
+        diverged.complete("a voter has a different hash at revision " + point.revision()
+                + ", and either member may be wrong: keep this data, and follow \"If no majority agrees\" in"
+                + " docs/corruption.md");
     }
 
     /** Stops this member, because its own comparison has shown that its hash is wrong. */

@@ -42,6 +42,11 @@ record Findings(
                 .anyMatch(id -> hashes.containsKey(id) && !Objects.equals(hashes.get(id), hashes.get(ownId)));
     }
 
+    /** Returns true if some voter, which may be this member, has this member's hash. */
+    boolean isSupported() {
+        return voters.stream().anyMatch(id -> Objects.equals(hashes.get(id), hashes.get(ownId)));
+    }
+
     /** Returns true if any two members have different hashes. */
     boolean hasDifference() {
         return Set.copyOf(hashes.values()).size() > 1;

@@ -57,6 +57,28 @@ class LargeStoreCheckTest {
 
     @Test
     void learnerThatTheOnlyVoterContradictsExitsWithoutAnAlarm() {
+        startVoterAndDivergedLearner();
+        restartWithInitialCheck();
+        cluster.run(Duration.ofSeconds(40));
+
+        assertThat(alarms()).isEmpty();
+        assertThat(follower.ready).isFalse();
+        assertThat(follower.data.isDiverged()).as("marked without a majority").isFalse();
+        write();
+    }
+
+    @Test
+    void onlyVoterStartsBesideDivergedLearnerWithoutAnAlarm() {
+        startVoterAndDivergedLearner();
+        restartWithInitialCheck(List.of(leader));
+        cluster.run(Duration.ofMinutes(2));
+
+        assertThat(leader.metric(MISMATCHES)).isPositive();
+        assertThat(alarms()).isEmpty();
+        write();
+    }
+
+    private void startVoterAndDivergedLearner() {
         cluster = new RepairingCluster(1, ClusterOptions.DEFAULT);
         cluster.knobs = "core.scan-above-bytes=1,core.check-after-start-bytes=1";
         cluster.checks = NEVER;
@@ -71,14 +93,6 @@ class LargeStoreCheckTest {
         follower.startEmpty();
         cluster.runUntil("the learner is ready", () -> follower.ready);
         follower.alter("key", "value", 'X');
-
-        restartWithInitialCheck();
-        cluster.run(Duration.ofSeconds(40));
-
-        assertThat(alarms()).isEmpty();
-        assertThat(follower.ready).isFalse();
-        assertThat(follower.data.isDiverged()).isTrue();
-        write();
     }
 
     @Test
