@@ -108,7 +108,7 @@ public final class Leadership {
     private void tick() {
         context.agent().schedule(electionNanos / 2, this::tick);
         long now = context.clock().nanoTime();
-        ClusterView view = monitor.viewSince(now - electionNanos);
+        ClusterView view = monitor.viewReceivedSince(now - electionNanos);
         if (view.status().leader() && now - pausedUntil >= 0) {
             List<Long> caughtUp = view.voters().stream()
                     .filter(id -> view.matchIndex(id) >= recentCommit)

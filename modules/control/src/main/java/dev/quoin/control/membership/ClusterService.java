@@ -192,13 +192,13 @@ public final class ClusterService {
     private void guardAdd(ClusterView view, boolean learner) {
         new QuorumGuard(view, responses.members(), control.strict())
                 .checkAdd(learner)
-                .ifPresent(error -> MemberControl.refuse("member add", error));
+                .ifPresent(error -> MemberControl.refuse("member add", error, view));
     }
 
     private void guardRemove(ClusterView view, long id) {
         new QuorumGuard(view, responses.members(), control.strict())
                 .checkRemove(id)
-                .ifPresent(error -> MemberControl.refuse("member remove", error));
+                .ifPresent(error -> MemberControl.refuse("member remove", error, view));
     }
 
     private @Nullable MemberVeto veto(MemberChange change) {

@@ -1,6 +1,7 @@
 package dev.quoin.control.membership;
 
 import dev.quoin.api.consensus.ConsensusNode;
+import dev.quoin.control.view.ClusterView;
 import dev.quoin.control.view.MemberMonitor;
 import dev.quoin.core.cluster.StateRules;
 import dev.quoin.core.response.RequestException;
@@ -22,8 +23,11 @@ public record MemberControl(
     private static final Logger LOG = LoggerFactory.getLogger(MemberControl.class);
 
     /** Logs a refusal of the {@link QuorumGuard}, and throws it as a {@link RequestException}. */
-    static void refuse(String request, EtcdError error) {
-        LOG.atWarn().addKeyValue("error", error.text()).log("rejecting {} request", request);
+    static void refuse(String request, EtcdError error, ClusterView view) {
+        LOG.atWarn()
+                .addKeyValue("error", error.text())
+                .addKeyValue("unhealthy-members", view.describeUnhealthy())
+                .log("rejecting {} request", request);
         throw new RequestException(error);
     }
 }

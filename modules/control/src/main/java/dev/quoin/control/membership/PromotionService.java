@@ -105,7 +105,7 @@ public final class PromotionService {
     private void promote(long id, Completion<byte[]> verdict) {
         Consumer<ClusterView> guard = view -> new QuorumGuard(view, responses.members(), control.strict())
                 .checkPromote(id)
-                .ifPresent(error -> MemberControl.refuse("member promote", error));
+                .ifPresent(error -> MemberControl.refuse("member promote", error, view));
         control.changes().make(ChangeContext.promotion(id, control.rules().isEtcdCompatible()), guard, error -> {
             (error == null ? succeeded : failed).increment();
             verdict.done(LeaderVerdict.of(error));

@@ -38,18 +38,17 @@ public record QuorumGuard(ClusterView view, List<Member> members, boolean strict
         if (!learner && !restoring && started < quorum(voters.size() + 1)) {
             return Optional.of(EtcdError.MEMBER_NOT_ENOUGH_STARTED);
         }
-        return refuseIf(
-                voters.size() > 1 && stable(voters, MemberState::isUp) < quorum(voters.size() + 1),
-                EtcdError.UNHEALTHY);
+        // A learner changes no quorum, and may be the replacement for a full voter.
+        Predicate<MemberState> counts = learner ? MemberState::isConnected : MemberState::isUp;
+        return refuseIf(voters.size() > 1 && stable(voters, counts) < quorum(voters.size() + 1), EtcdError.UNHEALTHY);
     }
 
     /** Returns the error with which a removal is refused, if any. */
     public Optional<EtcdError> checkRemove(long id) {
-        boolean learner = members.stream().anyMatch(member -> member.getID() == id && member.getIsLearner());
         List<Member> voters = voters();
         List<Member> rest =
                 voters.stream().filter(member -> member.getID() != id).toList();
-        if (learner || !strict && started(rest) > 0) {
+        if (isLearner(id) || !strict && started(rest) > 0) {
             return Optional.empty();
         }
         if (started(rest) < quorum(rest.size())) {
@@ -62,9 +61,8 @@ public record QuorumGuard(ClusterView view, List<Member> members, boolean strict
         }
         // An impaired voter may still store entries, so the others must be able to commit without it. They may be full
         // too, or none of several full voters could be removed.
-        long remaining = removed.isUp()
-                ? stable(voters, MemberState::isUp) - 1
-                : stable(rest, member -> !member.health().stalled());
+        long remaining =
+                removed.isUp() ? stable(voters, MemberState::isUp) - 1 : stable(rest, MemberState::storesEntries);
         return refuseIf(remaining < quorum(voters.size() - 1), EtcdError.UNHEALTHY);
     }
 
@@ -79,7 +77,7 @@ public record QuorumGuard(ClusterView view, List<Member> members, boolean strict
                 return Optional.of(EtcdError.MEMBER_NOT_FOUND);
             }
             if (match * 100 < status.lastIndex() * READY_PERCENT
-                    || (strict && view.health(id).isImpaired())) {
+                    || (strict && (view.health(id).isImpaired() || isNeededButDown(id)))) {
                 return Optional.of(EtcdError.LEARNER_NOT_READY);
             }
         }
@@ -87,10 +85,26 @@ public record QuorumGuard(ClusterView view, List<Member> members, boolean strict
         return refuseIf(strict && started(voters) + 1 < quorum(voters.size() + 1), EtcdError.MEMBER_NOT_ENOUGH_STARTED);
     }
 
-    /** Returns true if a majority of the other voters is up, so that a repair may remove a member. */
+    /**
+     * Returns true for a disconnected learner that the enlarged quorum would need. As in additions, one voter is
+     * exempt.
+     */
+    private boolean isNeededButDown(long id) {
+        List<Member> voters = voters();
+        long up = voters.stream()
+                .filter(voter -> view.member(voter.getID()).isUp())
+                .count();
+        return isLearner(id) && !view.member(id).isConnected() && voters.size() > 1 && up < quorum(voters.size() + 1);
+    }
+
+    private boolean isLearner(long id) {
+        return members.stream().anyMatch(member -> member.getID() == id && member.getIsLearner());
+    }
+
+    /** Returns true if a majority of the other voters stores entries, so that a repair may remove a member. */
     public static boolean hasQuorumWithout(ClusterView view, long removedId) {
         List<Long> rest = view.voters().stream().filter(id -> id != removedId).toList();
-        return rest.stream().filter(id -> view.member(id).isUp()).count() >= quorum(rest.size());
+        return rest.stream().filter(id -> view.member(id).storesEntries()).count() >= quorum(rest.size());
     }
 
     private static Optional<EtcdError> refuseIf(boolean condition, EtcdError error) {

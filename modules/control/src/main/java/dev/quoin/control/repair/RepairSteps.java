@@ -31,6 +31,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -50,6 +51,9 @@ public final class RepairSteps {
     private final ClusterOptions options;
     private final PeerVersions versions;
     private final Map<Step, Meters.Counter> counters = new EnumMap<>(Step.class);
+
+    /** The step that the guard keeps refusing, so that the refusal is logged once. */
+    private @Nullable Step refused;
 
     private boolean proposing;
     private volatile boolean clearing;
@@ -169,14 +173,22 @@ public final class RepairSteps {
         }
     }
 
-    /** Refuses to replace a member that has returned, or to make the quorum depend on one that is not up. */
-    private static void guard(ClusterView view, Step step, Repair repair) {
+    /** Refuses to replace a member that has returned, or to make the quorum depend on one that stores no entries. */
+    private void guard(ClusterView view, Step step, Repair repair) {
         boolean isSafe = switch (step) {
             case BEGIN -> !view.member(repair.oldId()).isConnected();
             case ADD -> true;
             case REMOVE -> QuorumGuard.hasQuorumWithout(view, repair.oldId());
             case PROMOTE -> view.member(repair.newId()).isUp();
         };
+        if (!isSafe && step != refused) {
+            LOG.atWarn()
+                    .addKeyValue("old-member-id", Long.toHexString(repair.oldId()))
+                    .addKeyValue("step", step.name().toLowerCase(Locale.ROOT))
+                    .addKeyValue("unhealthy-members", view.describeUnhealthy())
+                    .log("a repair waits, because its next step is not safe");
+        }
+        refused = isSafe ? null : step;
         if (!isSafe) {
             throw new RequestException(EtcdError.UNHEALTHY);
         }

@@ -38,6 +38,22 @@ public record ClusterView(long ownId, ConsensusStatus status, boolean needsQuoru
         return status.membership().voters().stream().sorted().toList();
     }
 
+    /** Returns the ID and the condition of each member that is not up, for the log. */
+    public List<String> describeUnhealthy() {
+        return members.keySet().stream()
+                .filter(id -> !member(id).isUp())
+                .sorted()
+                .map(id -> Long.toHexString(id) + " is " + condition(member(id)))
+                .toList();
+    }
+
+    private static String condition(MemberState unhealthy) {
+        if (!unhealthy.isConnected()) {
+            return "disconnected";
+        }
+        return unhealthy.health().space() == Space.FULL ? "full" : "stalled";
+    }
+
     /** Returns the last index that a member is known to store, or the commit index if the engine does not track it. */
     public long matchIndex(long id) {
         return status.matchIndex().isEmpty()

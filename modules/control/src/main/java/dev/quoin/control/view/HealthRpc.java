@@ -49,8 +49,8 @@ final class HealthRpc {
             } else {
                 poller(peers, id, SPACE, new byte[] {encode(Space.AMPLE)}).ask(urls, second -> {
                     Space space = second.map(code -> decode(code[0])).orElse(Space.UNREACHABLE);
-                    // An earlier release does not say why it is unfit.
-                    done.accept(new Health(space, fields[0] < 0 && space != Space.FULL, fields[0]));
+                    // An earlier release does not say why it is unfit, so even a full member may be stalled.
+                    done.accept(new Health(space, fields[0] < 0, fields[0]));
                 });
             }
         });

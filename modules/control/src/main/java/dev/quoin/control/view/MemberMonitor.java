@@ -12,6 +12,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
@@ -36,8 +37,7 @@ public final class MemberMonitor {
     private long polledAt;
     private long seenIndex;
 
-    /** A report is as old as its request, because the response may have been delayed. */
-    private record Report(Health health, long askedAt) {}
+    private record Report(Health health, long askedAt, long receivedAt) {}
 
     /**
      * Registers the RPC handlers.
@@ -70,11 +70,20 @@ public final class MemberMonitor {
 
     /** Returns a view with only the reports that were requested at or after a time of the member's clock. */
     public ClusterView viewSince(long nanoTime) {
+        return view(report -> report.askedAt() - nanoTime >= 0);
+    }
+
+    /** Returns a view with only the reports that arrived at or after a time. They may describe an earlier state. */
+    public ClusterView viewReceivedSince(long nanoTime) {
+        return view(report -> report.receivedAt() - nanoTime >= 0);
+    }
+
+    private ClusterView view(Predicate<Report> isRecent) {
         ConsensusStatus status = context.consensus().status();
         Map<Long, MemberState> members = new HashMap<>();
         for (long id : peers.urls().keySet()) {
             Report report = reports.get(id);
-            Health health = report != null && report.askedAt() - nanoTime >= 0 ? report.health() : Health.UNKNOWN;
+            Health health = report != null && isRecent.test(report) ? report.health() : Health.UNKNOWN;
             members.put(id, new MemberState(peers.activeNanos(id), health));
         }
         members.put(context.id(), new MemberState(Long.MAX_VALUE, ownHealth(status)));
@@ -127,7 +136,9 @@ public final class MemberMonitor {
                 urls,
                 health -> context.agent().schedule(0, () -> {
                     reports.merge(
-                            id, new Report(health, askedAt), (old, next) -> old.askedAt() - askedAt > 0 ? old : next);
+                            id,
+                            new Report(health, askedAt, now()),
+                            (old, next) -> old.askedAt() - askedAt > 0 ? old : next);
                     reports.keySet().retainAll(peers.urls().keySet());
                     then.run();
                 }));

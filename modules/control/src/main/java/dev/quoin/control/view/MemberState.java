@@ -14,6 +14,13 @@ public record MemberState(long connectedNanos, Health health) {
         return connectedNanos >= 0;
     }
 
+    /**
+     * Returns true if the member is connected and not stalled. A full member stores entries until its reserve is used.
+     */
+    public boolean storesEntries() {
+        return isConnected() && !health.stalled();
+    }
+
     /** Returns true if a quorum may depend on the member. As in etcd, its connection decides if it has no report. */
     public boolean isUp() {
         return isConnected() && !health.isImpaired();

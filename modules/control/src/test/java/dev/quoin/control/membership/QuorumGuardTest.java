@@ -25,17 +25,17 @@ class QuorumGuardTest {
         "ok down ok, UNHEALTHY, , true",
         "ok full ok, UNHEALTHY, , true",
         "ok stalled ok, UNHEALTHY, , true",
-        "ok ok full, UNHEALTHY, UNHEALTHY, false",
+        "ok ok full, UNHEALTHY, UNHEALTHY, true",
         "ok ok stalled, UNHEALTHY, UNHEALTHY, false",
-        "full ok ok, UNHEALTHY, UNHEALTHY, false",
+        "full ok ok, UNHEALTHY, UNHEALTHY, true",
         "ok ok recent, UNHEALTHY, UNHEALTHY, true",
         "ok ok busy, , , true",
-        "ok full full, UNHEALTHY, , false",
+        "ok full full, UNHEALTHY, , true",
         "ok full down, UNHEALTHY, UNHEALTHY, false",
         "ok full stalled, UNHEALTHY, UNHEALTHY, false",
         "ok ok ok ok full, , , true",
         "ok ok unstarted, MEMBER_NOT_ENOUGH_STARTED, MEMBER_NOT_ENOUGH_STARTED, true",
-        "full learner, , , false",
+        "full learner, , , true",
     })
     void fullOrStalledVoterCountsAsDown(String members, EtcdError add, EtcdError remove, boolean repairs) {
         assertThat(guard(members, true).checkAdd(false)).isEqualTo(Optional.ofNullable(add));
@@ -49,6 +49,9 @@ class QuorumGuardTest {
     @CsvSource({
         "ok learner ok unstarted, ,",
         "ok learner unstarted unstarted, MEMBER_NOT_ENOUGH_STARTED,",
+        "ok learner+down ok ok, ,",
+        "ok learner ok full, ,",
+        "ok learner+down ok full, LEARNER_NOT_READY,",
         "ok learner+full, LEARNER_NOT_READY,",
         "ok learner+stalled, LEARNER_NOT_READY,",
         "ok learner+behind, LEARNER_NOT_READY, LEARNER_NOT_READY",
@@ -56,6 +59,12 @@ class QuorumGuardTest {
     void promotionNeedsAWorkingLearnerAndStartedVoters(String members, EtcdError strict, EtcdError lenient) {
         assertThat(guard(members, true).checkPromote(2)).isEqualTo(Optional.ofNullable(strict));
         assertThat(guard(members, false).checkPromote(2)).isEqualTo(Optional.ofNullable(lenient));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"full full full,", "ok ok stalled,", "ok ok down, UNHEALTHY", "ok ok recent, UNHEALTHY"})
+    void learnerAdditionDependsOnlyOnConnections(String members, EtcdError error) {
+        assertThat(guard(members, true).checkAdd(true)).isEqualTo(Optional.ofNullable(error));
     }
 
     @Test

@@ -51,7 +51,7 @@ class HealthRpcTest {
     @ParameterizedTest
     @CsvSource({
         "70, 1, LOW, false",
-        "-1, 2, FULL, false",
+        "-1, 2, FULL, true",
         "-1, 0, AMPLE, true",
     })
     void readsEarlierRelease(byte priority, byte spaceCode, Space space, boolean stalled) {

@@ -208,7 +208,7 @@ class FullMemberTest {
     }
 
     @Test
-    void repairWaitsWhileTheRemainingQuorumNeedsAFullVoter() {
+    void repairsBesideFullVoterThatStillStoresEntries() {
         RepairingCluster repairing =
                 new RepairingCluster(3, new ClusterOptions(1, true, Duration.ofSeconds(1), 3, 100, false)).start();
         Machine full = repairing.followers().getFirst();
@@ -218,11 +218,8 @@ class FullMemberTest {
         repairing.run(SETTLE);
 
         wiped.startEmpty();
-        repairing.run(SETTLE.multipliedBy(2));
-        assertThat(repairing.leader().status().membership().voters()).contains(oldId);
-
-        full.data.host.disk().setCapacity(1L << 40);
         repairing.awaitVoters(3);
+        assertThat(repairing.leader().status().membership().voters()).doesNotContain(oldId);
     }
 
     private void stall(Machine machine) {

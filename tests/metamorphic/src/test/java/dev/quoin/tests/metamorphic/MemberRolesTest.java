@@ -57,6 +57,21 @@ class MemberRolesTest {
     }
 
     @Test
+    void transfersByPriorityAlthoughReportsAreSlow() {
+        Duration reportLifetime = Duration.ofMillis(200);
+        RepairingCluster cluster =
+                new RepairingCluster(3, new ClusterOptions(1, true, reportLifetime, 0, 0, false)).start();
+        Machine leader = cluster.leader();
+        Machine high = cluster.followers().getFirst();
+        cluster.network.setLatency(reportLifetime);
+        high.options = options(ClusterOptions.MAX_PRIORITY, false);
+        high.restart();
+
+        cluster.runUntil("the highest priority leads", high::leads);
+        assertThat(leader.metric("quoin_priority_leader_transfers_total")).isPositive();
+    }
+
+    @Test
     void readReplicaServesClientsAndNoticesIsolation() throws Exception {
         RepairingCluster cluster = new RepairingCluster(1, options(ClusterOptions.MAX_PRIORITY, false)).start();
         Machine leader = cluster.leader();
