@@ -56,4 +56,32 @@ public interface CatchUpCases extends EngineCases {
             assertThat(SimCluster.commandsOf(late)).as("seed %d", seed).hasSize(315);
         }
     }
+
+    @Test
+    default void memberRestartsAfterCrashWhileItsLogWasSlow() {
+        SimCluster cluster = started(3, 3);
+        cluster.network().orderByDeparture();
+        SimMember leader = cluster.awaitLeader();
+        SimMember slow = other(cluster, leader);
+        slow.machine().runAheadOfLog();
+        slow.stop();
+        slow.start();
+        cluster.proposeAndAwait(leader, "a");
+        cluster.awaitAgreement();
+        slow.host()
+                .disk()
+                .stallSyncsUntil(
+                        cluster.simulation().now() + Duration.ofSeconds(10).toNanos());
+        cluster.proposeAndAwait(leader, "b");
+        cluster.proposeAndAwait(leader, "c");
+        cluster.simulation().runFor(Duration.ofSeconds(1));
+        slow.machine().persist();
+        slow.crash();
+        slow.host().disk().stallSyncsUntil(0);
+        slow.start();
+        cluster.proposeAndAwait(leader, "d");
+        cluster.awaitAgreement();
+
+        assertThat(SimCluster.commandsOf(slow)).containsExactly("a", "b", "c", "d");
+    }
 }

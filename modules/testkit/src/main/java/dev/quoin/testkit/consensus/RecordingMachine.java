@@ -1,5 +1,6 @@
 package dev.quoin.testkit.consensus;
 
+import dev.quoin.api.consensus.AheadOfLog;
 import dev.quoin.api.consensus.Entry;
 import dev.quoin.api.consensus.MemberChange;
 import dev.quoin.api.consensus.Membership;
@@ -18,6 +19,8 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 
@@ -57,6 +60,9 @@ public final class RecordingMachine implements StateMachine {
         private State state = new State(0, 0, Membership.empty(), List.of());
 
         private boolean stages;
+        private boolean runsAhead;
+        private long logDurableIndex;
+        private long announcedIndex;
         private long restoreId;
 
         /** Creates the state of a machine that has applied no entries. */
@@ -145,6 +151,32 @@ public final class RecordingMachine implements StateMachine {
     @Override
     public boolean stagesSnapshots() {
         return durable.stages;
+    }
+
+    /** Offers {@link AheadOfLog} to the engine, from the member's next start. */
+    public void runAheadOfLog() {
+        durable.runsAhead = true;
+    }
+
+    @Override
+    public Optional<AheadOfLog> aheadOfLog() {
+        return !durable.runsAhead
+                ? Optional.empty()
+                : Optional.of(new AheadOfLog() {
+                    @Override
+                    public void announce(long durableIndex, long lastIndex) {
+                        check(lastIndex > state.index, "an announcement of entries that are already applied");
+                        durable.logDurableIndex = durableIndex;
+                        durable.announcedIndex = lastIndex;
+                    }
+
+                    @Override
+                    public OptionalLong termIfAheadOf(long lastLogIndex) {
+                        return lastLogIndex >= durable.logDurableIndex && state.index <= durable.announcedIndex
+                                ? OptionalLong.of(state.term)
+                                : OptionalLong.empty();
+                    }
+                });
     }
 
     /** Increments the counter that {@link #progress} returns. */
