@@ -30,6 +30,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import com.google.protobuf.ByteString;
 import dev.quoin.protocol.method.EtcdMethods;
 import dev.quoin.protocol.rpc.PutRequest;
+import dev.quoin.tests.harness.ApiStream;
 import dev.quoin.tests.harness.BackgroundCommand;
 import dev.quoin.tests.harness.Command;
 import dev.quoin.tests.harness.Metrics;
@@ -42,7 +43,9 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.EnumSet;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutorService;
@@ -54,7 +57,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Puts an etcd cluster and a Quoin cluster through the same incidents. Both must show exactly the same
- * {@link Symptom}s.
+ * {@link Symptom}s, except that a slow disk must not delay Quoin's calls.
  *
  * <p>Alerts fire on lasting conditions, so the test scrapes repeatedly until one interval shows the expected symptoms.
  * {@code -Dquoin.incidents.seconds=60} makes the intervals long enough to include periodic work.
@@ -108,7 +111,9 @@ class IncidentMetricsIT {
                 expect(
                         store + ", slow disk",
                         List.of(follower),
-                        with(WRITING, SLOW_FSYNCS, SLOW_COMMITS, SLOW_CALLS, PENDING_PROPOSALS));
+                        program.kind() == ServerProgram.Kind.QUOIN
+                                ? with(WRITING, SLOW_FSYNCS, SLOW_COMMITS)
+                                : with(WRITING, SLOW_FSYNCS, SLOW_COMMITS, SLOW_CALLS, PENDING_PROPOSALS));
             }
 
             follower.gate().refuse(port -> true);
@@ -149,14 +154,18 @@ class IncidentMetricsIT {
                 .map(member -> member.client(Duration.ofHours(1)))
                 .toList();
         try {
+            Map<MemberClient, ApiStream> renewals = new HashMap<>();
             for (MemberClient client : clients) {
                 client.api().open(EtcdMethods.WATCH);
-                client.api().open(EtcdMethods.LEASE_KEEP_ALIVE);
+                renewals.put(client, client.api().open(EtcdMethods.LEASE_KEEP_ALIVE));
             }
             long deadline =
                     System.nanoTime() + Eventually.TIMEOUT.plusSeconds(SECONDS).toNanos();
             Set<Symptom> seen;
             do {
+                // Client libraries reopen this stream, which a Quoin member ends when it becomes isolated.
+                renewals.replaceAll((client, stream) ->
+                        stream.hasEnded() ? client.api().open(EtcdMethods.LEASE_KEEP_ALIVE) : stream);
                 seen = observe(members, expected.contains(CALLS) ? clients : List.of());
                 List.of(ignored).forEach(seen::remove);
             } while (!seen.equals(expected) && System.nanoTime() - deadline < 0);

@@ -68,6 +68,11 @@ public final class ApiStream implements AutoCloseable {
         return response.cast(next);
     }
 
+    /** Returns true if the stream has ended, and has no unread message. */
+    public boolean hasEnded() {
+        return arrived.peek() instanceof Status;
+    }
+
     /** Waits for the stream to end, and fails if a message arrives first. */
     public Status awaitEnd() {
         Object next = take();
