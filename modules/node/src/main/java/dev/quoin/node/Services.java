@@ -115,8 +115,9 @@ final class Services {
                         storage.heap,
                         relay,
                         limits,
-                        call -> storage.auth.arriving.isLoginPending(call)
-                                || storage.auth.authentication.isTokenAhead(call)),
+                        authorizer,
+                        storage.auth.arriving,
+                        host.clock()),
                 authorizer,
                 storage.auth.arriving,
                 observers,

@@ -29,6 +29,8 @@ final class LeaderRoute {
     /** A shorter wait costs watchers less than moving to another member does. */
     private static final int BEHIND_TIMEOUTS = 3;
 
+    private static final int LOST_TIMEOUTS = 3;
+
     private final MemberContext context;
     private final MemberInfo member;
     private final MemberRole role;
@@ -38,6 +40,8 @@ final class LeaderRoute {
     private final Set<URI> probing = new HashSet<>();
     private volatile boolean active;
     private volatile boolean behind;
+    private volatile boolean lost;
+    private long reachedAt;
 
     /** The term to which the next two fields refer. */
     private long term;
@@ -83,6 +87,11 @@ final class LeaderRoute {
         return behind;
     }
 
+    /** Returns true if no leader has accepted relayed calls for longer than an election takes. Thread-safe. */
+    boolean isLost() {
+        return lost;
+    }
+
     /** Returns true if another member leads or may soon lead, and is within reach. Thread-safe. */
     boolean mayExist() {
         ConsensusStatus status = context.consensus().status();
@@ -101,6 +110,7 @@ final class LeaderRoute {
     /** Returns true if there is no reason to wait for a URL. */
     boolean isHopeless() {
         return !active
+                || lost
                 || !mayExist()
                 || declined && context.consensus().status().term() == term;
     }
@@ -127,6 +137,10 @@ final class LeaderRoute {
             lastApplied = status.appliedIndex();
             progressAt = now;
         }
+        if (!active || url() != null) {
+            reachedAt = now;
+        }
+        lost = now - reachedAt >= LOST_TIMEOUTS * electionNanos;
         active = isStalled() || role.isAside() || active && lags;
         if (!active || status.term() != term) {
             term = status.term();

@@ -28,7 +28,7 @@ import java.util.function.Consumer;
  * Serves clients through the leader while this member's disk hangs or is full. Client libraries keep using every
  * connected member, and do not retry writes, so refusing their requests would fail a share of all writes.
  *
- * <p>A call is sent to the leader at most once. It returns to this member's handler only if it is a read, or if it
+ * <p>A write is sent to the leader at most once. A call returns to this member's handler only if it is a read, or if it
  * certainly had no effect. The public methods are thread-safe; the queue is owned by the relay agent.
  */
 public final class Relay {
@@ -37,6 +37,12 @@ public final class Relay {
 
     /** A request header that keeps a call from being relayed. */
     public static final String LOCAL_ONLY = "quoin-local-only";
+
+    /**
+     * etcd's Go client repeats even a write on another member if it gets exactly this text. The call must be safe to
+     * repeat.
+     */
+    public static final String TRY_ELSEWHERE = "there is no connection available";
 
     private static final int MAX_CALLS = 8192;
     private static final int MAX_IN_FLIGHT = 64;
@@ -118,8 +124,8 @@ public final class Relay {
     }
 
     /** Returns true if the local state lacks writes that this member has relayed, and the leader is within reach. */
-    public boolean lacksRelayedWrites() {
-        return route.isBehind() && hasShownNewerState();
+    public boolean mustCatchUp() {
+        return hasShownNewerState() && route.mayExist() && !route.isLost();
     }
 
     private boolean hasShownNewerState() {
@@ -134,10 +140,7 @@ public final class Relay {
     public boolean take(CallKind kind, Call call, ByteBuffer request, Consumer<ByteBuffer> local) {
         boolean wanted = switch (kind) {
             case LOCAL, UNRELAYED -> false;
-            case SERIALIZABLE ->
-                hasShownNewerState()
-                        && !context.consensus().isIsolated()
-                        && context.consensus().status().leaderId() != 0;
+            case SERIALIZABLE -> mustCatchUp();
             case READ, WRITE, SECRET -> route.isActive() && route.mayExist();
         };
         if (!wanted || call.header(LOCAL_ONLY) != null) {
@@ -189,6 +192,7 @@ public final class Relay {
         private final Consumer<ByteBuffer> local;
         private final HeapBudget.Reservation memory = heap.newReservation();
         private final long arrival = context.clock().nanoTime();
+        private boolean isRepeated;
 
         Exchange(CallKind kind, Call call, byte[] encoded, Consumer<ByteBuffer> local) {
             this.kind = kind;
@@ -211,8 +215,7 @@ public final class Relay {
             if (kind == CallKind.SERIALIZABLE && !route.isActive()) {
                 // This member has recovered. Relaying the read would raise the index that it has to reach.
                 reads.barrier(Priority.NORMAL, this::handleLocally, error -> handleLocally());
-            } else if (kind == CallKind.SERIALIZABLE && route.url() == null) {
-                handleLocally();
+
             } else {
                 route.wake();
                 waiting.add(this);
@@ -304,6 +307,11 @@ public final class Relay {
         }
 
         private void lost() {
+            if (kind.isRead() && !isRepeated) {
+                isRepeated = true;
+                waiting.add(this);
+                return;
+            }
             withoutResponse(CallResponses.code(EtcdError.TIMEOUT), EtcdError.TIMEOUT.text());
         }
 

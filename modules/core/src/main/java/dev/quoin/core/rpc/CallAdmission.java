@@ -2,10 +2,13 @@ package dev.quoin.core.rpc;
 
 import dev.quoin.api.consensus.ConsensusNode;
 import dev.quoin.api.consensus.ConsensusStatus;
+import dev.quoin.api.host.Clock;
 import dev.quoin.api.transport.Call;
+import dev.quoin.api.transport.CallListener;
 import dev.quoin.api.transport.StatusCode;
 import dev.quoin.api.transport.StreamHandler;
 import dev.quoin.api.transport.UnaryHandler;
+import dev.quoin.core.auth.identity.PendingLogins;
 import dev.quoin.core.kv.RangeQuery;
 import dev.quoin.core.membership.MemberRole;
 import dev.quoin.core.memory.HeapLimit;
@@ -18,7 +21,6 @@ import dev.quoin.protocol.method.EtcdMethods;
 import dev.quoin.protocol.method.MethodKind;
 import java.nio.ByteBuffer;
 import java.util.function.Consumer;
-import java.util.function.Predicate;
 
 /**
  * The admission check that runs before every handler. On a learner that is not a read replica, the check admits only
@@ -30,26 +32,21 @@ public final class CallAdmission {
     private static final String HAS_LEADER = "hasleader";
     private static final String YES = "true";
 
-    /**
-     * etcd's Go client repeats even a write on another member if it gets exactly this text. The call must have had no
-     * effect.
-     */
-    private static final String TRY_ELSEWHERE = "there is no connection available";
-
     private final ConsensusNode consensus;
     private final MemberRole role;
     private final LeaderStreams streams;
     private final OpenStreams open;
     private final Relay relay;
     private final RequestOptions limits;
-    private final Predicate<Call> hasUnknownToken;
+    private final Authorizer authorizer;
+    private final PendingLogins logins;
+    private final RefusedStreams refused;
 
     /**
      * Creates the check.
      *
      * @param streams tracks the streams that require a leader, and closes them when the leader is lost
      * @param heap limits the number of open streams
-     * @param hasUnknownToken tests whether this member must apply more entries before it can check a token
      */
     public CallAdmission(
             ConsensusNode consensus,
@@ -58,10 +55,14 @@ public final class CallAdmission {
             HeapLimit heap,
             Relay relay,
             RequestOptions limits,
-            Predicate<Call> hasUnknownToken) {
+            Authorizer authorizer,
+            PendingLogins logins,
+            Clock clock) {
         this.relay = relay;
         this.limits = limits;
-        this.hasUnknownToken = hasUnknownToken;
+        this.authorizer = authorizer;
+        this.logins = logins;
+        this.refused = new RefusedStreams(clock);
         this.role = role;
         this.open = new OpenStreams(heap);
         this.consensus = consensus;
@@ -89,10 +90,11 @@ public final class CallAdmission {
             return;
         }
         CallKind kind = kind(method, request);
+        authorizer.authentication().renewToken(call);
         Consumer<ByteBuffer> here = message -> {
             if (relay.isStuck() && kind.needsCluster()) {
                 call.preferOtherMembers();
-                call.fail(StatusCode.UNAVAILABLE, TRY_ELSEWHERE);
+                call.fail(StatusCode.UNAVAILABLE, Relay.TRY_ELSEWHERE);
             } else if (kind == CallKind.LOCAL && mustFailHealthCheck(method)) {
                 call.fail(StatusCode.UNAVAILABLE, LeaderStreams.STUCK);
             } else {
@@ -122,7 +124,10 @@ public final class CallAdmission {
      * member has had no leader for a long time.
      */
     StreamHandler admitting(EtcdMethods method, StreamHandler handler) {
-        StreamHandler counted = call -> open.open(call, handler, method.kind() == MethodKind.SERVER_STREAM);
+        boolean readsState = method == EtcdMethods.MAINTENANCE_SNAPSHOT || method == EtcdMethods.KV_RANGE_STREAM;
+        StreamHandler current = call ->
+                readsState && relay.mustCatchUp() ? authorizer.openAfterBarrier(call, handler) : handler.open(call);
+        StreamHandler counted = call -> open.open(call, current, method.kind() == MethodKind.SERVER_STREAM);
         return call -> {
             ConsensusStatus status = consensus.status();
             boolean needsLeader = needsLeader(call);
@@ -136,7 +141,7 @@ public final class CallAdmission {
                 return EndedStream.with(call, EtcdError.NO_LEADER);
             }
             if (relay.isStuck() && !worksWhileStuck(method, call)) {
-                return EndedStream.with(call, new RequestException(EtcdError.NO_LEADER, LeaderStreams.STUCK));
+                return refuse(call, needsLeader || role.isStuck());
             }
             if (needsLeader) {
                 return streams.open(call, counted);
@@ -150,14 +155,28 @@ public final class CallAdmission {
         };
     }
 
+    /**
+     * Refuses a stream. If {@code mayEnd} is set, a client without another member gets an error that it does not retry.
+     */
+    private CallListener refuse(Call call, boolean mayEnd) {
+        if (mayEnd && refused.keepsReturning(call.remoteAddress())) {
+            // Behind a load balancer, a new connection may reach another member.
+            call.preferOtherMembers();
+            return EndedStream.with(call, EtcdError.NO_LEADER);
+        }
+        return EndedStream.with(call, new RequestException(EtcdError.NO_LEADER, LeaderStreams.STUCK));
+    }
+
     private static boolean needsLeader(Call call) {
         return YES.equals(call.header(HAS_LEADER));
     }
 
     /** The leader renews leases in any case, but this member checks the permissions, and may not know the token. */
     private boolean worksWhileStuck(EtcdMethods method, Call call) {
-        return method == EtcdMethods.MAINTENANCE_SNAPSHOT && !relay.lacksRelayedWrites()
-                || method == EtcdMethods.LEASE_KEEP_ALIVE && !hasUnknownToken.test(call);
+        return method == EtcdMethods.MAINTENANCE_SNAPSHOT && !relay.mustCatchUp()
+                || method == EtcdMethods.LEASE_KEEP_ALIVE
+                        && !logins.isLoginPending(call)
+                        && !authorizer.authentication().isTokenAhead(call);
     }
 
     private static boolean isForLearners(EtcdMethods method, ByteBuffer request) {

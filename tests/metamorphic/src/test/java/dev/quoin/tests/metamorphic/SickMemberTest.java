@@ -1,6 +1,7 @@
 package dev.quoin.tests.metamorphic;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
@@ -26,7 +27,10 @@ import dev.quoin.protocol.rpc.SnapshotRequest;
 import dev.quoin.protocol.rpc.StatusRequest;
 import dev.quoin.protocol.rpc.WatchCreateRequest;
 import dev.quoin.protocol.rpc.WatchRequest;
+import dev.quoin.testkit.host.SimDisk;
 import dev.quoin.tests.metamorphic.RepairingCluster.Machine;
+import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -158,7 +162,7 @@ class SickMemberTest {
         makeStuck();
         cluster.runUntil("the end of the wait", waiter::isEnded);
 
-        assertThat(waiter.text()).isEqualTo("there is no connection available");
+        assertThat(waiter.status()).isEqualTo(StatusCode.UNAVAILABLE);
         assertThat(follower.metric(RELAYED)).isZero();
     }
 
@@ -186,6 +190,64 @@ class SickMemberTest {
 
         assertThat(renewal.status()).isEqualTo(StatusCode.UNAVAILABLE);
         assertThat(renewal.wasSentAway()).isTrue();
+    }
+
+    @Test
+    void watchThatKeepsReturningToStuckMemberEnds() {
+        makeStuck();
+        List<String> errors = new ArrayList<>();
+        for (int i = 0; i < 40; i++) {
+            RecordedCall watch = follower.streamRequiringLeader(EtcdMethods.WATCH, WatchRequest.getDefaultInstance());
+            cluster.run(Duration.ofMillis(100));
+            errors.add(watch.text());
+        }
+
+        assertThat(errors.getFirst()).endsWith("use another member");
+        assertThat(errors.getLast()).isEqualTo("etcdserver: no leader");
+    }
+
+    @Test
+    void serializableReadsSeeRelayedWriteDuringTransferAndWorkWithoutQuorum() throws Exception {
+        makeStuck();
+        follower.put("key", "").response();
+        Machine next = cluster.followers().getLast();
+        leader.begin(
+                EtcdMethods.MAINTENANCE_MOVE_LEADER,
+                MoveLeaderRequest.newBuilder().setTargetID(next.id()).build(),
+                Map.of());
+        for (int i = 0; i < 100; i++) {
+            assertThat(get(follower, STALE_GET).getCount()).isOne();
+        }
+
+        leader.kill();
+        next.kill();
+        assertThat(get(follower, STALE_GET).getCount()).isZero();
+    }
+
+    @Test
+    void lastRunningMemberSendsNoClientAway() {
+        for (Machine other : cluster.followers()) {
+            other.kill();
+            cluster.network.reportExit(other.id(), leader.id());
+        }
+        cluster.run(Duration.ofSeconds(3));
+
+        assertThat(leader.put("key", "").wasSentAway()).isFalse();
+    }
+
+    @Test
+    void storeThatIsAheadDoesNotExcuseLostLog() throws IOException {
+        hangDisk(follower);
+        write(List.of(leader), 1);
+        follower.syncStore();
+        follower.kill();
+        SimDisk disk = follower.data.host.disk();
+        disk.stallSyncsUntil(0);
+        for (Path file : disk.list(Path.of("/member/wal"))) {
+            disk.delete(file);
+        }
+
+        assertThatThrownBy(follower::restart).hasMessageContaining("but the store has applied entries up to");
     }
 
     private long grant(long id) {

@@ -7,6 +7,7 @@ import dev.quoin.consensus.raft.algorithm.message.Heartbeat;
 import dev.quoin.consensus.raft.algorithm.message.PeerMessage;
 import dev.quoin.consensus.raft.algorithm.message.VoteRequest;
 import dev.quoin.consensus.raft.algorithm.quorum.IdSet;
+import java.util.Arrays;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
@@ -28,6 +29,9 @@ final class PeerContact {
     private IdSet heard = IdSet.EMPTY;
     private long silentTicks;
 
+    /** The voters that were reported as exited, and have sent nothing since. */
+    private IdSet exited = IdSet.EMPTY;
+
     PeerContact(RaftNode node, Consumer<PeerMessage> link, BooleanSupplier isStalled, int electionTicks) {
         this.node = node;
         this.link = link;
@@ -35,7 +39,16 @@ final class PeerContact {
         this.electionTicks = electionTicks;
     }
 
+    void exited(long member) {
+        if (node.config().voters().contains(member)) {
+            exited = exited.with(member);
+        }
+    }
+
     void received(PeerMessage message) {
+        if (exited.contains(message.from())) {
+            exited = exited.without(message.from());
+        }
         if (silentTicks == 0) {
             return;
         }
@@ -61,8 +74,11 @@ final class PeerContact {
         }
     }
 
+    /** Returns false if most voters are known to be down, because no other member could serve clients then either. */
     boolean isIsolated() {
-        return silentTicks >= (isVoter() ? electionTicks + RESPONSE_TICKS : LEARNER_TIMEOUTS * electionTicks);
+        IdSet voters = node.config().voters();
+        return silentTicks >= (isVoter() ? electionTicks + RESPONSE_TICKS : LEARNER_TIMEOUTS * electionTicks)
+                && Arrays.stream(exited.toArray()).filter(voters::contains).count() <= voters.size() / 2;
     }
 
     boolean isFromLeader(PeerMessage message) {

@@ -218,6 +218,7 @@ final class RaftDriver {
     }
 
     void exited(long peer) {
+        contact.exited(peer);
         earlyElection.exited(peer);
     }
 

@@ -86,6 +86,14 @@ public final class Authentication implements Callers {
         return method.startsWith(GRPC_PREFIX) || method.equals(EtcdMethods.AUTHENTICATE.path());
     }
 
+    /** Counts as a use of the call's token, so that it does not expire here while another member serves its calls. */
+    public void renewToken(Call call) {
+        String token = isOn() ? token(call) : null;
+        if (token != null && !call.identity().isByToken()) {
+            tokens.validate(token, revision());
+        }
+    }
+
     /** Returns true if the call carries a token, whether or not the token is valid. */
     public boolean hasToken(Call call) {
         return token(call) != null;
