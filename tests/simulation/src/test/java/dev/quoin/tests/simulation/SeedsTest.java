@@ -126,12 +126,12 @@ class SeedsTest {
     @Test
     void seedsCoverIntendedSituations() {
         Figures all = Figures.NONE;
-        for (long seed = 1; seed <= 20; seed++) {
+        for (long seed = 1; seed <= 28; seed++) {
             SeedResult result = ClusterRun.run(seed, new QuoinMembers(), 0);
             assertThat(result.violation()).as("seed " + seed).isNull();
             all = all.plus(result.figures());
         }
-        System.out.println("simulator: 20 seeds: " + all);
+        System.out.println("simulator: 28 seeds: " + all);
         assertThat(all.answers()).isGreaterThan(2000);
         assertThat(all.events()).isGreaterThan(2000);
         assertThat(all.cancelled()).isGreaterThan(5);
