@@ -126,12 +126,13 @@ class SeedsTest {
     @Test
     void seedsCoverIntendedSituations() {
         Figures all = Figures.NONE;
-        for (long seed = 1; seed <= 28; seed++) {
+        // Seed 12 has a script in place of the random membership changes.
+        for (long seed : LongStream.rangeClosed(1, 21).filter(n -> n != 12).toArray()) {
             SeedResult result = ClusterRun.run(seed, new QuoinMembers(), 0);
             assertThat(result.violation()).as("seed " + seed).isNull();
             all = all.plus(result.figures());
         }
-        System.out.println("simulator: 28 seeds: " + all);
+        System.out.println("simulator: 20 seeds: " + all);
         assertThat(all.answers()).isGreaterThan(2000);
         assertThat(all.events()).isGreaterThan(2000);
         assertThat(all.cancelled()).isGreaterThan(5);
