@@ -13,6 +13,7 @@ import dev.quoin.consensus.raft.algorithm.Role;
 import dev.quoin.consensus.raft.algorithm.StepResult;
 import dev.quoin.consensus.raft.algorithm.confchange.ConfChangeCodec;
 import dev.quoin.consensus.raft.algorithm.message.Append;
+import dev.quoin.consensus.raft.algorithm.message.AppendResponse;
 import dev.quoin.consensus.raft.algorithm.message.ConfState;
 import dev.quoin.consensus.raft.algorithm.message.Entry;
 import dev.quoin.consensus.raft.algorithm.message.InstallSnapshot;
@@ -135,6 +136,9 @@ final class RaftDriver {
         elections.watch(node, "no leader is known", node::tick);
         contact.tick();
         earlyElection.tick();
+        if (stalls.isLogWaiting()) {
+            acknowledgeDurablePrefix();
+        }
         reads.tick(node, now);
         changes.tick(now);
         transfers.tick(now);
@@ -143,6 +147,18 @@ final class RaftDriver {
         if (node.committed() != writtenCommit) {
             writtenCommit = node.committed();
             work.writeCommit();
+        }
+    }
+
+    /**
+     * Tells the leader where to continue while the disk holds back the usual responses. A leader that is still probing
+     * would otherwise repeat one append. This response need not wait, because its entries are both durable and
+     * committed.
+     */
+    private void acknowledgeDurablePrefix() {
+        long index = Math.min(node.stableIndex(), node.committed());
+        if (node.role() == Role.FOLLOWER && node.lead() != 0 && index > 0 && !work.isInstalling()) {
+            links.send(AppendResponse.accepted(node.id(), node.lead(), node.term(), index));
         }
     }
 

@@ -113,9 +113,14 @@ final class StallMonitor {
         return stall != Stall.NONE || apply.ticks() >= electionTicks;
     }
 
+    /** Returns true if the current write to the log has lasted for a whole tick. */
+    boolean isLogWaiting() {
+        return log.ticks() > 0;
+    }
+
     /** Returns true if the current write to the log, or a recent one, has lasted for a whole tick. */
     boolean isLogSlow() {
-        return log.ticks() > 0 || log.longestRecent() > 0;
+        return isLogWaiting() || log.longestRecent() > 0;
     }
 
     /** Returns true if this member must decline a leadership transfer. In that case, also logs the reason. */
