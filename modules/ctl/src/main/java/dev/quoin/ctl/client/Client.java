@@ -21,6 +21,10 @@ import java.util.concurrent.TimeUnit;
 /** A blocking, thread-safe client for one cluster. */
 public final class Client implements AutoCloseable {
     private static final int ATTEMPTS = 100;
+
+    /** A member sends this text for a call that had no effect. As in etcd, even a write is then repeated. */
+    private static final String NOT_SERVED = "there is no connection available";
+
     private static final long BACKOFF_MILLIS = 25;
     private static final int DEFAULT_MAX_SEND = 2 * 1024 * 1024;
     private static final Metadata.Key<String> API_VERSION = key("client-api-version");
@@ -122,7 +126,9 @@ public final class Client implements AutoCloseable {
                 }
                 if (mustLogInAgain(method, failure)) {
                     logIn(limit);
-                } else if (!failure.isUnavailable() || !Methods.isRepeatable(method)) {
+                } else if (!failure.isUnavailable()
+                        || !(Methods.isRepeatable(method)
+                                || NOT_SERVED.equals(e.getStatus().getDescription()))) {
                     throw failure;
                 }
                 pause(attempt, limit);
