@@ -6,7 +6,6 @@ import com.google.protobuf.Parser;
 import dev.quoin.api.internal.RareBranch;
 import dev.quoin.api.transport.Call;
 import dev.quoin.api.transport.StatusCode;
-import dev.quoin.core.relay.Relay;
 import dev.quoin.core.response.CallResponses;
 import dev.quoin.protocol.error.EtcdError;
 import dev.quoin.protocol.method.EtcdMethods;
@@ -228,7 +227,7 @@ final class Contender {
                         then.accept(response);
                     }
                 },
-                (code, text) -> fail(text.equals(Relay.TRY_ELSEWHERE) ? code : StatusCode.UNKNOWN, text));
+                (code, text) -> fail(contenders.invitesRetry(text) ? code : StatusCode.UNKNOWN, text));
     }
 
     private void win(ResponseHeader confirmed) {

@@ -7,6 +7,7 @@ import dev.quoin.api.transport.Call;
 import dev.quoin.core.caller.Caller;
 import dev.quoin.core.propose.Proposal;
 import dev.quoin.core.propose.Proposer;
+import dev.quoin.core.relay.Relay;
 import dev.quoin.core.response.HeapBudget;
 import dev.quoin.core.rpc.ChargedCall;
 import dev.quoin.protocol.internal.InternalRaftRequest;
@@ -139,5 +140,13 @@ public final class Contenders {
         if (!waiting.isEmpty()) {
             schedulePoll();
         }
+    }
+
+    /**
+     * Returns true if a waiter keeps the code of an error that clients retry. On etcd, a retry could reuse a key that
+     * is about to be deleted.
+     */
+    boolean invitesRetry(String error) {
+        return error.equals(Relay.TRY_ELSEWHERE) && !hasEtcd.getAsBoolean();
     }
 }

@@ -141,30 +141,34 @@ public final class CallAdmission {
                 return EndedStream.with(call, EtcdError.NO_LEADER);
             }
             if (relay.isStuck() && !worksWhileStuck(method, call)) {
-                return refuse(call, needsLeader || role.isStuck());
+                return method == EtcdMethods.WATCH && (needsLeader || role.isStuck())
+                        ? open.open(call, this::refuseWatch, false)
+                        : EndedStream.with(call, new RequestException(EtcdError.NO_LEADER, LeaderStreams.STUCK));
+            }
+
+            // A stream that opens during isolation waits, because its client may know no other member.
+            if (method == EtcdMethods.LEASE_KEEP_ALIVE && !consensus.isIsolated()) {
+                return streams.openRenewals(call, counted, needsLeader);
             }
             if (needsLeader) {
                 return streams.open(call, counted);
-            }
-            // A stream that opens during isolation waits, because its client may know no other member.
-            if (method == EtcdMethods.LEASE_KEEP_ALIVE && !consensus.isIsolated()) {
-                return streams.openRenewals(call, counted);
             }
             boolean watches = method == EtcdMethods.WATCH || method == EtcdMethods.ELECTION_OBSERVE;
             return watches ? streams.openWatch(call, counted) : counted.open(call);
         };
     }
 
-    /**
-     * Refuses a stream. If {@code mayEnd} is set, a client without another member gets an error that it does not retry.
-     */
-    private CallListener refuse(Call call, boolean mayEnd) {
-        if (mayEnd && refused.keepsReturning(call.remoteAddress())) {
-            // Behind a load balancer, a new connection may reach another member.
-            call.preferOtherMembers();
-            return EndedStream.with(call, EtcdError.NO_LEADER);
-        }
-        return EndedStream.with(call, new RequestException(EtcdError.NO_LEADER, LeaderStreams.STUCK));
+    /** Refuses a watch. A client without another member eventually gets an error that its library does not retry. */
+    private CallListener refuseWatch(Call call) {
+        call.request(1);
+        return request -> {
+            boolean isFinal = refused.keepsReturning(call.remoteAddress(), request);
+            if (isFinal) {
+                // Behind a load balancer, a new connection may reach another member.
+                call.preferOtherMembers();
+            }
+            call.fail(StatusCode.UNAVAILABLE, isFinal ? EtcdError.NO_LEADER.text() : LeaderStreams.STUCK);
+        };
     }
 
     private static boolean needsLeader(Call call) {

@@ -75,8 +75,15 @@ public final class LeaderStreams {
     }
 
     /** Opens a stream of lease renewals, which ends if this member is isolated. */
-    CallListener openRenewals(Call call, StreamHandler handler) {
-        LeaderBoundCall bound = new LeaderBoundCall(call, renewals::remove);
+    CallListener openRenewals(Call call, StreamHandler handler, boolean needsLeader) {
+        LeaderBoundCall bound = new LeaderBoundCall(call, ended -> {
+            renewals.remove(ended);
+            open.remove(ended);
+        });
+        if (needsLeader) {
+            open.add(bound);
+            schedulePoll();
+        }
         renewals.add(bound);
         scheduleIsolationPoll();
         return bound.open(handler);

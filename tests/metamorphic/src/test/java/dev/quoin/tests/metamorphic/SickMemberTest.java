@@ -180,10 +180,10 @@ class SickMemberTest {
 
     @Test
     void isolatedMemberEndsRenewalsBeforeShortLeaseExpires() {
-        RecordedCall renewal = follower.begin(
+        // etcd's Go client always requires a leader for renewals.
+        RecordedCall renewal = follower.streamRequiringLeader(
                 EtcdMethods.LEASE_KEEP_ALIVE,
-                LeaseKeepAliveRequest.newBuilder().setID(grant(1)).build(),
-                Map.of());
+                LeaseKeepAliveRequest.newBuilder().setID(grant(1)).build());
         cluster.run(Duration.ofSeconds(1));
         isolate(follower);
         cluster.run(Duration.ofSeconds(2));
@@ -198,8 +198,14 @@ class SickMemberTest {
         List<String> errors = new ArrayList<>();
         for (int i = 0; i < 40; i++) {
             RecordedCall watch = follower.streamRequiringLeader(EtcdMethods.WATCH, WatchRequest.getDefaultInstance());
+            RecordedCall another = follower.streamRequiringLeader(
+                    EtcdMethods.WATCH,
+                    WatchRequest.newBuilder()
+                            .setCreateRequest(WatchCreateRequest.newBuilder().setStartRevision(i))
+                            .build());
             cluster.run(Duration.ofMillis(100));
             errors.add(watch.text());
+            assertThat(another.text()).endsWith("use another member");
         }
 
         assertThat(errors.getFirst()).endsWith("use another member");
@@ -248,6 +254,21 @@ class SickMemberTest {
         }
 
         assertThatThrownBy(follower::restart).hasMessageContaining("but the store has applied entries up to");
+    }
+
+    @Test
+    void hungFollowerKeepsReceivingEntriesFromNewLeader() throws Exception {
+        hangDisk(follower);
+        Machine next = cluster.followers().getLast();
+        leader.call(
+                        EtcdMethods.MAINTENANCE_MOVE_LEADER,
+                        MoveLeaderRequest.newBuilder().setTargetID(next.id()).build())
+                .response();
+        // More than one append holds.
+        next.put("ballast", "x".repeat(1 << 20)).response();
+        write(List.of(follower), 1);
+
+        assertEachPutAppliedOnce();
     }
 
     private long grant(long id) {
