@@ -17,6 +17,7 @@ import dev.quoin.testkit.history.ReferenceAuth;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
@@ -173,6 +174,7 @@ final class UserClient extends Client {
             boolean permitted,
             Consumer<Reply> onSuccess) {
         long version = auth.version();
+        Object source = member.sourceKey();
         long began = world.simulation.now();
         send(member, method, request, reply -> {
             if (reply.isOk()) {
@@ -190,9 +192,13 @@ final class UserClient extends Client {
             world.checks.require(
                     !reply.is(EtcdError.PERMISSION_DENIED) || !permitted || revoked,
                     () -> member.name() + " denied a permission" + what);
+            // The leader checks the token of a relayed call, and may have missed the login.
+            boolean knowsLogin = Objects.equals(source, member.sourceKey())
+                    ? member.loadedIndex <= token.index
+                    : world.members.stream().allMatch(any -> any.loadedIndex <= token.index);
             boolean valid = token.from == version
                     && token.began >= world.clientsIdleUntil
-                    && (member.loadedIndex <= token.index || world.has(Feature.SIGNED_TOKENS))
+                    && (knowsLogin || world.has(Feature.SIGNED_TOKENS))
                     && world.simulation.now() - began < PROMPT_NANOS;
             world.checks.require(
                     !reply.is(EtcdError.INVALID_AUTH_TOKEN) || !valid,
