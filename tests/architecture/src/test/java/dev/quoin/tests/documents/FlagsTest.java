@@ -17,6 +17,7 @@ import org.junit.jupiter.api.Test;
 /** Checks that every flag mentioned in the documents exists in the server, a tool or a script. */
 class FlagsTest {
     private static final Pattern FLAG = Pattern.compile("(?<![\\w-])--[a-z][a-z0-9-]+");
+    private static final Pattern GO_FLAG = Pattern.compile("flags?\\.\\w+\\((?:&[\\w.]+, )?\"([a-z-]+)\"");
     private static final Pattern COMMENT = Pattern.compile("(?m)^ *(/?\\*|//|#(?!!)).*$");
 
     /** Flags of java, curl, podman, helm and the Kubernetes programs. */
@@ -52,6 +53,9 @@ class FlagsTest {
                 .filter(FlagsTest::isOfTools)
                 .flatMap(file -> flags(COMMENT.matcher(Checkout.text(file)).replaceAll("")))
                 .forEach(known::add);
+        GO_FLAG.matcher(Checkout.text(Checkout.ROOT.resolve("benchmarks/incidents/options.go")))
+                .results()
+                .forEach(flag -> known.add("--" + flag.group(1)));
         assertThat(Checkout.pages().stream()
                         .flatMap(page -> flags(page.text())
                                 .filter(flag -> !known.contains(flag))

@@ -164,8 +164,11 @@ class IncidentMetricsIT {
             Set<Symptom> seen;
             do {
                 // Client libraries reopen this stream, which a Quoin member ends when it becomes isolated.
-                renewals.replaceAll((client, stream) ->
-                        stream.hasEnded() ? client.api().open(EtcdMethods.LEASE_KEEP_ALIVE) : stream);
+                for (MemberClient client : clients) {
+                    if (renewals.get(client).hasEnded()) {
+                        renewals.put(client, client.api().open(EtcdMethods.LEASE_KEEP_ALIVE));
+                    }
+                }
                 seen = observe(members, expected.contains(CALLS) ? clients : List.of());
                 List.of(ignored).forEach(seen::remove);
             } while (!seen.equals(expected) && System.nanoTime() - deadline < 0);
