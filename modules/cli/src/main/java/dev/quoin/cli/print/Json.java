@@ -3,14 +3,28 @@ package dev.quoin.cli.print;
 import dev.quoin.api.internal.JsonStrings;
 import java.util.List;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /** Writes JSON as Go does: on one line, with HTML-sensitive characters escaped. */
 public final class Json {
+    private static final int PART_CHARS = 8192;
+
     private final StringBuilder text = new StringBuilder();
+    private final @Nullable Consumer<String> parts;
     private boolean first = true;
 
     /** Creates an empty document. */
-    public Json() {}
+    public Json() {
+        this.parts = null;
+    }
+
+    /**
+     * Creates a document that passes its text to {@code parts} between the elements of long arrays. {@link #toString}
+     * returns only the rest.
+     */
+    public Json(Consumer<String> parts) {
+        this.parts = parts;
+    }
 
     /** Begins an object. */
     public Json open() {
@@ -52,6 +66,10 @@ public final class Json {
             text.append(i == 0 ? "" : ",");
             first = true;
             each.accept(elements.get(i));
+            if (parts != null && text.length() >= PART_CHARS) {
+                parts.accept(text.toString());
+                text.setLength(0);
+            }
         }
         text.append(']');
         first = false;

@@ -20,25 +20,30 @@ final class JsonPrinter extends Printer {
         this.hex = hex;
     }
 
+    /** Begins a document that is printed as it grows. {@link #print} ends it. */
+    private Json document() {
+        return new Json(part -> out.print(Raw.ofText(part)));
+    }
+
     private void print(Json json) {
         out.println(Raw.ofText(json.toString()));
     }
 
     @Override
     void other(Message response) {
-        print(new Json().add(GoJson.message(response)));
+        print(document().add(GoJson.message(response)));
     }
 
     @Override
     public void txn(TxnResponse response) {
-        Json json = new Json();
+        Json json = document();
         TxnJson.write(json, response);
         print(json);
     }
 
     @Override
     public void watch(WatchResponse event) {
-        Json json = new Json().open();
+        Json json = document().open();
         json.name("Header").add(GoJson.message(event.getHeader()));
         json.name("Events");
         if (event.getCanceled()) {
@@ -53,14 +58,14 @@ final class JsonPrinter extends Printer {
 
     @Override
     public void grant(LeaseGrantResponse response) {
-        Json json = new Json().open().add(GoJson.fields(response.getHeader()));
+        Json json = document().open().add(GoJson.fields(response.getHeader()));
         json.name("ID").plain(response.getID()).name("TTL").plain(response.getTTL());
         print(json.name("Error").string(response.getError()).close());
     }
 
     @Override
     public void keepAlive(LeaseKeepAliveResponse response) {
-        Json json = new Json().open().add(GoJson.fields(response.getHeader()));
+        Json json = document().open().add(GoJson.fields(response.getHeader()));
         print(json.name("ID")
                 .plain(response.getID())
                 .name("TTL")
@@ -70,7 +75,7 @@ final class JsonPrinter extends Printer {
 
     @Override
     public void timeToLive(LeaseTimeToLiveResponse response, boolean keys) {
-        Json json = new Json().open().add(GoJson.fields(response.getHeader()));
+        Json json = document().open().add(GoJson.fields(response.getHeader()));
         json.name("id").plain(response.getID()).name("ttl").plain(response.getTTL());
         json.name("granted-ttl").plain(response.getGrantedTTL()).name("keys");
         if (response.getKeysCount() == 0) {
@@ -83,7 +88,7 @@ final class JsonPrinter extends Printer {
 
     @Override
     public void leases(LeaseLeasesResponse response) {
-        Json json = new Json().open().add(GoJson.fields(response.getHeader())).name("leases");
+        Json json = document().open().add(GoJson.fields(response.getHeader())).name("leases");
         json.array(
                 response.getLeasesList(),
                 lease -> json.open().name("id").plain(lease.getID()).close());
@@ -96,7 +101,7 @@ final class JsonPrinter extends Printer {
             other(response);
             return;
         }
-        Json json = new Json().open().name("header");
+        Json json = document().open().name("header");
         header(json, response.getHeader());
         json.name("member");
         member(json, response.getMember());
@@ -128,7 +133,7 @@ final class JsonPrinter extends Printer {
             other(response);
             return;
         }
-        Json json = new Json().open().name("header");
+        Json json = document().open().name("header");
         header(json, header);
         members(json, members);
     }
@@ -152,7 +157,7 @@ final class JsonPrinter extends Printer {
 
     @Override
     public void health(List<Health> members) {
-        Json json = new Json();
+        Json json = document();
         print(json.array(members, each -> {
             json.open().name("endpoint").string(each.endpoint()).name("health").plain(each.healthy());
             json.name("took").string(Raw.text(each.took()));
@@ -178,7 +183,7 @@ final class JsonPrinter extends Printer {
             out.println("null");
             return;
         }
-        Json json = new Json();
+        Json json = document();
         print(json.array(
                 members,
                 each -> json.open()

@@ -9,7 +9,6 @@ import dev.quoin.protocol.quota.QuotaListResponse;
 import dev.quoin.protocol.rpc.*;
 import java.io.PrintStream;
 import java.util.List;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Prints the default format. This format is human-readable, but scripts also parse it line by line. */
@@ -96,9 +95,16 @@ final class SimplePrinter extends Printer {
             out.println(lease + " already expired");
             return;
         }
-        String attached = response.getKeysList().stream().map(Bytes::raw).collect(Collectors.joining(" "));
-        out.println(lease + " granted with TTL(" + response.getGrantedTTL() + "s), remaining(" + response.getTTL()
-                + "s)" + (keys ? ", attached keys([" + attached + "])" : ""));
+        out.print(lease + " granted with TTL(" + response.getGrantedTTL() + "s)");
+        out.print(", remaining(" + response.getTTL() + "s)");
+        if (keys) {
+            out.print(", attached keys([");
+            for (int i = 0; i < response.getKeysCount(); i++) {
+                out.print((i == 0 ? "" : " ") + Bytes.raw(response.getKeys(i)));
+            }
+            out.print("])");
+        }
+        out.println();
     }
 
     @Override

@@ -10,16 +10,19 @@ import dev.quoin.cli.text.Raw;
 import dev.quoin.ctl.text.Bytes;
 import dev.quoin.protocol.mvcc.KeyValue;
 import dev.quoin.protocol.rpc.LeaseGrantResponse;
+import dev.quoin.protocol.rpc.LeaseTimeToLiveResponse;
 import dev.quoin.protocol.rpc.RangeResponse;
 import dev.quoin.protocol.rpc.ResponseHeader;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
+import java.util.Collections;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 
 /** Tests one response in each output format. Other tests compare the formats with etcdctl's output. */
 class PrinterTest {
+    private static final int RECORDS = 1000;
     private static final ResponseHeader HEADER = ResponseHeader.newBuilder()
             .setClusterId(-1)
             .setMemberId(10)
@@ -40,7 +43,13 @@ class PrinterTest {
 
     private static String printed(String format, boolean hex, Consumer<Printer> print) {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-        PrintStream out = new PrintStream(bytes, true, StandardCharsets.ISO_8859_1);
+        PrintStream out = new PrintStream(bytes, true, StandardCharsets.ISO_8859_1) {
+            @Override
+            public void print(String text) {
+                assertThat(text.length()).as("characters held at once").isLessThan(16 << 10);
+                super.print(text);
+            }
+        };
         print.accept(Printer.of(format, hex, out, out));
         return bytes.toString(StandardCharsets.ISO_8859_1);
     }
@@ -78,6 +87,34 @@ class PrinterTest {
     @Test
     void protobufFormatPrintsSerializedResponse() {
         assertThat(get("protobuf", false)).isEqualTo(Bytes.raw(ONE.toByteString()));
+    }
+
+    @Test
+    void printsLargeRangeInSmallParts() {
+        RangeResponse large = RangeResponse.newBuilder()
+                .addAllKvs(Collections.nCopies(RECORDS, ONE.getKvs(0)))
+                .build();
+        String one = get("json", false);
+        String record = one.substring(one.indexOf('[') + 1, one.indexOf(']'));
+        assertThat(printed("json", false, printer -> printer.get(large, false)))
+                .isEqualTo("{\"kvs\":[" + String.join(",", Collections.nCopies(RECORDS, record)) + "]}\n");
+        assertThat(printed("simple", false, printer -> printer.get(large, false)))
+                .isEqualTo(get("simple", false).repeat(RECORDS));
+        assertThat(printed("fields", false, printer -> printer.get(large, false)))
+                .hasLineCount(6 * RECORDS + 5);
+    }
+
+    @Test
+    void printsKeysOfLargeLeaseInSmallParts() {
+        String key = "k".repeat(50);
+        LeaseTimeToLiveResponse lease = LeaseTimeToLiveResponse.newBuilder()
+                .addAllKeys(Collections.nCopies(RECORDS, ByteString.copyFromUtf8(key)))
+                .build();
+        String start = "lease 0000000000000000 granted with TTL(0s), remaining(0s)";
+        assertThat(printed("simple", false, printer -> printer.timeToLive(lease, true)))
+                .isEqualTo(start + ", attached keys([" + String.join(" ", Collections.nCopies(RECORDS, key)) + "])\n");
+        assertThat(printed("simple", false, printer -> printer.timeToLive(lease, false)))
+                .isEqualTo(start + "\n");
     }
 
     @Test
