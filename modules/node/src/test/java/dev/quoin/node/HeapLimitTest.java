@@ -27,6 +27,7 @@ import dev.quoin.protocol.rpc.WatchCreateRequest;
 import dev.quoin.protocol.rpc.WatchRequest;
 import dev.quoin.protocol.rpc.WatchResponse;
 import java.nio.ByteBuffer;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.IntFunction;
@@ -156,6 +157,21 @@ class HeapLimitTest {
                 .build();
         RecordedCall observer = responded(fixture.stream(EtcdMethods.ELECTION_OBSERVE, election));
         assertRefused(observer, "streams");
+    }
+
+    @Test
+    void observerThatIsCanceledDuringItsReadLeavesNoWatcher() {
+        start();
+        fixture.log().holdBarriers();
+        RecordedCall observer = fixture.stream(EtcdMethods.ELECTION_OBSERVE, LeaderRequest.getDefaultInstance());
+        fixture.host.simulation().runFor(Duration.ofMillis(100));
+        observer.cancel();
+        fixture.host.simulation().runFor(Duration.ofMillis(100));
+        fixture.log().releaseBarriers();
+        fixture.host.simulation().runFor(Duration.ofSeconds(1));
+
+        double watchers = fixture.host.meters().value("etcd_debugging_mvcc_watcher_total");
+        assertThat(watchers).isZero();
     }
 
     private void start() {

@@ -56,6 +56,10 @@ final class Observation implements CallListener {
     }
 
     private void found(RangeResponse oldest) {
+        if (over) {
+            // The client left during the read, so nothing would cancel a new watch.
+            return;
+        }
         long revision = oldest.getHeader().getRevision();
         if (oldest.getKvsCount() == 0) {
             watch(
