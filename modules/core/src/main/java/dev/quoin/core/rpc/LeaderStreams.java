@@ -8,8 +8,10 @@ import dev.quoin.api.transport.StreamHandler;
 import dev.quoin.core.membership.MemberRole;
 import dev.quoin.protocol.error.EtcdError;
 import dev.quoin.protocol.method.EtcdMethods;
+import java.util.Collections;
+import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
 
@@ -29,14 +31,14 @@ public final class LeaderStreams {
     private final MemberRole role;
     private final long electionNanos;
     private final Agent agent;
-    private final Set<LeaderBoundCall> open = ConcurrentHashMap.newKeySet();
-    private final Set<LeaderBoundCall> otherWatches = ConcurrentHashMap.newKeySet();
+    private final Set<LeaderBoundCall> open = orderedSet();
+    private final Set<LeaderBoundCall> otherWatches = orderedSet();
     /** True while a leader check is scheduled. At most one is scheduled at a time. */
     private final AtomicBoolean pollScheduled = new AtomicBoolean();
 
     private int leaderlessChecks;
 
-    private final Set<LeaderBoundCall> renewals = ConcurrentHashMap.newKeySet();
+    private final Set<LeaderBoundCall> renewals = orderedSet();
     private final AtomicBoolean isolationPollScheduled = new AtomicBoolean();
 
     /**
@@ -53,7 +55,7 @@ public final class LeaderStreams {
 
     /** Closes the streams that need this member to apply entries. */
     public void memberStuck() {
-        Stream.concat(open.stream(), otherWatches.stream())
+        Stream.concat(List.copyOf(open).stream(), List.copyOf(otherWatches).stream())
                 .filter(call -> !call.method().equals(EtcdMethods.LEASE_KEEP_ALIVE.path())
                         && !call.method().equals(EtcdMethods.MAINTENANCE_SNAPSHOT.path()))
                 .forEach(call -> call.abort(STUCK));
@@ -94,7 +96,7 @@ public final class LeaderStreams {
             agent.schedule(electionNanos / 4, () -> {
                 isolationPollScheduled.set(false);
                 if (consensus.isIsolated()) {
-                    renewals.forEach(call -> sendAway(call, EtcdError.TIMEOUT.text()));
+                    List.copyOf(renewals).forEach(call -> sendAway(call, EtcdError.TIMEOUT.text()));
                 }
                 scheduleIsolationPoll();
             });
@@ -120,8 +122,13 @@ public final class LeaderStreams {
         }
         leaderlessChecks = role.hasLeader(consensus.status()) ? 0 : leaderlessChecks + 1;
         if (leaderlessChecks >= MAX_LEADERLESS_CHECKS) {
-            open.forEach(call -> call.abort(EtcdError.NO_LEADER.text()));
+            List.copyOf(open).forEach(call -> call.abort(EtcdError.NO_LEADER.text()));
         }
         schedulePoll();
+    }
+
+    /** Streams end in the order in which they opened, so that a simulation can be repeated. Iterate over a copy. */
+    private static Set<LeaderBoundCall> orderedSet() {
+        return Collections.synchronizedSet(new LinkedHashSet<>());
     }
 }
