@@ -7,6 +7,7 @@ import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
 import dev.quoin.api.transport.StatusCode;
 import dev.quoin.core.fixture.RecordedCall;
+import dev.quoin.core.maintenance.StoreOptions;
 import dev.quoin.core.membership.ClusterOptions;
 import dev.quoin.protocol.lock.LockRequest;
 import dev.quoin.protocol.method.EtcdMethods;
@@ -269,6 +270,34 @@ class SickMemberTest {
         write(List.of(follower), 1);
 
         assertEachPutAppliedOnce();
+    }
+
+    @Test
+    void writeThatSnapshotMayContainIsNotProposedAgain() throws Exception {
+        RepairingCluster small = new RepairingCluster(3, ClusterOptions.DEFAULT);
+        small.raftFlags = Map.of("snapshot-catchup-entries", "1", "snapshot-count", "5");
+        small.machines.forEach(machine ->
+                machine.store = new StoreOptions(2L << 30, 5, 1 << 20, Duration.ofSeconds(1), Duration.ZERO));
+        Machine first = small.start().leader();
+        small.run(Duration.ofSeconds(1));
+        Machine late = small.followers().getFirst();
+        Machine next = small.followers().getLast();
+        small.network.cut(first.id(), late.id());
+        RecordedCall put = late.begin(EtcdMethods.KV_PUT, PUT, Map.of());
+        for (int i = 0; i < 20; i++) {
+            first.put("ballast", "").response();
+        }
+        small.run(Duration.ofSeconds(2));
+        small.network.mend();
+        small.runUntil("a snapshot", () -> late.data.snapshots > 0);
+        first.call(
+                        EtcdMethods.MAINTENANCE_MOVE_LEADER,
+                        MoveLeaderRequest.newBuilder().setTargetID(next.id()).build())
+                .response();
+        small.runUntil("a response", put::isEnded);
+
+        assertThat(put.text()).contains("previous leader failure");
+        assertThat(get(next, GET).getKvs(0).getVersion()).isOne();
     }
 
     private long grant(long id) {

@@ -126,8 +126,9 @@ class SeedsTest {
     @Test
     void seedsCoverIntendedSituations() {
         Figures all = Figures.NONE;
-        // Seed 12 has a script in place of the random membership changes.
-        for (long seed : LongStream.rangeClosed(1, 21).filter(n -> n != 12).toArray()) {
+        // Seed 12 follows a script, so a seed with snapshots and random membership changes replaces it.
+        for (long seed :
+                LongStream.rangeClosed(1, 20).map(n -> n == 12 ? 27 : n).toArray()) {
             SeedResult result = ClusterRun.run(seed, new QuoinMembers(), 0);
             assertThat(result.violation()).as("seed " + seed).isNull();
             all = all.plus(result.figures());
