@@ -154,9 +154,16 @@ final class EmptyMemberRules {
                                 repairs.entrySet(),
                                 Map.Entry.comparingByValue(Comparator.comparing(RepairResponse::kind)))
                         .getKey();
+        RepairResponse response = repairs.getOrDefault(decider, RepairResponse.of(Kind.NO_OPINION));
+        KnownCluster list = Objects.requireNonNull(lists.get(decider));
         return follow(
-                repairs.getOrDefault(decider, RepairResponse.of(Kind.NO_OPINION)),
-                Objects.requireNonNull(lists.get(decider)));
+                response,
+                response.kind() == Kind.NO_OPINION
+                        ? lists.values().stream()
+                                .filter(this::isLatest)
+                                .findFirst()
+                                .orElse(list)
+                        : list);
     }
 
     private Verdict follow(RepairResponse response, KnownCluster cluster) {
@@ -178,9 +185,11 @@ final class EmptyMemberRules {
                 if (self == null || isKnownToBeUsed(self)) {
                     yield await(Cause.NO_LEADER, reason + QUORUM_LOSS);
                 }
-                // Any of the lists may be the latest one, and each allows different quorums.
-                yield response.kind() == Kind.NO_OPINION
-                                && lists.values().stream().allMatch(list -> isUnused(list, self))
+                // Unless one list is known to be the latest, any may be, and each allows different quorums.
+                boolean isUnused = isLatest(cluster)
+                        ? isUnused(cluster, self)
+                        : lists.values().stream().allMatch(list -> isUnused(list, self));
+                yield response.kind() == Kind.NO_OPINION && isUnused
                         ? admit(cluster, self.id())
                         : await(Cause.NO_LEADER, reason + FIRST_START + QUORUM_LOSS);
             }
@@ -214,6 +223,24 @@ final class EmptyMemberRules {
                 && list.members().isEmpty();
         return missing(others, confirms.or(awaitsRestore).or(list -> list.id() == 0))
                 .isEmpty();
+    }
+
+    /**
+     * Returns true if a list names this member, and half of its voters vouch for the same members. They overlap each of
+     * its quorums, so no later change is committed.
+     */
+    private boolean isLatest(KnownCluster cluster) {
+        List<KnownMember> vouching = applicant.others(cluster).stream()
+                .filter(peer -> !peer.isLearner() && peer.hasStarted() && vouches(peer))
+                .toList();
+        int agreeing = vouching.size()
+                - missing(vouching, list -> list.members().equals(cluster.members()))
+                        .size();
+        return applicant.self(cluster) != null
+                && 2L * agreeing
+                        >= cluster.members().stream()
+                                .filter(member -> !member.isLearner())
+                                .count();
     }
 
     /** A peer that does not vouch may hold a membership change that allows other quorums than its list does. */

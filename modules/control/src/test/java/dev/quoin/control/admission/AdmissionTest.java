@@ -178,6 +178,24 @@ class AdmissionTest {
                 .containsExactly("wait NO_LEADER", "wait NO_LEADER", "wait NO_LEADER", "join");
     }
 
+    @Test
+    void staleLearnerDoesNotBlockVoterThatTheQuorumNeeds() {
+        Applicant applicant = new Applicant("a", List.of("a"), INITIAL, "3.7.1", true, State.EXISTING, null, "test");
+        KnownMember self = new KnownMember(NEW_ID, List.of("a"), false, false);
+        KnownMember learner = new KnownMember(2, List.of("b"), true, true);
+        KnownMember voter = new KnownMember(3, List.of("c"), true, false);
+        KnownMember removed = new KnownMember(4, List.of("d"), true, false);
+        Map<String, KnownCluster> lists = Map.of(
+                "b",
+                new KnownCluster(SELF.clusterId(), List.of(learner, voter, removed), false, false),
+                "c",
+                new KnownCluster(SELF.clusterId(), List.of(self, learner, voter), false, false));
+        Map<String, RepairResponse> repairs = Map.of("b", RepairResponse.VOUCH, "c", RepairResponse.VOUCH);
+
+        assertThat(decide(new Evidence.Empty(applicant, Past.NONE, lists, Map.of(), repairs, null)))
+                .startsWith("join");
+    }
+
     private static KnownCluster listOfFive(boolean lastIsLearner) {
         List<KnownMember> members = new ArrayList<>(list(Peer.UNUSED).members());
         members.add(new KnownMember(4, List.of("d"), true, false));
