@@ -240,7 +240,7 @@ public final class Relay {
             });
         }
 
-        /** Asks for more of a call that the leader has accepted. The leader cancels a call that nobody asks for. */
+        /** Asks for more of a call that the leader has accepted. The leader cancels a call that is not fetched. */
         private void fetch(URI url, long handle, Consumer<RelayReply> next) {
             if (CallResponses.closeIfCancelled(call)) {
                 release();
