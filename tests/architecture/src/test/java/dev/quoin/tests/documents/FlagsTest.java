@@ -53,8 +53,9 @@ class FlagsTest {
                 .filter(FlagsTest::isOfTools)
                 .flatMap(file -> flags(COMMENT.matcher(Checkout.text(file)).replaceAll("")))
                 .forEach(known::add);
-        GO_FLAG.matcher(Checkout.text(Checkout.ROOT.resolve("benchmarks/incidents/options.go")))
-                .results()
+        Stream.of("benchmarks/incidents/options.go", "benchmarks/requests/options.go")
+                .map(file -> Checkout.text(Checkout.ROOT.resolve(file)))
+                .flatMap(text -> GO_FLAG.matcher(text).results())
                 .forEach(flag -> known.add("--" + flag.group(1)));
         assertThat(Checkout.pages().stream()
                         .flatMap(page -> flags(page.text())
