@@ -4,6 +4,7 @@ import dev.quoin.api.consensus.ConsensusNode;
 import dev.quoin.api.consensus.ConsensusStatus;
 import dev.quoin.api.consensus.StateMachine;
 import dev.quoin.api.internal.HeapAccounts;
+import dev.quoin.api.storage.StorageBackend;
 import dev.quoin.api.storage.Table;
 import dev.quoin.api.transport.ApiHandler;
 import dev.quoin.api.transport.Pages;
@@ -13,6 +14,7 @@ import dev.quoin.core.cluster.ImportMark;
 import dev.quoin.core.cluster.StoredMembership;
 import dev.quoin.core.quota.QuotaMetric;
 import dev.quoin.core.rpc.ApiMeters;
+import dev.quoin.core.store.Store;
 import dev.quoin.core.store.StoreView;
 import dev.quoin.core.store.Tables;
 import java.util.List;
@@ -56,6 +58,13 @@ public final class Node implements AutoCloseable {
     /** Returns the tables that the backend must be opened with. */
     public static List<Table> tables() {
         return Tables.ALL;
+    }
+
+    /** Defragments a backend that no member is using. */
+    public static void defragment(StorageBackend backend) {
+        backend.reclaim();
+        Store.defragmented(backend);
+        backend.sync();
     }
 
     /** Returns the API for transports to serve. */

@@ -23,6 +23,7 @@ import dev.quoin.core.read.LocalState;
 import dev.quoin.core.read.RangeServer;
 import dev.quoin.core.read.RangeStreams;
 import dev.quoin.core.read.RangeTimes;
+import dev.quoin.core.read.ReadQueues;
 import dev.quoin.core.read.Readers;
 import dev.quoin.core.read.TxnReads;
 import dev.quoin.core.recording.RecorderService;
@@ -68,6 +69,7 @@ final class Services {
     private final WritePath writes;
     private final Authorizer authorizer;
     private final Readers readers;
+    private final ReadQueues queues;
     /** The budget for large requests that wait for a read barrier or a reader thread. */
     private final HeapBudget requests;
     /**
@@ -90,6 +92,7 @@ final class Services {
         readers = parts.add(new Readers(host, config.options().requests().readerThreads()));
         RequestOptions limits = config.options().requests();
         requests = requestBudget(storage, "read-requests", limits);
+        queues = new ReadQueues(readers, storage.store.clientViews(), storage.heap.parent(), limits.heapBytes() / 2);
         hasher = parts.add(new Readers(host, "hasher", 1));
         state = new LocalState(storage.store, storage.headers, storage.tuning);
         authorizer = new Authorizer(storage.auth.authentication, storage.store, log.reads);
@@ -190,17 +193,13 @@ final class Services {
     }
 
     private void keys() {
-        HeapBudget heap = new HeapBudget(
-                storage.heap.parent(),
-                "read-responses",
-                config.options().requests().heapBytes() / 2);
+
         RangeServer ranges = new RangeServer(
                 state,
-                readers,
+                queues,
                 storage.counts,
                 storage.auth.authentication::requireRead,
-                new RangeTimes(environment.host(), config.options().metering().slowApply()),
-                heap);
+                new RangeTimes(environment.host(), config.options().metering().slowApply()));
         new KvService(
                         writes,
                         log.reads,
@@ -208,8 +207,7 @@ final class Services {
                         new TxnReads(
                                 state,
                                 authorizer::requireTxn,
-                                readers,
-                                heap,
+                                queues,
                                 environment.host().clock(),
                                 LeaseTable::exists),
                         storage.compactor,
@@ -220,12 +218,7 @@ final class Services {
         methods.streaming(
                 EtcdMethods.KV_RANGE_STREAM,
                 new RangeStreams(
-                        storage.store,
-                        log.reads,
-                        readers,
-                        storage.headers,
-                        storage.auth.authentication::requireRead,
-                        heap));
+                        storage.store, log.reads, queues, storage.headers, storage.auth.authentication::requireRead));
         methods.streaming(EtcdMethods.WATCH, storage.watches.handler());
     }
 
@@ -283,7 +276,7 @@ final class Services {
         FullScanTimes times = new FullScanTimes(environment.host());
         new StatusService(state, log.consensus, log.role, config.member(), log.quota::bytes).register(methods);
         new HashService(state, hasher, storage.hashCache, times).register(methods);
-        new MaintenanceService(state, readers, writes, times)
+        new MaintenanceService(state, queues.downloads(), writes, times)
                 .register(methods, storage.compactor, defragmenter, log.maintenance, log.moves);
     }
 }

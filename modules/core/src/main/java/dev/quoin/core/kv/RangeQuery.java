@@ -75,10 +75,23 @@ public record RangeQuery(
         out.append(record, fields.valueFieldTo(), after);
     }
 
-    /** Returns the number of bytes that {@link #append} writes. */
-    int size(int field, ByteBuffer record, KvRecord fields) {
-        int left = keysOnly ? fields.valueFieldTo() - fields.valueFieldFrom() : 0;
-        return Wire.lengthFieldSize(field, record.remaining() - left);
+    /** Returns the number of bytes that {@link #append} writes for a record, of which an outline is enough. */
+    int size(int field, KvRecord fields) {
+        return Wire.lengthFieldSize(field, keysOnly ? fields.bytesWithoutValue() : fields.bytesWithValue());
+    }
+
+    /** Returns true if the records must be sorted, because no scan has their order. */
+    public boolean needsSort() {
+        return sortTarget != KEY && !countOnly && !range.single();
+    }
+
+    boolean isDescending() {
+        return sortOrder == RangeRequest.SortOrder.DESCEND_VALUE;
+    }
+
+    /** Returns the largest number of records in the response. Adding 1 does not overflow. */
+    public long maxRecords() {
+        return limit > 0 ? Math.min(limit, Integer.MAX_VALUE) : Integer.MAX_VALUE;
     }
 
     /**
@@ -86,7 +99,7 @@ public record RangeQuery(
      * limit is applied before the sort, so only one key beyond the limit is collected.
      */
     long limitBeforeSorting() {
-        return sortOrder == NONE && bounds.isEverything() && limit > 0 ? limit + 1 : Long.MAX_VALUE;
+        return sortOrder == NONE && bounds.isEverything() ? maxRecords() + 1 : Long.MAX_VALUE;
     }
 
     /** Returns true if the response is simply the first {@code limit} keys of the scan. */
@@ -103,7 +116,11 @@ public record RangeQuery(
             return minMod == 0 && maxMod == 0 && minCreate == 0 && maxCreate == 0;
         }
 
-        boolean admit(long mod, long create) {
+        boolean admit(ByteBuffer record, KvRecord fields) {
+            return isEverything() || admit(fields.read(record).modRevision(), fields.createRevision());
+        }
+
+        private boolean admit(long mod, long create) {
             return (maxMod == 0 || mod <= maxMod)
                     && (minMod == 0 || mod >= minMod)
                     && (maxCreate == 0 || create <= maxCreate)

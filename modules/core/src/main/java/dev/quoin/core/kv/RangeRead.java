@@ -3,16 +3,13 @@ package dev.quoin.core.kv;
 import dev.quoin.api.transport.StatusCode;
 import dev.quoin.core.response.CallResponses;
 import dev.quoin.core.response.HeapBudget;
-import dev.quoin.core.store.KeyRange;
-import dev.quoin.core.store.KeyScan;
-import dev.quoin.core.store.Keys;
 import dev.quoin.core.store.KvRecord;
 import dev.quoin.core.store.StoreView;
 import dev.quoin.core.wire.WireBuffer;
 import dev.quoin.protocol.rpc.RangeResponse;
 import java.nio.ByteBuffer;
 import java.util.List;
-import java.util.Objects;
+import java.util.function.Consumer;
 import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
 
@@ -21,17 +18,18 @@ import org.jspecify.annotations.Nullable;
  * appended to the response without re-encoding. Used by one thread at a time. Does not close the view.
  */
 public final class RangeRead implements AutoCloseable {
+    /** The number of keys that a reader thread processes before it turns to another read. */
+    public static final int SLICE_KEYS = 4096;
+
+    /** The same in bytes. Small enough that a range notices in time that the transport is low on memory. */
+    public static final long SLICE_BYTES = 1 << 20;
+
     private static final int HEADER = RangeResponse.HEADER_FIELD_NUMBER;
     private static final int KVS = RangeResponse.KVS_FIELD_NUMBER;
     private static final int MORE = RangeResponse.MORE_FIELD_NUMBER;
     private static final int COUNT = RangeResponse.COUNT_FIELD_NUMBER;
     /** Space for the other fields of a single-record response. */
     private static final int FRAME = 80;
-    /**
-     * The maximum number of keys that are counted one by one after the request's limit is reached. Any further keys are
-     * counted in bulk, from the store's per-block key counts.
-     */
-    private static final int SCAN_TO_COUNT = 64;
 
     private static final long MAX_RESPONSE = Integer.MAX_VALUE - 1024;
 
@@ -39,34 +37,17 @@ public final class RangeRead implements AutoCloseable {
     private final RangeQuery query;
     private final WireBuffer header;
     private final IntFunction<ByteBuffer> allocator;
-    private final HeapBudget.Reservation heap;
+    private final HeapBudget heap;
     private final long revision;
     private final KvRecord fields = new KvRecord();
-    private @Nullable KeyScan scan;
+    private @Nullable RangeRecords records;
     private @Nullable ResponseChunks out;
-    private @Nullable SortedRows rows;
     private long count;
-    private long sent;
     private boolean more;
-    private int uncounted;
-    /** The keys after a page that has reached its limit, or null. */
-    private @Nullable KeyRange rest;
+    private boolean measuring;
 
-    /**
-     * The total size of the records that {@link #measureRest} left out of the response. {@code unreadFrom} is the key
-     * of the first such record.
-     */
+    /** The total size of the records that {@link #measureRest} left out of the response. */
     private long measured;
-
-    private byte @Nullable [] unreadFrom;
-    private boolean sweeping;
-    /**
-     * The number of keys that the current step may still process. The step also ends when the response size reaches
-     * {@link #enoughBytes}.
-     */
-    private int keysLeft;
-
-    private long enoughBytes;
 
     /**
      * Starts a read.
@@ -81,19 +62,19 @@ public final class RangeRead implements AutoCloseable {
         this.query = query;
         this.header = header;
         this.allocator = allocator;
-        this.heap = heap.newReservation();
+        this.heap = heap;
         this.revision = view.checkRevision(query.revision());
     }
 
     /**
      * Processes up to {@code keys} keys.
      *
-     * @param bytes the step ends early once it has added this many bytes to the response
+     * @param bytes the step ends early once it has read this many bytes
      * @param counting whether the step may count many keys, which takes a few milliseconds
      * @return true if the read is complete and {@link #finish} may be called
      */
     public boolean step(int keys, long bytes, boolean counting) {
-        if (query.range().single()) {
+        if (query.range().single() && (!measuring || query.countOnly())) {
             readOne();
             return true;
         }
@@ -104,29 +85,41 @@ public final class RangeRead implements AutoCloseable {
             count = view.count(query.range(), revision);
             return true;
         }
-        keysLeft = keys;
-        enoughBytes = size() + bytes;
-        if (wantsAnother() && !scan().nextRecords(this::appendNext)) {
-            return true;
+        RangeRecords source = records();
+        if (!source.advance(new RangeRecords.Step(keys, bytes, !counting), this::append)) {
+            return false;
         }
-        return countKnownRest() || scanRemaining(counting);
+        count = source.count();
+        more = source.hasMore();
+        if (measuring) {
+            source.rewind();
+        }
+        return true;
     }
 
-    /** Completes a full page without further reads if the previous page of the list has counted the keys. */
-    private boolean countKnownRest() {
-        if (rest != null || !query.isPlain() || wantsAnother()) {
-            return false;
+    private RangeRecords records() {
+        if (records == null) {
+            records = query.needsSort()
+                    ? new SortedRecords(view, query, revision, heap)
+                    : new ScannedRecords(view, query, revision, query.maxRecords(), !query.keysOnly());
         }
-        rest = new KeyRange(
-                Keys.after(KvRecord.keyOf(scan().record())), query.range().to(), false);
-        long known = query.revision() > 0 ? view.knownCount(query.range(), revision) : -1;
-        if (known <= sent) {
-            return false;
+        return records;
+    }
+
+    /** Estimates the heap for sorting a range in one pass. Counts the keys, so it must not run on an event loop. */
+    public static long sortBytes(StoreView view, RangeQuery query) {
+        if (!query.needsSort()) {
+            return 0;
         }
-        count = known;
-        more = true;
-        view.rememberCount(rest, revision, count - sent);
-        return true;
+        // The revision need not exist, because a transaction may not choose this range.
+        long revision = query.revision() <= 0
+                ? view.revision()
+                : Math.min(Math.max(query.revision(), view.compacted()), view.revision());
+        long rows = query.maxRecords() <= SLICE_KEYS / 2
+                ? query.maxRecords()
+                : Math.min(query.maxRecords(), view.count(query.range(), revision));
+        return rows
+                * (RowOrder.ROW_BYTES + 2 * RowOrder.VALUE_BYTES + query.range().from().length);
     }
 
     /**
@@ -143,92 +136,19 @@ public final class RangeRead implements AutoCloseable {
         }
     }
 
-    /** Scans the records that are only counted, or that are collected for filtering and sorting. */
-    private boolean scanRemaining(boolean counting) {
-        for (; hasBudget(); keysLeft--) {
-            if (uncounted == SCAN_TO_COUNT) {
-                return counting && countRest();
-            }
-            if (!scan().next()) {
-                return true;
-            }
-            count++;
-            if (query.isPlain()) {
-                uncounted += more ? 1 : 0;
-                more = true;
-            } else {
-                collect(scan().record());
-            }
-        }
-        return false;
-    }
-
-    private boolean hasBudget() {
-        return keysLeft > 0 && size() < enoughBytes;
-    }
-
-    /** Returns true if the next record of the scan can be appended to the response directly. */
-    private boolean wantsAnother() {
-        return query.isPlain() && (query.limit() <= 0 || sent < query.limit());
-    }
-
-    private boolean appendNext(ByteBuffer record) {
-        keysLeft--;
-        count++;
-        append(record);
-        return hasBudget() && wantsAnother();
-    }
-
-    private boolean countRest() {
-        byte[] last = fields.read(scan().record()).key();
-        count += view.count(new KeyRange(Keys.after(last), query.range().to(), false), revision);
-        view.rememberCount(Objects.requireNonNull(rest), revision, count - sent);
-        return true;
-    }
-
     private void readOne() {
         ByteBuffer found = view.at(query.range().from(), revision);
         if (found != null) {
             count = 1;
-            takeOne(found);
-        }
-    }
-
-    private void takeOne(ByteBuffer record) {
-        if (query.countOnly()) {
-            return;
-        }
-        if (query.isPlain()) {
-            append(record);
-        } else {
-            collect(record);
-        }
-    }
-
-    private KeyScan scan() {
-        if (scan == null) {
-            scan = view.scan(query.range(), revision);
-        }
-        return scan;
-    }
-
-    private void collect(ByteBuffer record) {
-        if (rows != null && rows.added() >= query.limitBeforeSorting()) {
-            return;
-        }
-        fields.read(record);
-        if (query.bounds().admit(fields.modRevision(), fields.createRevision())) {
-            if (rows == null) {
-                rows = new SortedRows(query.sortTarget(), query.sortOrder(), query.limit(), heap);
+            if (!query.countOnly() && query.bounds().admit(found, fields)) {
+                append(found);
             }
-            rows.add(record, fields);
         }
     }
 
     private void append(ByteBuffer record) {
-        sent++;
-        if (unreadFrom != null) {
-            measured += query.size(KVS, record, query.keysOnly() ? fields.read(record) : fields);
+        if (measuring) {
+            measured += query.size(KVS, fields.read(record));
             return;
         }
         ResponseChunks target = out(record.remaining());
@@ -247,47 +167,27 @@ public final class RangeRead implements AutoCloseable {
 
     /**
      * Stops appending records to the response. Later steps only add up the sizes of the remaining records. Used when
-     * the response is too large to buffer. Call this method between steps. It has no effect if the records need
-     * filtering or sorting, or if the response already has all its records.
+     * the response is too large to buffer. Call this method between steps.
      */
     public void measureRest() {
-        if (unreadFrom == null && sent > 0 && wantsAnother()) {
-            unreadFrom = sweepOn();
+        if (!measuring) {
+            measuring = true;
+            records().mark();
         }
-    }
-
-    /** Only adds up the sizes of all records, including sorted ones. Call this method before the first step. */
-    public void measureAll() {
-        unreadFrom = query.range().from();
-    }
-
-    /** Bypasses the backend's cache for the rest of a long range. Call between steps. */
-    public void sweepRest() {
-        if (!sweeping && sent > 0 && wantsAnother()) {
-            sweepOn();
-        }
-    }
-
-    private byte[] sweepOn() {
-        KeyScan before = scan();
-        byte[] from = Keys.after(KvRecord.keyOf(before.record()));
-        before.close();
-        scan = scanFrom(from);
-        sweeping = true;
-        return from;
-    }
-
-    /** Scans the range again from a key, without filling the backend's cache. */
-    public KeyScan scanFrom(byte[] key) {
-        return view.sweep(new KeyRange(key, query.range().to(), false), revision);
     }
 
     /**
-     * Returns the key of the first record that was measured but not appended, or null if there is no such record. The
-     * records from that key on must be read again.
+     * Reads some of the records that were only measured, after {@link #step} has returned true.
+     *
+     * @return true if none remain
      */
-    public byte @Nullable [] unreadFrom() {
-        return unreadFrom;
+    public boolean readMeasured(int keys, long bytes, Consumer<ByteBuffer> sink) {
+        return records().advance(new RangeRecords.Step(keys, bytes, false), sink);
+    }
+
+    /** Closes the cursors until the next step. */
+    public void pause() {
+        records().pause();
     }
 
     /** Returns the size of the response so far, including the measured records. */
@@ -315,33 +215,17 @@ public final class RangeRead implements AutoCloseable {
 
     /** Returns the parts of the response, after {@link #step} has returned true. */
     public List<ByteBuffer> finish() {
-        appendSorted();
         ResponseChunks whole = out(0);
         whole.varint(MORE, more ? 1 : 0);
         whole.varint(COUNT, count);
         return whole.finish();
     }
 
-    /** Appends the records that were collected for sorting. Call once, instead of {@link #finish}. */
-    public void appendSorted() {
-        if (rows == null) {
-            return;
-        }
-        for (ByteBuffer record : rows.sorted()) {
-            if (query.limit() > 0 && sent == query.limit()) {
-                more = true;
-                return;
-            }
-            append(record);
-        }
-    }
-
+    /** Frees the cursors and the memory. {@link #readMeasured} takes them again. */
     @Override
     public void close() {
-        heap.close();
-        if (scan != null) {
-            scan.close();
-            scan = null;
+        if (records != null) {
+            records.release();
         }
     }
 }

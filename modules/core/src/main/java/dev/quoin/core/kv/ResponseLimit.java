@@ -20,6 +20,7 @@ public final class ResponseLimit implements AutoCloseable {
 
     private final HeapBudget heap;
     private final HeapBudget.Reservation share;
+    private final boolean isTrial;
     private long bytesLeft;
     private boolean omitsRecords;
 
@@ -36,6 +37,7 @@ public final class ResponseLimit implements AutoCloseable {
     /** Creates a limit that is also exceeded if the response needs more than {@code maxBytes}. */
     public ResponseLimit(HeapBudget heap, boolean isAwaited, long maxBytes) {
         this.bytesLeft = maxBytes;
+        this.isTrial = maxBytes < Long.MAX_VALUE;
         this.heap = heap;
         this.share = heap.newReservation();
         this.omitsRecords = !isAwaited;
@@ -69,6 +71,11 @@ public final class ResponseLimit implements AutoCloseable {
             throw new RequestException(EtcdError.REQUEST_TOO_MANY_REQUESTS);
         }
         share.reserve(2L * bytes);
+    }
+
+    /** Returns true if a long range should exceed this limit too, because the caller can serve it in slices. */
+    boolean isTrial() {
+        return isTrial;
     }
 
     void exceeded() {

@@ -225,8 +225,11 @@ public final class TxnExecution {
         }
         RangeQuery query = RangeQuery.of(op.getRequestRange());
         try (RangeRead read = new RangeRead(view, query, innerHeader(view.revision()), this::allocate, limit.heap())) {
-            while (!read.step(Integer.MAX_VALUE, Integer.MAX_VALUE, true)) {
-                // Continue until the range is complete.
+            while (!read.step(RangeRead.SLICE_KEYS, RangeRead.SLICE_BYTES, true)) {
+                if (limit.isTrial()) {
+                    limit.exceeded();
+                    return response;
+                }
             }
             read.finish().forEach(response::append);
         } catch (RequestException e) {

@@ -8,10 +8,11 @@ import dev.quoin.core.store.Compaction;
 import dev.quoin.core.store.Store;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The thread that removes compacted versions in small steps, so that writes continue in between. */
+/** The thread that removes compacted versions and builds the version index, in small steps between the writes. */
 public final class Compactor implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Compactor.class);
     private static final int INBOX = 1024;
@@ -22,6 +23,9 @@ public final class Compactor implements AutoCloseable {
     /** The store counts as busy for this many nanoseconds after a commit. */
     private static final long BUSY = 100_000_000L;
 
+    private static final long INDEX_RETRY_NANOS = 10_000_000_000L;
+
+    private final AtomicBoolean indexing = new AtomicBoolean();
     private final Clock clock;
     private final Meters.Histogram pauses;
     private final Meters.Histogram totals;
@@ -69,11 +73,31 @@ public final class Compactor implements AutoCloseable {
 
     private void findSize() {
         store.findSize(() -> !closing);
+        beginIndexing();
+    }
+
+    private void beginIndexing() {
+        if (store.needsIndexing() && indexing.compareAndSet(false, true) && !agent.offer(this::indexStep)) {
+            indexing.set(false);
+        }
+    }
+
+    private void indexStep() {
+        if (!store.needsIndexing()) {
+            indexing.set(false);
+            return;
+        }
+        long began = clock.nanoTime();
+        boolean stepped = store.indexStep();
+        // The duration includes the wait for the writer, which can be long.
+        agent.schedule(
+                stepped ? Math.min(BUSY, pauseNanos(clock.nanoTime() - began)) : INDEX_RETRY_NANOS, this::indexStep);
     }
 
     /** Called after each commit, which may include a compaction. Thread-safe. */
     public void committed() {
         lastCommit = clock.nanoTime();
+        beginIndexing();
         if (compaction.isPending() && store.compacted() != begun) {
             begun = store.compacted();
             agent.offer(this::step);
@@ -117,13 +141,13 @@ public final class Compactor implements AutoCloseable {
                         .addKeyValue("compact-revision", store.compactedDone())
                         .log("finished scheduled compaction");
             } else {
-                agent.schedule(pauseNanos(), this::step);
+                agent.schedule(pauseNanos(compaction.stepNanos()), this::step);
             }
         }
     }
 
-    private long pauseNanos() {
-        return clock.nanoTime() - lastCommit < BUSY ? restFactor * compaction.stepNanos() : 0;
+    private long pauseNanos(long stepNanos) {
+        return clock.nanoTime() - lastCommit < BUSY ? restFactor * stepNanos : 0;
     }
 
     private void notifyWaiters() {

@@ -5,8 +5,6 @@ import dev.quoin.api.transport.StatusCode;
 import dev.quoin.core.kv.RangeQuery;
 import dev.quoin.core.kv.RangeRead;
 import dev.quoin.core.kv.ResponseChunks;
-import dev.quoin.core.store.KeyScan;
-import dev.quoin.core.store.Keys;
 import dev.quoin.core.store.KvRecord;
 import dev.quoin.core.store.StoreView;
 import dev.quoin.core.wire.WireBuffer;
@@ -27,6 +25,9 @@ final class MeasuredRange implements PacedStream.ChunkSource {
      */
     private static final int CHUNK_BYTES = ResponseChunks.LARGEST - (8 << 10);
 
+    /** The maximum number of steps before the thread turns to another read. */
+    private static final int BURST = 16;
+
     private final Call call;
     private final RangeQuery query;
     private final StoreView view;
@@ -35,7 +36,7 @@ final class MeasuredRange implements PacedStream.ChunkSource {
     private final WireBuffer tail;
     private final int size;
     private @Nullable List<ByteBuffer> head;
-    private byte[] from;
+    private @Nullable ResponseChunks chunk;
     private long left;
 
     MeasuredRange(Call call, RangeQuery query, StoreView view, RangeRead read) {
@@ -43,14 +44,11 @@ final class MeasuredRange implements PacedStream.ChunkSource {
         this.query = query;
         this.view = view;
         this.read = read;
-        byte[] unread = read.unreadFrom();
-        from = unread == null ? Keys.EMPTY : unread;
+
         left = read.measured();
         tail = read.tail();
         head = read.head();
         size = Math.toIntExact(read.size() + tail.size());
-        // Close the read, or its cursor would pin obsolete backend memory until the client has read everything.
-        read.close();
     }
 
     /** Returns the size of the whole response in bytes. */
@@ -64,34 +62,45 @@ final class MeasuredRange implements PacedStream.ChunkSource {
             call.send(head);
             head = null;
         }
-        if (left > 0 && call.isReady()) {
-            try (KeyScan scan = read.scanFrom(from)) {
-                while (left > 0 && call.isReady()) {
-                    sendChunk(scan);
-                }
-            }
+        for (int steps = 0; steps < BURST && left > 0 && call.isReady(); steps++) {
+            sendChunk();
         }
+        read.pause();
         if (left > 0) {
             return false;
         }
+        read.close();
         if (tail.size() > 0) {
             call.send(tail.wrap());
         }
         return true;
     }
 
-    private void sendChunk(KeyScan scan) {
-        ResponseChunks chunk = new ResponseChunks(call::allocate, (int) Math.min(left, ResponseChunks.LARGEST));
-        scan.nextRecords(record -> {
-            query.append(
-                    chunk, RangeResponse.KVS_FIELD_NUMBER, record, query.keysOnly() ? fields.read(record) : fields);
-            return chunk.size() < CHUNK_BYTES && chunk.size() < left;
-        });
-        left -= chunk.size();
-        if (left > 0) {
-            from = Keys.after(KvRecord.keyOf(scan.record()));
+    private void sendChunk() {
+        boolean ended = read.readMeasured(RangeRead.SLICE_KEYS, CHUNK_BYTES, this::append);
+        ResponseChunks filled = chunk;
+        chunk = null;
+        left -= filled == null ? 0 : filled.size();
+        if (left < 0 || (ended && left > 0)) {
+            throw new IllegalStateException("the records of a range differ from their measured size by " + left);
         }
-        call.send(chunk.finish());
+        if (filled != null) {
+            call.send(filled.finish());
+        }
+    }
+
+    private void append(ByteBuffer record) {
+        if (chunk == null) {
+            // Without values or with a filter, a step can yield far less than it reads.
+            boolean isDense = !query.keysOnly() && query.bounds().isEverything();
+            chunk = new ResponseChunks(call::allocate, (int) Math.min(left, isDense ? ResponseChunks.LARGEST : 4096));
+        }
+        query.append(chunk, RangeResponse.KVS_FIELD_NUMBER, record, query.keysOnly() ? fields.read(record) : fields);
+    }
+
+    @Override
+    public void shrink() {
+        read.close();
     }
 
     @Override
@@ -99,6 +108,7 @@ final class MeasuredRange implements PacedStream.ChunkSource {
         // Close the call even if the client has cancelled and will never see this status. Closing counts the call in
         // the metrics and frees its buffers.
         call.close(StatusCode.CANCELLED, "");
+        read.close();
         view.close();
     }
 }

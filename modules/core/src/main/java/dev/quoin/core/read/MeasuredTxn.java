@@ -5,7 +5,6 @@ import dev.quoin.api.transport.StatusCode;
 import dev.quoin.core.kv.RangeQuery;
 import dev.quoin.core.kv.RangeRead;
 import dev.quoin.core.kv.TxnExecution;
-import dev.quoin.core.response.CallResponses;
 import dev.quoin.core.response.HeapBudget;
 import dev.quoin.core.store.StoreView;
 import dev.quoin.core.wire.Wire;
@@ -31,20 +30,12 @@ final class MeasuredTxn implements PacedStream.ChunkSource {
     private final StoreView view;
     private final HeapBudget heap;
     private final List<RangeQuery> queries;
-    private final Deque<Part> parts = new ArrayDeque<>();
+    private final Deque<MeasuredRange> parts = new ArrayDeque<>();
     /** The bytes that precede the next range; null while a range is being sent. */
     private @Nullable WireBuffer before;
 
     private @Nullable RangeRead measuring;
     private long size;
-
-    /**
-     * A measured range.
-     *
-     * @param records null if the records must be sorted again
-     */
-    private record Part(
-            RangeQuery query, int size, @Nullable MeasuredRange records) {}
 
     /**
      * Creates the response.
@@ -70,19 +61,20 @@ final class MeasuredTxn implements PacedStream.ChunkSource {
         RangeRead read = measuring;
         if (read == null) {
             read = new RangeRead(view, query, TxnExecution.innerHeader(view.revision()), ByteBuffer::allocate, heap);
-            read.measureAll();
+            read.measureRest();
             measuring = read;
         }
-        read.sweepRest();
-        boolean isComplete = read.step(RangeServer.SLICE_KEYS, RangeServer.SLICE_BYTES, true);
-        if (isComplete) {
-            read.appendSorted();
-        }
+
+        boolean isComplete = read.step(RangeRead.SLICE_KEYS, RangeRead.SLICE_BYTES, true);
         RangeRead.requireWithinMessageLimit(size + read.size());
         if (isComplete) {
             MeasuredRange range = new MeasuredRange(call, query, view, read);
             measuring = null;
-            parts.add(new Part(query, range.size(), query.isPlain() ? range : null));
+            parts.add(range);
+            if (queries.stream().filter(RangeQuery::needsSort).count() > 1) {
+                // The slots cover one sort at a time, so each is repeated when its turn comes.
+                range.shrink();
+            }
             size += Wire.lengthFieldSize(RESPONSES, Wire.lengthFieldSize(RANGE, range.size()));
         }
         return false;
@@ -96,16 +88,14 @@ final class MeasuredTxn implements PacedStream.ChunkSource {
     @Override
     public boolean send() {
         while (!parts.isEmpty() && call.isReady()) {
-            Part part = parts.getFirst();
+            MeasuredRange part = parts.getFirst();
             if (before != null) {
-                call.send(before.begin(RESPONSES, Wire.lengthFieldSize(RANGE, part.size))
-                        .begin(RANGE, part.size)
+                call.send(before.begin(RESPONSES, Wire.lengthFieldSize(RANGE, part.size()))
+                        .begin(RANGE, part.size())
                         .wrap());
                 before = null;
             }
-            if (part.records == null) {
-                sendSorted(part.query);
-            } else if (!part.records.send()) {
+            if (!part.send()) {
                 return false;
             }
             parts.removeFirst();
@@ -114,20 +104,14 @@ final class MeasuredTxn implements PacedStream.ChunkSource {
         return parts.isEmpty();
     }
 
-    private void sendSorted(RangeQuery query) {
-        try (RangeRead read =
-                new RangeRead(view, query, TxnExecution.innerHeader(view.revision()), call::allocate, heap)) {
-            while (!read.step(RangeServer.SLICE_KEYS, RangeServer.SLICE_BYTES, true)) {
-                if (call.isCancelled()) {
-                    throw CallResponses.refusal(StatusCode.CANCELLED, "");
-                }
-            }
-            call.send(read.finish());
-        }
+    @Override
+    public void shrink() {
+        parts.forEach(MeasuredRange::shrink);
     }
 
     @Override
     public void close() {
+        shrink();
         if (measuring != null) {
             measuring.close();
         }

@@ -1,5 +1,6 @@
 package dev.quoin.core.read;
 
+import dev.quoin.api.internal.ResourceQueue.Permit;
 import dev.quoin.api.transport.Call;
 import dev.quoin.api.transport.CallListener;
 import dev.quoin.api.transport.StatusCode;
@@ -13,12 +14,23 @@ import org.jspecify.annotations.Nullable;
 /**
  * The listener for a call with one request and a long response. A reader thread produces the response in chunks, and
  * pauses while the client applies backpressure.
+ *
+ * <p>A stream with a {@linkplain #through queue} sends only while it holds a permit. If its client stalls while other
+ * reads wait, it gives up the permit, and queues again when the client continues.
  */
 public final class PacedStream implements CallListener, Runnable {
     private final Call call;
     private final Readers readers;
     private final @Nullable Opener opener;
+
+    /** The thread that sets this flag owns the source and the fields that are not volatile. */
     private final AtomicBoolean scheduled = new AtomicBoolean();
+
+    private @Nullable ReadQueue queue;
+    private long weight;
+    private @Nullable Permit permit;
+    private boolean hasSent;
+    private boolean isTimerSet;
     private volatile @Nullable ChunkSource chunks;
 
     /** Produces the chunks of a response. Used by one thread at a time. */
@@ -29,6 +41,9 @@ public final class PacedStream implements CallListener, Runnable {
          * @return true after the last one
          */
         boolean send();
+
+        /** Frees the memory that the next {@link #send} can rebuild. */
+        default void shrink() {}
 
         /** Called once when the response ends, whether or not it is complete. */
         @Override
@@ -61,6 +76,16 @@ public final class PacedStream implements CallListener, Runnable {
         this.opener = null;
     }
 
+    /**
+     * Subjects this stream to a queue, before it begins. It takes over the permit, or waits for one if that is null.
+     */
+    public PacedStream through(ReadQueue turns, long slots, @Nullable Permit held) {
+        queue = turns;
+        weight = slots;
+        permit = held;
+        return this;
+    }
+
     @Override
     public void onMessage(ByteBuffer message) {
         if (opener == null) {
@@ -80,7 +105,19 @@ public final class PacedStream implements CallListener, Runnable {
     }
 
     private void schedule() {
-        if (chunks != null && scheduled.compareAndSet(false, true) && !readers.offer(this)) {
+        if (chunks == null || !scheduled.compareAndSet(false, true)) {
+            return;
+        }
+        if (queue != null && permit == null && !call.isCancelled()) {
+            queue.submit(
+                    call,
+                    weight,
+                    granted -> {
+                        permit = granted;
+                        run();
+                    },
+                    this::end);
+        } else if (!readers.offer(this)) {
             // No other thread can run this stream now or later, because the scheduled flag stays set.
             CallResponses.fail(call, EtcdError.REQUEST_TOO_MANY_REQUESTS);
             end();
@@ -89,12 +126,52 @@ public final class PacedStream implements CallListener, Runnable {
 
     @Override
     public void run() {
-        boolean over = sendChunks();
+        if (!sendChunks()) {
+            hasSent = true;
+            pause();
+        }
+    }
+
+    private void pause() {
+        ReadQueue turns = queue;
+        if (turns != null && permit != null && !isTimerSet) {
+            hasSent = false;
+            isTimerSet = true;
+            setTimer(turns);
+        }
         // Once the flag is cleared, another thread may run this stream. The check below reschedules the stream if the
         // call became ready while the flag was set.
         scheduled.set(false);
-        if (!over && (call.isReady() || call.isCancelled())) {
+        if (call.isReady() || call.isCancelled()) {
             schedule();
+        }
+    }
+
+    private void setTimer(ReadQueue turns) {
+        readers.schedule(turns.stallNanos(), () -> checkStall(turns));
+    }
+
+    private void checkStall(ReadQueue turns) {
+        ChunkSource source = chunks;
+        if (source == null) {
+            return;
+        }
+        if (!scheduled.compareAndSet(false, true)) {
+            setTimer(turns);
+            return;
+        }
+        if (!hasSent && permit != null && turns.permits().hasWaiters()) {
+            source.shrink();
+            releasePermit();
+        }
+        isTimerSet = false;
+        pause();
+    }
+
+    private void releasePermit() {
+        if (permit != null) {
+            permit.close();
+            permit = null;
         }
     }
 
@@ -121,8 +198,12 @@ public final class PacedStream implements CallListener, Runnable {
     private void end() {
         ChunkSource ended = chunks;
         chunks = null;
-        if (ended != null) {
-            ended.close();
+        try {
+            if (ended != null) {
+                ended.close();
+            }
+        } finally {
+            releasePermit();
         }
     }
 

@@ -38,6 +38,10 @@ final class RangeChunks implements PacedStream.ChunkSource {
     private final RangeQuery query;
     private final ResponseHeaders headers;
     private final Call call;
+
+    /** Checks the permissions, which may have changed while the stream waited for its first view. */
+    private final Runnable check;
+
     private final KvRecord fields = new KvRecord();
     private byte[] from;
     private long headerRevision;
@@ -47,7 +51,8 @@ final class RangeChunks implements PacedStream.ChunkSource {
     /** True if the current scan has sent records, and {@link #from} has not been advanced past them yet. */
     private boolean passing;
 
-    RangeChunks(Store store, RangeQuery query, ResponseHeaders headers, Call call) {
+    RangeChunks(Store store, RangeQuery query, ResponseHeaders headers, Call call, Runnable check) {
+        this.check = check;
         this.store = store;
         this.query = query;
         this.headers = headers;
@@ -65,8 +70,10 @@ final class RangeChunks implements PacedStream.ChunkSource {
                 last(new ResponseChunks(call::allocate, 64));
                 return true;
             }
-            try (KeyScan scan = view.sweep(
-                    new KeyRange(from, query.range().to(), query.range().single()), revision)) {
+            KeyRange unsent =
+                    new KeyRange(from, query.range().to(), query.range().single());
+            try (KeyScan scan =
+                    query.keysOnly() ? view.outlines(unsent, revision, false, true) : view.sweep(unsent, revision)) {
                 for (int chunks = 0; chunks == 0 || chunks < BURST && call.isReady(); chunks++) {
                     if (chunk(view, scan)) {
                         return true;
@@ -84,6 +91,7 @@ final class RangeChunks implements PacedStream.ChunkSource {
     private void pin(StoreView view) {
         revision = view.checkRevision(revision);
         if (headerRevision == 0) {
+            check.run();
             headerRevision = view.revision();
         }
     }

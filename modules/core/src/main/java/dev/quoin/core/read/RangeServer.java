@@ -1,20 +1,21 @@
 package dev.quoin.core.read;
 
+import dev.quoin.api.internal.ResourceQueue.Permit;
 import dev.quoin.api.transport.Call;
 import dev.quoin.api.transport.StatusCode;
 import dev.quoin.core.kv.KvCounts;
 import dev.quoin.core.kv.RangeQuery;
 import dev.quoin.core.kv.RangeRead;
 import dev.quoin.core.response.CallResponses;
-import dev.quoin.core.response.HeapBudget;
-import dev.quoin.core.response.RequestException;
 import dev.quoin.core.response.ResponseHeaders;
 import dev.quoin.core.store.Store;
 import dev.quoin.core.store.StoreView;
 import dev.quoin.core.tuning.Tuning;
-import dev.quoin.protocol.error.EtcdError;
 import java.nio.ByteBuffer;
 import java.util.List;
+import java.util.Objects;
+import java.util.function.IntFunction;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Serves range requests. A short range completes on the event loop that received it. A long range continues in slices
@@ -26,30 +27,25 @@ public final class RangeServer {
     /** The maximum number of bytes that an event loop reads for one range. */
     private static final long LOOP_BYTES = 256 << 10;
 
-    static final int SLICE_KEYS = 4096;
-    /** Small enough that a range notices in time that the transport is low on memory. */
-    static final long SLICE_BYTES = 1 << 20;
+    private static final int TRIAL_STEPS = 4;
 
     private final Store store;
     private final Tuning tuning;
-    private final Readers readers;
+    private final ReadQueues queues;
     private final ResponseHeaders headers;
     private final KvCounts counts;
     private final ReadRules rules;
     private final RangeTimes times;
-    private final HeapBudget heap;
 
-    /** Creates a server that continues long ranges on {@code readers}. */
-    public RangeServer(
-            LocalState state, Readers readers, KvCounts counts, ReadRules rules, RangeTimes times, HeapBudget heap) {
+    /** Creates a server that continues long ranges through {@code queues}. */
+    public RangeServer(LocalState state, ReadQueues queues, KvCounts counts, ReadRules rules, RangeTimes times) {
         this.store = state.store();
         this.tuning = state.tuning();
         this.headers = state.headers();
-        this.readers = readers;
+        this.queues = queues;
         this.counts = counts;
         this.rules = rules;
         this.times = times;
-        this.heap = heap;
     }
 
     /**
@@ -59,58 +55,12 @@ public final class RangeServer {
      */
     public void serve(Call call, RangeQuery query) {
         counts.ranges.increment();
-        long begun = times.begin();
+        Range range = new Range(call, query);
         try {
-            serve(call, query, begun);
+            range.begin();
         } catch (RuntimeException e) {
-            times.failed(begun);
+            range.failed();
             throw e;
-        }
-    }
-
-    private void serve(Call call, RangeQuery query, long begun) {
-        StoreView view = store.openView();
-        boolean isHandedOver = false;
-        try {
-            rules.requireRead(call, query.range());
-            RangeRead read = new RangeRead(view, query, headers.encode(view.revision()), call::allocate, heap);
-            // A scan at a past revision has to step over deleted keys, so it can do a lot of work even if it returns
-            // few keys.
-            boolean isBounded = query.range().single() || view.isHead(view.checkRevision(query.revision()));
-            if (isBounded && tuning.loopKeys() > 0 && stepOnLoop(read)) {
-                finish(call, query, read, begun);
-                return;
-            }
-            view.holdForClient(store.clientViews());
-            Slices slices = new Slices(call, query, view, read, begun);
-            isHandedOver = true;
-            if (!readers.offer(slices)) {
-                slices.close();
-                CallResponses.fail(call, EtcdError.REQUEST_TOO_MANY_REQUESTS);
-            }
-        } finally {
-            if (!isHandedOver) {
-                view.close();
-            }
-        }
-    }
-
-    private boolean stepOnLoop(RangeRead read) {
-        try {
-            return read.step(tuning.loopKeys(), LOOP_BYTES, false);
-        } catch (RuntimeException e) {
-            // Close the read, or its share of the heap budget would leak.
-            read.close();
-            throw e;
-        }
-    }
-
-    private void finish(Call call, RangeQuery query, RangeRead read, long begun) {
-        try (read) {
-            List<ByteBuffer> response = read.finish();
-            times.ended(query, begun, bytes(response));
-            call.send(response);
-            call.close(StatusCode.OK, "");
         }
     }
 
@@ -122,67 +72,172 @@ public final class RangeServer {
         return bytes;
     }
 
-    /** Reads the rest of a long range, one slice at a time. */
-    private final class Slices implements Runnable {
+    /** One request. It has one owner at a time, and may start over on a newer view until it has sent something. */
+    private final class Range implements Runnable {
         private final Call call;
         private final RangeQuery query;
-        private final StoreView view;
-        private final RangeRead read;
-        private final long begun;
+        private final long begun = times.begin();
+        private @Nullable StoreView view;
+        private @Nullable RangeRead read;
+        private @Nullable Permit permit;
+        private long slots = 1;
+        private boolean takesPieces = true;
 
-        Slices(Call call, RangeQuery query, StoreView view, RangeRead read, long begun) {
+        Range(Call call, RangeQuery query) {
             this.call = call;
             this.query = query;
-            this.begun = begun;
-            this.view = view;
-            this.read = read;
+        }
+
+        void begin() {
+            // A transport reclaims its buffers only when the call ends, so a read that may have to wait takes none.
+            boolean mayWait = !call.isReady() || (!query.range().single() && queues.isBusy());
+            StoreView opened = openView();
+            RangeRead first = newRead(mayWait ? ByteBuffer::allocate : call::allocate);
+            // A scan at a past revision has to step over deleted keys, so it can do a lot of work for few keys.
+            boolean isBounded = query.range().single() || opened.isHead(opened.checkRevision(query.revision()));
+            if (isBounded
+                    && tuning.loopKeys() > 0
+                    && first.step(tuning.loopKeys(), mayWait ? ReadQueues.SMALL_BYTES : LOOP_BYTES, false)
+                    && (!mayWait || first.size() <= ReadQueues.SMALL_BYTES)) {
+                finish(first);
+                return;
+            }
+            // A sort that has begun its response has few rows.
+            boolean maySortMuch = query.needsSort() && query.maxRecords() > RangeRead.SLICE_KEYS && first.size() == 0;
+            permit = mayWait || maySortMuch ? null : queues.large.permits().tryAcquire(slots);
+            if (permit != null) {
+                opened.holdForClient(store.clientViews());
+                if (queues.readers.offer(this)) {
+                    return;
+                }
+            }
+            boolean isLarge = first.size() > ReadQueues.SMALL_BYTES;
+            close();
+            if (isLarge) {
+                awaitSlots();
+            } else {
+                queues.trial(call, () -> guarded(this::trial));
+            }
+        }
+
+        private StoreView openView() {
+            StoreView opened = store.openView();
+            view = opened;
+            rules.requireRead(call, query.range());
+            return opened;
+        }
+
+        private RangeRead newRead(IntFunction<ByteBuffer> allocator) {
+            StoreView opened = Objects.requireNonNull(view);
+            read = new RangeRead(opened, query, headers.encode(opened.revision()), allocator, queues.heap);
+            return read;
+        }
+
+        private void trial() {
+            slots = queues.slotsFor(RangeRead.sortBytes(openView(), query));
+            RangeRead brief = newRead(ByteBuffer::allocate);
+            for (int i = 0; slots == 1 && i < TRIAL_STEPS && brief.size() <= ReadQueues.SMALL_BYTES; i++) {
+                if (brief.step(RangeRead.SLICE_KEYS, ReadQueues.SMALL_BYTES, true)
+                        && brief.size() <= ReadQueues.SMALL_BYTES) {
+                    finish(brief);
+                    return;
+                }
+            }
+            close();
+            awaitSlots();
+        }
+
+        private void awaitSlots() {
+            queues.large.submit(
+                    call,
+                    slots,
+                    granted -> {
+                        permit = granted;
+                        run();
+                    },
+                    () -> {});
         }
 
         @Override
         public void run() {
-            try {
-                while (!call.isCancelled()) {
-                    if (!call.isReady()) {
-                        read.measureRest();
-                    } else if (tuning.sweepBytes() > 0 && read.size() > tuning.sweepBytes()) {
-                        read.sweepRest();
-                    }
-                    if (read.step(SLICE_KEYS, SLICE_BYTES, true)) {
-                        if (read.measured() > 0) {
-                            sendMeasured();
-                            return;
-                        }
-                        finish(call, query, read, begun);
-                        break;
-                    }
-                    RangeRead.requireWithinMessageLimit(read.size());
-                    if (readers.othersWait() && readers.offer(this)) {
+            guarded(this::readSlices);
+        }
+
+        private void readSlices() {
+            RangeRead slices = read;
+            if (slices == null) {
+                openView().holdForClient(store.clientViews());
+                slices = newRead(call::allocate);
+            }
+            while (!CallResponses.closeIfCancelled(call)) {
+                if (takesPieces && !call.isReady()) {
+                    slices.measureRest();
+                }
+                boolean isComplete = slices.step(RangeRead.SLICE_KEYS, RangeRead.SLICE_BYTES, true);
+                RangeRead.requireWithinMessageLimit(slices.size());
+                if (!isComplete) {
+                    if (queues.readers.othersWait() && queues.readers.offer(this)) {
                         return;
                     }
+                } else if (slices.measured() == 0) {
+                    finish(slices);
+                    return;
+                } else if (sendMeasured(slices)) {
+                    return;
+                } else {
+                    // The transport takes only whole responses, and refuses this one itself if it has no memory.
+                    takesPieces = false;
+                    slices.close();
+                    slices = newRead(call::allocate);
                 }
-                CallResponses.closeIfCancelled(call);
-            } catch (RuntimeException e) {
-                times.failed(begun);
-                CallResponses.fail(call, e);
             }
             close();
         }
 
-        private void sendMeasured() {
-            RangeRead.requireWithinMessageLimit(read.size());
-            MeasuredRange chunks = new MeasuredRange(call, query, view, read);
-            PacedStream stream = new PacedStream(call, readers);
+        /** Returns true if a stream has taken over the view, the read and the permit. */
+        private boolean sendMeasured(RangeRead measured) {
+            StoreView held = Objects.requireNonNull(view);
+            MeasuredRange chunks = new MeasuredRange(call, query, held, measured);
+            PacedStream stream = new PacedStream(call, queues.readers).through(queues.large, slots, permit);
             if (!call.sendInPieces(chunks.size(), stream)) {
-                throw new RequestException(EtcdError.REQUEST_TOO_MANY_REQUESTS);
+                return false;
             }
             times.ended(query, begun, chunks.size());
-            view.awaitClient();
+            held.awaitClient();
             stream.begin(chunks);
+            return true;
         }
 
-        void close() {
-            read.close();
-            view.close();
+        private void finish(RangeRead complete) {
+            List<ByteBuffer> response = complete.finish();
+            times.ended(query, begun, bytes(response));
+            call.send(response);
+            call.close(StatusCode.OK, "");
+            close();
+        }
+
+        private void guarded(Runnable work) {
+            try {
+                work.run();
+            } catch (RuntimeException e) {
+                CallResponses.fail(call, e);
+                failed();
+            }
+        }
+
+        void failed() {
+            times.failed(begun);
+            close();
+        }
+
+        private void close() {
+            try (Permit _ = permit;
+                    StoreView _ = view;
+                    RangeRead _ = read) {
+                permit = null;
+                view = null;
+                read = null;
+            }
         }
     }
 }

@@ -2,12 +2,15 @@ package dev.quoin.core.read;
 
 import dev.quoin.api.transport.Call;
 import dev.quoin.api.transport.CallListener;
+import dev.quoin.api.transport.StatusCode;
 import dev.quoin.api.transport.StreamHandler;
 import dev.quoin.core.kv.RangeQuery;
+import dev.quoin.core.kv.RangeRead;
 import dev.quoin.core.response.CallResponses;
-import dev.quoin.core.response.HeapBudget;
 import dev.quoin.core.response.ResponseHeaders;
 import dev.quoin.core.store.Store;
+import dev.quoin.core.store.StoreView;
+import dev.quoin.core.wire.WireBuffer;
 import java.nio.ByteBuffer;
 import java.util.function.Consumer;
 
@@ -15,45 +18,61 @@ import java.util.function.Consumer;
 public final class RangeStreams implements StreamHandler {
     private final Store store;
     private final LinearizableReads reads;
-    private final Readers readers;
+    private final ReadQueues queues;
     private final ResponseHeaders headers;
     private final ReadRules rules;
-    private final HeapBudget heap;
 
     public RangeStreams(
-            Store store,
-            LinearizableReads reads,
-            Readers readers,
-            ResponseHeaders headers,
-            ReadRules rules,
-            HeapBudget heap) {
-        this.heap = heap;
+            Store store, LinearizableReads reads, ReadQueues queues, ResponseHeaders headers, ReadRules rules) {
+
         this.rules = rules;
         this.store = store;
         this.reads = reads;
-        this.readers = readers;
+        this.queues = queues;
         this.headers = headers;
     }
 
     @Override
     public CallListener open(Call call) {
-        return new PacedStream(call, readers, this::begin);
+        return new PacedStream(call, queues.readers, this::begin).through(queues.large, 1, null);
     }
 
     private void begin(Call call, ByteBuffer request, Consumer<PacedStream.ChunkSource> begin) {
         RangeQuery query = RangeQuery.parse(request);
         checkStreamable(query);
         Runnable read = () -> {
-            rules.requireRead(call, query.range());
-            begin.accept(
-                    query.isInKeyOrder()
-                            ? new RangeChunks(store, query, headers, call)
-                            : new SortedRangeChunk(store, query, headers, call, heap));
+            Runnable check = () -> rules.requireRead(call, query.range());
+            check.run();
+            if (!query.isInKeyOrder()) {
+                begin.accept(new SortedRangeChunk(store, query, headers, call, queues.heap, check));
+                return;
+            }
+            RangeChunks chunks = new RangeChunks(store, query, headers, call, check);
+            if (!queues.isBusy()) {
+                begin.accept(chunks);
+                return;
+            }
+            queues.trial(call, () -> {
+                if (isSmall(query) && chunks.send()) {
+                    call.close(StatusCode.OK, "");
+                } else {
+                    begin.accept(chunks);
+                }
+            });
         };
         if (query.serializable()) {
             read.run();
         } else {
             reads.begin(call, read);
+        }
+    }
+
+    private boolean isSmall(RangeQuery query) {
+        try (StoreView view = store.openView();
+                RangeRead read = new RangeRead(view, query, new WireBuffer(0), ByteBuffer::allocate, queues.heap)) {
+            read.measureRest();
+            return read.step(RangeRead.SLICE_KEYS, 2 * ReadQueues.SMALL_BYTES, true)
+                    && read.size() <= ReadQueues.SMALL_BYTES;
         }
     }
 

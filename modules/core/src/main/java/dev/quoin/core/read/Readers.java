@@ -53,6 +53,11 @@ public final class Readers implements AutoCloseable {
         return false;
     }
 
+    /** Runs a short task after a delay. */
+    void schedule(long nanos, Runnable task) {
+        agents.getFirst().schedule(nanos, task);
+    }
+
     /** Returns true if reads are waiting for a thread, so that a long read should yield. */
     public boolean othersWait() {
         return waiting.get() > 0;

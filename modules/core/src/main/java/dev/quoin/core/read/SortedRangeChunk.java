@@ -18,16 +18,17 @@ import java.util.List;
  * chunk.
  */
 final class SortedRangeChunk implements PacedStream.ChunkSource {
-    private static final int KEYS_PER_STEP = 4096;
-    private static final long BYTES_PER_STEP = 4 << 20;
 
     private final Store store;
     private final RangeQuery query;
     private final ResponseHeaders headers;
     private final Call call;
     private final HeapBudget heap;
+    private final Runnable check;
 
-    SortedRangeChunk(Store store, RangeQuery query, ResponseHeaders headers, Call call, HeapBudget heap) {
+    SortedRangeChunk(
+            Store store, RangeQuery query, ResponseHeaders headers, Call call, HeapBudget heap, Runnable check) {
+        this.check = check;
         this.heap = heap;
         this.store = store;
         this.query = query;
@@ -39,7 +40,8 @@ final class SortedRangeChunk implements PacedStream.ChunkSource {
     public boolean send() {
         try (StoreView view = store.openView();
                 RangeRead read = new RangeRead(view, query, headers.encode(view.revision()), call::allocate, heap)) {
-            while (!read.step(KEYS_PER_STEP, BYTES_PER_STEP, true)) {
+            check.run();
+            while (!read.step(RangeRead.SLICE_KEYS, RangeRead.SLICE_BYTES, true)) {
                 if (call.isCancelled()) {
                     return true;
                 }

@@ -1,13 +1,15 @@
 package dev.quoin.core.read;
 
 import dev.quoin.api.host.Clock;
+import dev.quoin.api.internal.ResourceQueue.Permit;
 import dev.quoin.api.transport.Call;
 import dev.quoin.core.kv.Leases;
+import dev.quoin.core.kv.RangeQuery;
+import dev.quoin.core.kv.RangeRead;
 import dev.quoin.core.kv.ResponseLimit;
 import dev.quoin.core.kv.TxnExecution;
 import dev.quoin.core.kv.TxnScans;
 import dev.quoin.core.response.CallResponses;
-import dev.quoin.core.response.HeapBudget;
 import dev.quoin.core.response.RequestException;
 import dev.quoin.core.response.ResponseHeaders;
 import dev.quoin.core.store.Store;
@@ -17,6 +19,7 @@ import dev.quoin.protocol.rpc.TxnRequest;
 import java.nio.ByteBuffer;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,14 +27,11 @@ import org.jspecify.annotations.Nullable;
  * a large one is streamed.
  */
 public final class TxnReads {
-    /** The size above which a response is streamed. */
-    private static final long SMALL_BYTES = 2 << 20;
 
     private final Store store;
     private final ResponseHeaders headers;
     private final BiConsumer<Call, TxnRequest> permissions;
-    private final Readers readers;
-    private final HeapBudget heap;
+    private final ReadQueues queues;
     private final Clock clock;
     private final Leases leases;
 
@@ -39,22 +39,15 @@ public final class TxnReads {
      * Creates the handler.
      *
      * @param permissions throws if the caller may not run a transaction
-     * @param heap the budget for responses while they are built
      */
     public TxnReads(
-            LocalState state,
-            BiConsumer<Call, TxnRequest> permissions,
-            Readers readers,
-            HeapBudget heap,
-            Clock clock,
-            Leases leases) {
+            LocalState state, BiConsumer<Call, TxnRequest> permissions, ReadQueues queues, Clock clock, Leases leases) {
         this.leases = leases;
         this.clock = clock;
-        this.readers = readers;
+        this.queues = queues;
         this.store = state.store();
         this.headers = state.headers();
         this.permissions = permissions;
-        this.heap = heap;
     }
 
     /**
@@ -64,24 +57,30 @@ public final class TxnReads {
      * @param scans the scans that need a trial run, or null
      */
     public void serve(Call call, TxnRequest txn, @Nullable TxnScans scans) {
-        StoreView view = store.openView();
-        boolean isHandedOver = false;
-        try {
+        if (scans == null && TxnExecution.readsSingleKeys(txn)) {
+            trial(call, txn, null);
+        } else {
+            queues.trial(call, () -> trial(call, txn, scans));
+        }
+    }
+
+    /** Responds if the response is small, and otherwise queues the transaction to start over. */
+    private void trial(Call call, TxnRequest txn, @Nullable TxnScans scans) {
+        long slots;
+        try (StoreView view = store.openView()) {
             permissions.accept(call, txn);
-            boolean isShort = scans == null && TxnExecution.readsSingleKeys(txn);
-            if (isShort && respond(call, txn, view, SMALL_BYTES)) {
+            if (scans != null) {
+                scans.requireWithinLimit(view, clock, call::isCancelled);
+            }
+            if (CallResponses.closeIfCancelled(call) || respond(call, txn, view, ReadQueues.SMALL_BYTES)) {
                 return;
             }
-            view.holdForClient(store.clientViews());
-            isHandedOver = readers.offer(new Slices(call, txn, view, scans, !isShort));
-            if (!isHandedOver) {
-                CallResponses.fail(call, EtcdError.REQUEST_TOO_MANY_REQUESTS);
-            }
-        } finally {
-            if (!isHandedOver) {
-                view.close();
-            }
+            slots = queues.slotsFor(Stream.concat(txn.getSuccessList().stream(), txn.getFailureList().stream())
+                    .mapToLong(op -> RangeRead.sortBytes(view, RangeQuery.of(op.getRequestRange())))
+                    .max()
+                    .orElse(0));
         }
+        queues.large.submit(call, slots, permit -> new Slices(call, txn, slots, permit).run(), () -> {});
     }
 
     /**
@@ -121,26 +120,18 @@ public final class TxnReads {
     }
 
     private void onReader(Call call, Consumer<StoreView> check, Runnable admitted) {
-        StoreView view = store.openView();
-        view.holdForClient(store.clientViews());
-        boolean accepted = readers.offer(() -> {
-            try (view) {
+        queues.trial(call, () -> {
+            try (StoreView view = store.openView()) {
                 check.accept(view);
-                call.loop().execute(LinearizableReads.guarded(call, admitted));
-            } catch (RuntimeException e) {
-                CallResponses.fail(call, e);
             }
+            call.loop().execute(LinearizableReads.guarded(call, admitted));
         });
-        if (!accepted) {
-            view.close();
-            CallResponses.fail(call, EtcdError.REQUEST_TOO_MANY_REQUESTS);
-        }
     }
 
     /** Builds the response on the heap and sends it. Returns false if it exceeds {@code maxBytes} or the budget. */
     private boolean respond(Call call, TxnRequest txn, StoreView view, long maxBytes) {
         byte[] response;
-        try (ResponseLimit limit = new ResponseLimit(heap, true, maxBytes)) {
+        try (ResponseLimit limit = new ResponseLimit(queues.heap, true, maxBytes)) {
             response = TxnExecution.reading(view, txn, limit).run(headers::encode);
             if (limit.omitsRecords()) {
                 return false;
@@ -154,17 +145,16 @@ public final class TxnReads {
     private final class Slices implements Runnable {
         private final Call call;
         private final TxnRequest txn;
-        private final StoreView view;
-        private final @Nullable TxnScans scans;
-        private final boolean mayBeSmall;
+        private final StoreView view = store.openView();
+        private final long slots;
+        private final Permit permit;
         private @Nullable MeasuredTxn large;
 
-        Slices(Call call, TxnRequest txn, StoreView view, @Nullable TxnScans scans, boolean mayBeSmall) {
+        Slices(Call call, TxnRequest txn, long slots, Permit permit) {
             this.call = call;
             this.txn = txn;
-            this.view = view;
-            this.scans = scans;
-            this.mayBeSmall = mayBeSmall;
+            this.slots = slots;
+            this.permit = permit;
         }
 
         @Override
@@ -182,38 +172,34 @@ public final class TxnReads {
                 CallResponses.closeIfCancelled(call);
                 view.close();
             }
+            permit.close();
         }
 
-        /** Returns true if another slice or the stream has taken over the view. */
+        /** Returns true if another slice or the stream has taken over the view and the permit. */
         private boolean continuesElsewhere() {
             MeasuredTxn response = large;
             if (response == null) {
-                if (scans != null) {
-                    scans.requireWithinLimit(view, clock, call::isCancelled);
-                }
-                if (call.isCancelled()) {
-                    return false;
-                }
-                if (mayBeSmall && respond(call, txn, view, SMALL_BYTES)) {
-                    return false;
-                }
+                permissions.accept(call, txn);
+                view.holdForClient(store.clientViews());
                 TxnExecution.Reads reads = TxnExecution.reads(view, txn, headers::encode);
-                response = new MeasuredTxn(call, view, reads.head(), reads.ranges(), heap);
+                response = new MeasuredTxn(call, view, reads.head(), reads.ranges(), queues.heap);
                 large = response;
             }
             while (!response.measure()) {
                 if (call.isCancelled()) {
                     return false;
-                } else if (readers.othersWait() && readers.offer(this)) {
+                } else if (queues.readers.othersWait() && queues.readers.offer(this)) {
                     return true;
                 }
             }
-            PacedStream stream = new PacedStream(call, readers);
+            PacedStream stream = new PacedStream(call, queues.readers).through(queues.large, slots, permit);
             if (call.sendInPieces(response.size(), stream)) {
                 view.awaitClient();
                 stream.begin(response);
                 return true;
-            } else if (respond(call, txn, view, Long.MAX_VALUE)) {
+            }
+            response.shrink();
+            if (respond(call, txn, view, Long.MAX_VALUE)) {
                 return false;
             }
             throw new RequestException(EtcdError.REQUEST_TOO_MANY_REQUESTS);

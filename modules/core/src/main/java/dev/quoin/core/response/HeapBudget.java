@@ -39,6 +39,17 @@ public final class HeapBudget {
             }
         }
 
+        /** Reserves more bytes if they fit, and returns true in that case. */
+        public boolean tryReserve(long bytes) {
+            reserved += bytes;
+            long total = totalReserved.addAndGet(bytes);
+            boolean fits = total <= max && account.allows(total);
+            if (!fits) {
+                release(bytes);
+            }
+            return fits;
+        }
+
         /** Releases some of the reserved bytes. */
         public void release(long bytes) {
             reserved -= bytes;

@@ -14,7 +14,7 @@ import dev.quoin.core.propose.Proposal;
 import dev.quoin.core.propose.Proposer;
 import dev.quoin.core.read.LocalState;
 import dev.quoin.core.read.PacedStream;
-import dev.quoin.core.read.Readers;
+import dev.quoin.core.read.ReadQueue;
 import dev.quoin.core.response.CallResponses;
 import dev.quoin.core.response.Decoding;
 import dev.quoin.core.store.StoreView;
@@ -34,7 +34,7 @@ import java.util.List;
 /** The Maintenance service, except for status and hashes. */
 public final class MaintenanceService {
     private final LocalState state;
-    private final Readers readers;
+    private final ReadQueue downloads;
     private final Authorizer authorizer;
     private final Proposer proposer;
     private final FullScanTimes times;
@@ -42,11 +42,11 @@ public final class MaintenanceService {
     /**
      * Creates the service.
      *
-     * @param readers the threads that send snapshots
+     * @param downloads the queue in which snapshot downloads wait
      */
-    public MaintenanceService(LocalState state, Readers readers, WritePath writes, FullScanTimes times) {
+    public MaintenanceService(LocalState state, ReadQueue downloads, WritePath writes, FullScanTimes times) {
         this.state = state;
-        this.readers = readers;
+        this.downloads = downloads;
         this.authorizer = writes.authorizer();
         this.proposer = writes.proposer();
         this.times = times;
@@ -76,10 +76,11 @@ public final class MaintenanceService {
     }
 
     private CallListener snapshot(Call call) {
-        return new PacedStream(call, readers, (same, message, begin) -> {
-            Decoding.knownFields(SnapshotRequest.parser(), message);
-            begin.accept(new SnapshotChunks(same, state.store(), times.backup()));
-        });
+        return new PacedStream(call, downloads.readers(), (same, message, begin) -> {
+                    Decoding.knownFields(SnapshotRequest.parser(), message);
+                    begin.accept(new SnapshotChunks(same, state.store(), times.backup()));
+                })
+                .through(downloads, 1, null);
     }
 
     private static void moveLeader(Call call, ByteBuffer message, LeadershipTransfers moves) {

@@ -32,7 +32,7 @@ public final class ClientViews {
     private static final int FREE_SPACE_DIVISOR = 4;
 
     /** Each snapshot download also keeps a chunk and the current rows on the heap, which can be several megabytes. */
-    private static final int MAX_DOWNLOADS = 4;
+    public static final int MAX_DOWNLOADS = 4;
 
     private final StorageBackend backend;
     private final Set<Hold> holds = new HashSet<>();
@@ -71,8 +71,13 @@ public final class ClientViews {
         return hold;
     }
 
+    /** Returns the number of views that may be held now. */
+    public int capacity() {
+        return Math.min(backend.maxClientViews(), backend.viewsRetainTooMuch() ? MIN_VIEWS : Integer.MAX_VALUE);
+    }
+
     private synchronized boolean isExhausted() {
-        return holds.size() >= backend.maxClientViews() || (holds.size() >= MIN_VIEWS && backend.viewsRetainTooMuch());
+        return holds.size() >= capacity();
     }
 
     /** Revokes stalled views if they are in the way. Called by one thread, at least once a second. */

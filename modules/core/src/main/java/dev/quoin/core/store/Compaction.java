@@ -143,6 +143,7 @@ public final class Compaction {
             removedBytes += bytes;
             store.prefixes().add(key, -bytes, 0);
             txn.delete(Tables.HISTORY, history);
+            store.index().remove(txn, key, revision);
             txn.delete(Tables.LOG, LogRow.key(revision, key));
             return bytes;
         }

@@ -1,8 +1,6 @@
 package dev.quoin.core.store;
 
 import dev.quoin.api.storage.Cursor;
-import dev.quoin.api.storage.ReadView;
-import dev.quoin.api.storage.Table;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
@@ -23,7 +21,7 @@ final class KeyCount {
         if (range.isEmpty()) {
             return 0;
         }
-        return view.isHead(revision) ? atHead(view.backend(), range.from(), range.to()) : inPast(view, range, revision);
+        return view.isHead(revision) ? atHead(view, range.from(), range.to()) : inPast(view, range, revision);
     }
 
     /**
@@ -32,14 +30,14 @@ final class KeyCount {
      * the scan covers only the keys since that page, which other members may have served.
      */
     private static long inPast(StoreView view, KeyRange range, long revision) {
-        try (Correction correction = new Correction(view.backend(), range, revision)) {
+        try (Correction correction = new Correction(view, range, revision)) {
             if (correction.advance(BlockCounts.MAX_KEYS)) {
                 return correction.count();
             }
             PageCounts.Count earlier = view.enclosingCount(range, revision);
             KeyRange scanned =
                     earlier == null ? range : new KeyRange(earlier.range().from(), range.from(), false);
-            try (KeyScan scan = view.sweep(scanned, revision)) {
+            try (KeyScan scan = view.outlines(scanned, revision, false, true)) {
                 long keys = 0;
                 for (; scan.next(); keys++) {
                     if (correction.advance(1 + scan.record().remaining() / BYTES_PER_ROW)) {
@@ -51,20 +49,20 @@ final class KeyCount {
         }
     }
 
-    private static long atHead(ReadView view, byte[] from, byte @Nullable [] to) {
-        try (Cursor blocks = view.cursor(Tables.COUNT, null, null)) {
+    private static long atHead(StoreView view, byte[] from, byte @Nullable [] to) {
+        try (Cursor blocks = view.backend().cursor(Tables.COUNT, null, null)) {
             boolean on = blocks.seek(BlockCounts.row(from));
             if (!on || isAfter(BlockCounts.firstKey(blocks.key()), to)) {
-                return rows(view, Tables.HEAD, from, to);
+                return rows(view, from, to);
             }
             byte[] whole = BlockCounts.firstKey(blocks.key());
-            long count = rows(view, Tables.HEAD, from, whole);
+            long count = rows(view, from, whole);
             while (true) {
                 long inBlock = blocks.value().getLong(blocks.value().position());
                 byte[] first = BlockCounts.firstKey(blocks.key());
                 on = blocks.next();
                 if (to != null && (!on || isAfter(BlockCounts.firstKey(blocks.key()), to))) {
-                    return count + rows(view, Tables.HEAD, first, to);
+                    return count + rows(view, first, to);
                 }
                 count += inBlock;
                 if (!on) {
@@ -78,12 +76,20 @@ final class KeyCount {
         return to != null && Arrays.compareUnsigned(key, to) > 0;
     }
 
-    private static long rows(ReadView view, Table table, byte[] from, byte @Nullable [] to) {
+    private static long rows(StoreView view, byte[] from, byte @Nullable [] to) {
         if (to != null && Arrays.compareUnsigned(from, to) >= 0) {
             return 0;
         }
         long count = 0;
-        try (Cursor keys = view.cursor(table, from, to)) {
+        if (view.hasIndex()) {
+            try (KeyScan keys = view.outlines(new KeyRange(from, to, false), view.revision(), false, false)) {
+                while (keys.next()) {
+                    count++;
+                }
+            }
+            return count;
+        }
+        try (Cursor keys = view.backend().cursor(Tables.HEAD, from, to)) {
             for (boolean on = keys.first(); on; on = keys.next()) {
                 count++;
             }
@@ -99,16 +105,16 @@ final class KeyCount {
 
     /** Sums the creations and deletions in a range after a revision. */
     private static final class Correction implements AutoCloseable {
-        private final ReadView view;
+        private final StoreView view;
         private final KeyRange range;
         private final Cursor rows;
         private boolean on;
         private long added;
 
-        Correction(ReadView view, KeyRange range, long revision) {
+        Correction(StoreView view, KeyRange range, long revision) {
             this.view = view;
             this.range = range;
-            rows = view.cursor(Tables.LOG, LogRow.lowerBound(revision + 1), null);
+            rows = view.backend().cursor(Tables.LOG, LogRow.lowerBound(revision + 1), null);
             on = rows.first();
         }
 

@@ -34,6 +34,11 @@ public record KeyRange(byte[] from, byte @Nullable [] to, boolean single) {
         return new KeyRange(prefix, null, false);
     }
 
+    /** Returns the part of this range that a scan visits after {@code key}. */
+    public KeyRange beyond(byte[] key, boolean descending) {
+        return descending ? new KeyRange(from, key, false) : new KeyRange(Keys.after(key), to, false);
+    }
+
     /** Returns true if the range cannot contain any key. */
     public boolean isEmpty() {
         return to != null && Arrays.compareUnsigned(from, to) >= 0;

@@ -4,8 +4,8 @@ import dev.quoin.api.storage.ValueTaker;
 import java.nio.ByteBuffer;
 
 /**
- * Iterates over the keys of a range in ascending order, with the version of each key that is visible at one revision.
- * Used by one thread.
+ * Iterates over the keys of a range in key order, with the version of each key that is visible at one revision. Used by
+ * one thread.
  */
 public interface KeyScan extends AutoCloseable {
     /** Advances to the next key, and returns false at the end. */

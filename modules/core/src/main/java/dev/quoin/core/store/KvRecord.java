@@ -8,6 +8,8 @@ import java.nio.ByteBuffer;
 /**
  * Encodes stored versions of keys and reads their fields in place. A version is an encoded {@code mvccpb.KeyValue}, so
  * responses can be assembled from stored bytes. One thread may reuse an instance for many records.
+ *
+ * <p>An outline is a record that has the size of its value in place of the value. It must not be sent as it is.
  */
 public final class KvRecord {
     /** The most that a record adds to its key and value: 6 tags, 2 lengths of 5 bytes and 4 numbers of 10 bytes. */
@@ -19,6 +21,7 @@ public final class KvRecord {
     private static final int VERSION = 4;
     private static final int VALUE = 5;
     private static final int LEASE = 6;
+    private static final int OMITTED_BYTES = 7;
 
     private final WireReader reader = new WireReader();
     private ByteBuffer source = ByteBuffer.allocate(0);
@@ -31,6 +34,7 @@ public final class KvRecord {
     private int valueField;
     private int valueFrom;
     private int valueTo;
+    private int omittedBytes;
 
     /** Writes a record. */
     public static byte[] encode(
@@ -77,6 +81,7 @@ public final class KvRecord {
     public KvRecord read(ByteBuffer record) {
         source = record;
         createRevision = modRevision = version = lease = 0;
+        omittedBytes = 0;
         valueField = valueFrom = valueTo = record.limit();
         reader.reset(record);
         int before = record.position();
@@ -102,6 +107,11 @@ public final class KvRecord {
                 valueTo = reader.to();
             }
             case LEASE -> lease = reader.number();
+            case OMITTED_BYTES -> {
+                omittedBytes = (int) reader.number();
+                valueField = fieldStart;
+                valueFrom = valueTo = reader.position();
+            }
             default -> throw new IllegalStateException("unknown field in a stored record: " + reader.field());
         }
     }
@@ -149,6 +159,11 @@ public final class KvRecord {
         return part(valueFrom, valueTo);
     }
 
+    /** Returns the value as a part of the record's buffer. */
+    public ByteBuffer valueInPlace() {
+        return source.slice(valueFrom, valueTo - valueFrom);
+    }
+
     /** Returns the offset of the value field's tag, or the buffer's limit if the value is empty. */
     public int valueFieldFrom() {
         return valueField;
@@ -157,6 +172,31 @@ public final class KvRecord {
     /** Returns the end offset of the value, or the buffer's limit if the value is empty. */
     public int valueFieldTo() {
         return valueTo;
+    }
+
+    /** Returns true if the record is an outline. */
+    public boolean lacksValue() {
+        return omittedBytes > 0;
+    }
+
+    /** Returns the size of the record without its value. */
+    public int bytesWithoutValue() {
+        return source.remaining() - (valueTo - valueField);
+    }
+
+    /** Returns the size of the record with its value, even if this is an outline. */
+    public int bytesWithValue() {
+        return lacksValue() ? bytesWithoutValue() + omittedBytes : source.remaining();
+    }
+
+    /** Returns the record's outline, or a copy if its value is empty. */
+    public byte[] outline() {
+        int omitted = bytesWithValue() - bytesWithoutValue();
+        byte[] out = new byte[bytesWithoutValue() + Wire.varintFieldSize(OMITTED_BYTES, omitted)];
+        int before = valueField - source.position();
+        source.get(source.position(), out, 0, before);
+        source.get(valueTo, out, varint(out, before, OMITTED_BYTES, omitted), source.limit() - valueTo);
+        return out;
     }
 
     private byte[] part(int from, int to) {

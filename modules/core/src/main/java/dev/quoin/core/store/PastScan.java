@@ -39,9 +39,7 @@ final class PastScan implements KeyScan {
         this.owner = owner;
         this.revision = revision;
         head = cursors.open(Tables.HEAD, range.from(), range.to());
-        byte[] to = range.to();
-        history = cursors.open(
-                Tables.HISTORY, HistoryKey.lowerBound(range.from()), to == null ? null : HistoryKey.lowerBound(to));
+        history = cursors.openHistory(range);
     }
 
     @Override
@@ -142,6 +140,7 @@ final class PastScan implements KeyScan {
 
     @Override
     public ByteBuffer record() {
+        owner.requireNotRefused();
         return record;
     }
 

@@ -68,6 +68,9 @@ public final class RevisionLoader implements VersionSink, AutoCloseable {
         } catch (IllegalStateException | IndexOutOfBoundsException | WireException e) {
             throw new IllegalArgumentException("the value is not a KeyValue: " + e.getMessage(), e);
         }
+        if (after.lacksValue()) {
+            throw new IllegalArgumentException("the value is not a KeyValue: it has an unknown field");
+        }
         if (after.modRevision() != main) {
             throw new IllegalArgumentException(
                     "the KeyValue has revision " + after.modRevision() + ", expected " + main);

@@ -43,6 +43,7 @@ public final class Store {
     private final Tuning tuning;
     private final PageCounts pageCounts = new PageCounts();
     private final StoreSize size = new StoreSize();
+    private final VersionIndex index;
     private final TrackedPrefixes prefixes = new TrackedPrefixes();
 
     /**
@@ -73,6 +74,7 @@ public final class Store {
         this.clientViews = new ClientViews(backend);
         this.blocks = new KnownBlocks(tuning.knownBlocks());
         this.tuning = tuning;
+        this.index = new VersionIndex(tuning.indexAboveBytes());
         this.scratch = Scratch.inMemory(tuning.sortBytes());
     }
 
@@ -92,8 +94,12 @@ public final class Store {
         store.load();
         store.markFormat();
         BlockCounts.verify(backend, () -> {});
-        // The peak is not stored, so the backend estimates the space that was freed before this start.
-        store.peakBytes.set(store.size.bytes() + backend.stats().reclaimableBytes());
+        try (ReadView view = backend.openView()) {
+            // Earlier releases did not store the peak, so the backend also estimates the space that was freed.
+            store.peakBytes.set(Math.max(
+                    StoreMeta.PEAK.read(view, 0),
+                    store.size.bytes() + backend.stats().reclaimableBytes()));
+        }
         return store;
     }
 
@@ -129,8 +135,8 @@ public final class Store {
             generation++;
             pageCounts.clear();
             blocks.clear();
-            defragmented();
             load();
+            defragmented();
             BlockCounts.verify(backend, this::progressed);
         } finally {
             commits.incrementAndGet();
@@ -171,6 +177,7 @@ public final class Store {
         compacted = StoreMeta.COMPACTED.read(view, -1);
         compactedDone = StoreMeta.COMPACTED_DONE.read(view, -1);
         size.load(view, compactedDone, revision == FIRST_REVISION);
+        index.load(view);
     }
 
     public StorageBackend backend() {
@@ -239,7 +246,71 @@ public final class Store {
 
     /** Records that no freed space is left to reclaim; see {@link DatabaseSize}. Thread-safe. */
     public void defragmented() {
-        peakBytes.set(0);
+        writer.lock();
+        try {
+            peakBytes.set(0);
+            defragmented(backend);
+        } finally {
+            writer.unlock();
+        }
+    }
+
+    /** Records a defragmentation in a backend that has no other writer. */
+    public static void defragmented(StorageBackend backend) {
+        try (WriteTxn txn = backend.begin()) {
+            if (StoreMeta.PEAK.get(txn) != null) {
+                StoreMeta.PEAK.delete(txn);
+                txn.commit(backend.appliedIndex());
+            }
+        }
+    }
+
+    VersionIndex index() {
+        return index;
+    }
+
+    /** Returns true if {@link #indexStep} has work. Thread-safe. */
+    public boolean needsIndexing() {
+        return index.hasWork(size.bytes());
+    }
+
+    /**
+     * Builds a small part of the {@link VersionIndex} between two batches.
+     *
+     * @return false if that must wait, because the index could take much of the volume's free space
+     */
+    public boolean indexStep() {
+        if (backend.room() < 2 * size.bytes() / VersionIndex.MIN_SAVING + tuning.indexAboveBytes()) {
+            return false;
+        }
+        boolean surveys = index.isAbsent();
+        boolean pays;
+        try (ReadView view = backend.openView()) {
+            pays = surveys && VersionIndex.pays(view);
+        } catch (StorageException e) {
+            // A snapshot may have replaced the backend during a slow survey.
+            if (e.kind() == StorageException.Kind.CLOSED) {
+                return false;
+            }
+            throw e;
+        }
+        writer.lock();
+        try (WriteTxn txn = backend.begin()) {
+            if (surveys) {
+                index.surveyed(size.bytes(), pays);
+            } else if (!hasUnfinished) {
+                index.step(txn);
+                size.write(txn, revision, compactedDone);
+                index.mark(txn, revision, size.bytes(), compactedDone);
+                txn.commit(backend.appliedIndex());
+            }
+            return true;
+        } catch (RuntimeException e) {
+            index.discard();
+            throw e;
+        } finally {
+            writer.unlock();
+        }
     }
 
     /**
@@ -412,6 +483,10 @@ public final class Store {
             if (!revisions.isEmpty()) {
                 size.add(batch.takeAddedBytes());
                 size.write(txn, batch.endedRevision(), compactedDone);
+                index.mark(txn, batch.endedRevision(), size.bytes(), compactedDone);
+            }
+            if (isPart) {
+                index.unmark(txn);
             }
             commits.incrementAndGet();
             txn.commit(appliedIndex);
@@ -455,9 +530,10 @@ public final class Store {
             prefixes.discard();
             boolean done = step.run(txn);
             long doneUpTo = done ? step.upTo() : compactedDone;
-            peakBytes.accumulateAndGet(size.bytes(), Math::max);
+            StoreMeta.PEAK.write(txn, peakBytes.accumulateAndGet(size.bytes(), Math::max));
             size.add(-step.removedBytes());
             size.write(txn, revision, doneUpTo);
+            index.mark(txn, revision, size.bytes(), doneUpTo);
             if (done) {
                 StoreMeta.COMPACTED_DONE.write(txn, doneUpTo);
             }

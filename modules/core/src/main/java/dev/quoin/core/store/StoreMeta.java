@@ -25,6 +25,10 @@ enum StoreMeta {
      * size. The second is the revision up to which compaction had finished. Both numbers are written at the same time.
      */
     REVISION("revision"),
+    /** Equal to {@link #REVISION} exactly if the {@link VersionIndex} is complete. */
+    INDEXED("indexed"),
+    /** The largest size before a compaction step, since the last defragmentation. */
+    PEAK("peak"),
     /** The compacted revision. */
     COMPACTED("compacted"),
     /** The revision of the last finished compaction, whose obsolete versions have all been removed. */

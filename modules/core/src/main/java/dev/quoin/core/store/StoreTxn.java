@@ -139,6 +139,7 @@ public final class StoreTxn extends StoreView {
         long version = previous == null ? 1 : previous.version() + 1;
         byte[] record = KvRecord.encode(key, created, nextRevision, version, source, valueFrom, valueLength, lease);
         rows.set(record, version, lease);
+        store.index().add(txn, key, nextRevision, record);
         remember(key, record);
         add(new Event(false, key, record, before), record.length + (before == null ? 0 : before.length));
         return before;
@@ -166,6 +167,7 @@ public final class StoreTxn extends StoreView {
                 ? eventOf(key).previous()
                 : before;
         rows.delete();
+        store.index().add(txn, key, nextRevision, Keys.EMPTY);
         remember(key, null);
         add(new Event(true, key, KvRecord.encodeTombstone(key, nextRevision), beforeRevision), before.length);
     }
@@ -350,8 +352,8 @@ public final class StoreTxn extends StoreView {
 
     /** Returns a scan that counts as {@linkplain Store#progress progress}, because a scan can take a long time. */
     @Override
-    public KeyScan scan(KeyRange range, long atRevision) {
-        KeyScan scan = super.scan(range, atRevision);
+    public KeyScan scan(KeyRange range, long atRevision, boolean descending, boolean once) {
+        KeyScan scan = super.scan(range, atRevision, descending, once);
         return new KeyScan() {
             @Override
             public boolean next() {

@@ -2,6 +2,7 @@ package dev.quoin.core.store;
 
 import dev.quoin.api.storage.Cursor;
 import dev.quoin.api.storage.ReadView;
+import dev.quoin.api.storage.StorageException;
 import dev.quoin.api.storage.Table;
 import dev.quoin.core.response.RequestException;
 import dev.quoin.core.sort.Scratch;
@@ -174,21 +175,68 @@ public class StoreView implements AutoCloseable {
 
     /** Scans the keys in a range at a validated revision. */
     public KeyScan scan(KeyRange range, long atRevision) {
-        return scan(backend()::cursor, range, atRevision);
+        return scan(range, atRevision, false, false);
+    }
+
+    /** Scans in either direction. If {@code once} is true, the scan does not fill the backend's cache. */
+    public KeyScan scan(KeyRange range, long atRevision, boolean descending, boolean once) {
+        return open(once ? backend()::sweep : backend()::cursor, range, atRevision, descending, isHead(atRevision));
+    }
+
+    /**
+     * Scans for a reader that needs no values, so any record may be an {@linkplain KvRecord outline}. The scan may step
+     * over many deleted keys, and must not run on an event loop.
+     */
+    public final KeyScan outlines(KeyRange range, long atRevision, boolean descending, boolean once) {
+        boolean indexed = hasIndex();
+        KeyScan records = scan(range, atRevision, descending, once);
+        return !indexed
+                ? records
+                : new OutlineScan(
+                        records,
+                        key -> open(
+                                VersionIndex.cursors(backend()),
+                                VersionIndex.rowsOf(range.beyond(key, descending)),
+                                atRevision,
+                                descending,
+                                false));
+    }
+
+    final boolean hasIndex() {
+        return store != null && store.index().isCompleteIn(backend());
+    }
+
+    /** Returns the record itself, or looks it up if it is an outline. The result is valid until the next lookup. */
+    public final ByteBuffer withValue(ByteBuffer record) {
+        if (!probe.read(record).lacksValue()) {
+            return record;
+        }
+        long modRevision = probe.modRevision();
+        ByteBuffer whole = madeAt(probe.key(), modRevision);
+        if (whole == null || !whole.hasRemaining()) {
+            throw new StorageException(
+                    StorageException.Kind.CORRUPT, "a listed key has no version with revision " + modRevision);
+        }
+        return whole;
     }
 
     /** Scans a large range once, without filling the backend's cache. */
     public KeyScan sweep(KeyRange range, long atRevision) {
-        return scan(backend()::sweep, range, atRevision);
+        return scan(range, atRevision, false, true);
     }
 
-    private KeyScan scan(Cursors cursors, KeyRange range, long atRevision) {
+    private KeyScan open(Cursors cursors, KeyRange range, long atRevision, boolean descending, boolean isHead) {
         if (range.isEmpty()) {
             return EmptyScan.INSTANCE;
         }
-        KeyScan scan = isHead(atRevision)
-                ? new HeadScan(this, cursors.open(Tables.HEAD, range.from(), range.to()))
-                : new PastScan(this, cursors, range, atRevision);
+        KeyScan scan;
+        if (descending) {
+            scan = new DescendingScan(this, cursors, range, atRevision, isHead);
+        } else if (isHead) {
+            scan = new HeadScan(this, cursors.open(Tables.HEAD, range.from(), range.to()));
+        } else {
+            scan = new PastScan(this, cursors, range, atRevision);
+        }
         if (hold != null) {
             hold.enter();
         }
@@ -234,6 +282,13 @@ public class StoreView implements AutoCloseable {
     interface Cursors {
         /** Opens a cursor, like {@link ReadView#cursor}. */
         Cursor open(Table table, byte @Nullable [] from, byte @Nullable [] to);
+
+        /** Opens a cursor over the history of a range of keys. */
+        default Cursor openHistory(KeyRange range) {
+            byte[] to = range.to();
+            return open(
+                    Tables.HISTORY, HistoryKey.lowerBound(range.from()), to == null ? null : HistoryKey.lowerBound(to));
+        }
     }
 
     @Override

@@ -29,6 +29,8 @@ import dev.quoin.api.host.Knobs;
  *     then needs no scratch space, but is padded to whole pages
  * @param checkAfterStartBytes the store size above which the initial corruption check runs after the member has
  *     started. The start does not wait for a scan, but a diverged member serves clients until the check ends
+ * @param indexAboveBytes the store size above which a store with large values gets a version index. Lists of keys then
+ *     read no values, but each write has one more row
  */
 public record Tuning(
         int knownBlocks,
@@ -41,7 +43,8 @@ public record Tuning(
         int scanAboveBytes,
         int sortBytes,
         int ownLeafBytes,
-        int checkAfterStartBytes) {
+        int checkAfterStartBytes,
+        int indexAboveBytes) {
     /** The default values, for tools that have no host to read them from. */
     public static final Tuning DEFAULT = of((name, defaultValue) -> defaultValue);
 
@@ -58,6 +61,7 @@ public record Tuning(
                 knobs.number("core.scan-above-bytes", 32 << 20),
                 knobs.number("core.sort-bytes", 32 << 20),
                 knobs.number("core.own-leaf-bytes", 6 << 10),
-                knobs.number("core.check-after-start-bytes", 256 << 20));
+                knobs.number("core.check-after-start-bytes", 256 << 20),
+                knobs.number("core.index-above-bytes", 32 << 20));
     }
 }

@@ -5,11 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
+import dev.quoin.api.internal.HeapAccounts;
 import dev.quoin.api.storage.StorageBackendContext;
 import dev.quoin.api.transport.StatusCode;
 import dev.quoin.core.kv.KvCounts;
 import dev.quoin.core.kv.RangeQuery;
-import dev.quoin.core.response.HeapBudget;
 import dev.quoin.core.response.ResponseHeaders;
 import dev.quoin.core.store.Store;
 import dev.quoin.core.store.StoreTxn;
@@ -37,11 +37,10 @@ class LongReadsTest {
     private final Store store = storeWithKeys();
     private final RangeServer server = new RangeServer(
             new LocalState(store, new ResponseHeaders(11, 22), Tuning.DEFAULT),
-            readers,
+            new ReadQueues(readers, store.clientViews(), HeapAccounts.unlimited(), 1 << 20),
             new KvCounts(),
             (call, range) -> {},
-            new RangeTimes(host, Duration.ofSeconds(1)),
-            new HeapBudget(1 << 20));
+            new RangeTimes(host, Duration.ofSeconds(1)));
     private final List<Integer> onResponse = new ArrayList<>();
     /** The tasks that the event loop runs after the current request. */
     private final List<Runnable> afterwards = new ArrayList<>();

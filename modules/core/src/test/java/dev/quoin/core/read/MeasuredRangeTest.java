@@ -2,16 +2,15 @@ package dev.quoin.core.read;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
+import dev.quoin.api.internal.HeapAccounts;
 import dev.quoin.api.storage.StorageBackendContext;
 import dev.quoin.api.transport.CallListener;
 import dev.quoin.api.transport.StatusCode;
 import dev.quoin.core.kv.KvCounts;
 import dev.quoin.core.kv.RangeQuery;
-import dev.quoin.core.response.HeapBudget;
 import dev.quoin.core.response.ResponseHeaders;
 import dev.quoin.core.store.Store;
 import dev.quoin.core.store.StoreTxn;
@@ -42,19 +41,23 @@ class MeasuredRangeTest {
     private final SimHost host = SimHost.alone(1);
     private final Store store = store();
     private final List<Runnable> afterwards = new ArrayList<>();
+    private final ReadQueues queues =
+            new ReadQueues(new Readers(host, 2), store.clientViews(), HeapAccounts.unlimited(), 256 << 10);
     private final RangeServer server = new RangeServer(
             new LocalState(store, new ResponseHeaders(11, 22), Tuning.DEFAULT),
-            new Readers(host, 2),
+            queues,
             new KvCounts(),
             (call, range) -> {},
-            new RangeTimes(host, Duration.ofSeconds(1)),
-            new HeapBudget(1 << 20));
+            new RangeTimes(host, Duration.ofSeconds(1)));
 
     @Test
     void chunkedResponseEqualsBufferedResponse() throws InvalidProtocolBufferException {
         for (RangeRequest request : List.of(
                 everything().build(),
                 everything().setKeysOnly(true).build(),
+                everything().setSortOrder(SortOrder.DESCEND).build(),
+                everything().setSortTarget(SortTarget.VALUE).build(),
+                everything().setMinModRevision(2).build(),
                 everything().setLimit(KEYS - 1).build(),
                 everything().setLimit(KEYS / 2).build())) {
             Client plenty = query(request, false);
@@ -96,40 +99,65 @@ class MeasuredRangeTest {
     }
 
     @Test
-    void refusesSortedRangeAboveHeapBudget() {
-        RangeRequest request = everything()
-                .setSortTarget(SortTarget.MOD)
-                .setSortOrder(SortOrder.DESCEND)
-                .build();
-        Client client = query(request, false);
-        assertThat(client.code).isEqualTo(StatusCode.RESOURCE_EXHAUSTED);
-        assertThat(client.text).isEqualTo("etcdserver: too many requests");
-        assertThat(query(
-                                request.toBuilder()
-                                        .setRangeEnd(ByteString.copyFromUtf8("k00000100"))
-                                        .build(),
-                                false)
-                        .code)
-                .as("a smaller range afterwards")
-                .isEqualTo(StatusCode.OK);
+    void sortsRangeAboveHeapBudget() throws InvalidProtocolBufferException {
+        Client client = query(
+                everything()
+                        .setSortTarget(SortTarget.MOD)
+                        .setSortOrder(SortOrder.DESCEND)
+                        .build(),
+                false);
+        assertThat(client.reply().getKvsCount()).isEqualTo(KEYS);
+        assertThat(queues.heap.newReservation().tryReserve(256 << 10))
+                .as("the budget is free again")
+                .isTrue();
     }
 
     @Test
-    void returnsHeapBudgetIfSortedRangeIsRefusedOnTheEventLoop() {
-        StoreTxn txn = store.begin();
-        for (String key : List.of("x1", "x2", "x3")) {
-            txn.put(key.getBytes(UTF_8), new byte[400_000], 0, 400_000, 0);
+    void largeReadsWaitWhileSmallOnesPass() throws InvalidProtocolBufferException {
+        List<Client> stalled = stallAllSlots();
+        Client large = query(everything().build(), false);
+        Client gone = query(everything().build(), false);
+        gone.cancelled = true;
+        assertThat(large.code).isNull();
+        assertThat(query(everything().setLimit(3).build(), false).reply().getKvsCount())
+                .isEqualTo(3);
+        stalled.forEach(this::resume);
+        assertThat(large.reply().getKvsCount()).isEqualTo(KEYS);
+        assertThat(gone.code).isEqualTo(StatusCode.CANCELLED);
+        assertThat(queues.large.permits().used()).isZero();
+    }
+
+    @Test
+    void stalledClientsYieldTheirSlotsAndContinueLater() throws InvalidProtocolBufferException {
+        List<Client> stalled = stallAllSlots();
+        Client large = query(everything().build(), false);
+        host.simulation().runUntil("the waiting read ends", () -> large.code != null, Duration.ofMinutes(1));
+        for (Client client : stalled) {
+            resume(client);
+            assertThat(client.reply()).isEqualTo(large.reply());
         }
-        txn.endRequest();
-        store.commit(txn, 2);
-        RangeRequest.Builder sorted = RangeRequest.newBuilder()
-                .setKey(ByteString.copyFromUtf8("x"))
-                .setSortTarget(SortTarget.MOD)
-                .setSortOrder(SortOrder.DESCEND);
-        RangeRequest all = sorted.setRangeEnd(ByteString.copyFromUtf8("y")).build();
-        assertThatThrownBy(() -> query(all, false)).hasMessage("etcdserver: too many requests");
-        RangeRequest first = sorted.setRangeEnd(ByteString.copyFromUtf8("x2")).build();
-        assertThat(query(first, false).code).isEqualTo(StatusCode.OK);
+        assertThat(queues.large.permits().used()).isZero();
+    }
+
+    private List<Client> stallAllSlots() {
+        List<Client> stalled = new ArrayList<>();
+        while (!queues.isBusy()) {
+            Client client = new Client(true);
+            client.patience = 2;
+            serve(
+                    client,
+                    everything()
+                            .setSortTarget(stalled.isEmpty() ? SortTarget.MOD : SortTarget.KEY)
+                            .build());
+            stalled.add(client);
+        }
+        return stalled;
+    }
+
+    private void resume(Client client) {
+        client.patience = Integer.MAX_VALUE;
+        client.listener.onReady();
+        host.simulation().runUntilIdle();
     }
 
     private static RangeRequest.Builder everything() {
@@ -172,7 +200,6 @@ class MeasuredRangeTest {
         private boolean cancelled;
         private CallListener listener = message -> {};
         private @Nullable StatusCode code;
-        private String text = "";
 
         Client(boolean memoryIsShort) {
             super(EtcdMethods.KV_RANGE.path(), afterwards::add);
@@ -205,7 +232,6 @@ class MeasuredRangeTest {
         public void close(StatusCode status, String message) {
             if (code == null) {
                 code = status;
-                text = message;
             }
         }
 

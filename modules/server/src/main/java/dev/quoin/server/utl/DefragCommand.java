@@ -6,6 +6,7 @@ import dev.quoin.api.storage.StorageBackendProvider;
 import dev.quoin.api.storage.StorageCapability;
 import dev.quoin.cli.command.Command;
 import dev.quoin.cli.print.Progress;
+import dev.quoin.node.Node;
 import dev.quoin.server.data.DataDirectory;
 import dev.quoin.server.data.MemberFile;
 import dev.quoin.server.plugin.Kind;
@@ -43,7 +44,7 @@ final class DefragCommand {
             try (StorageBackend store =
                             NewMember.open(directory, backend, MemberFlags.sealing(given), member.identity());
                     Progress _ = Progress.elapsed(with.messages(), "defragmenting " + dataDir)) {
-                store.reclaim();
+                Node.defragment(store);
             }
             with.messages().println("finished defragmenting " + dataDir);
         }

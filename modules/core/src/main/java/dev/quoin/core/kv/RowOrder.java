@@ -1,0 +1,128 @@
+package dev.quoin.core.kv;
+
+import dev.quoin.core.store.Keys;
+import dev.quoin.core.store.KvRecord;
+import dev.quoin.core.store.StoreView;
+import dev.quoin.protocol.rpc.RangeRequest.SortTarget;
+import java.nio.ByteBuffer;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.util.Arrays;
+import java.util.Comparator;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Orders the records of a range by version, revision or value, without keeping large values. Equal records stay in key
+ * order. Used by one thread at a time.
+ *
+ * <p>Values tend to begin alike, so a value is represented by the place at which it departs from the range's first
+ * value, and by its next few bytes. Only if those are equal are two values looked up.
+ */
+final class RowOrder implements Comparator<RowOrder.Row> {
+    /** The heap of a row in a tree, apart from the content of its arrays. */
+    static final int ROW_BYTES = 96;
+
+    /** The number of bytes that a row keeps of a value. */
+    static final int VALUE_BYTES = 128;
+
+    private static final int DIGEST_BYTES = 64;
+    private static final int MAX_REFERENCE_BYTES = 64 << 10;
+
+    private final StoreView view;
+    private final RangeQuery query;
+    private final KvRecord fields = new KvRecord();
+    private byte @Nullable [] reference;
+
+    /** A record, or its outline, with its sort key. */
+    static final class Row {
+        private final byte[] record;
+        private final long number;
+        private final byte[] excerpt;
+        private final long position;
+        private byte @Nullable [] digest;
+
+        private Row(byte[] record, long number, byte[] excerpt, long position) {
+            this.record = record;
+            this.number = number;
+            this.excerpt = excerpt;
+            this.position = position;
+        }
+
+        ByteBuffer record() {
+            return ByteBuffer.wrap(record);
+        }
+
+        int heapBytes() {
+            return ROW_BYTES + record.length + (excerpt.length == 0 ? 0 : excerpt.length + DIGEST_BYTES);
+        }
+    }
+
+    RowOrder(StoreView view, RangeQuery query) {
+        this.view = view;
+        this.query = query;
+    }
+
+    boolean needsValues() {
+        return query.sortTarget() == SortTarget.VALUE_VALUE;
+    }
+
+    /** Returns the row for the record at a position in key order. */
+    Row rowOf(ByteBuffer record, long position) {
+        fields.read(record);
+        boolean keepsValue = !query.keysOnly() && record.remaining() - fields.bytesWithoutValue() <= VALUE_BYTES;
+        byte[] kept = keepsValue ? Keys.copy(record) : fields.outline();
+        return switch (query.sortTarget()) {
+            case SortTarget.VERSION_VALUE -> new Row(kept, fields.version(), Keys.EMPTY, position);
+            case SortTarget.CREATE_VALUE -> new Row(kept, fields.createRevision(), Keys.EMPTY, position);
+            case SortTarget.MOD_VALUE -> new Row(kept, fields.modRevision(), Keys.EMPTY, position);
+            default -> byValue(kept, fields.valueInPlace(), position);
+        };
+    }
+
+    private Row byValue(byte[] kept, ByteBuffer value, long position) {
+        if (reference == null) {
+            reference = Keys.copy(value.slice(0, Math.min(value.limit(), MAX_REFERENCE_BYTES)));
+        }
+        int common = value.mismatch(ByteBuffer.wrap(reference));
+        if (common < 0) {
+            return new Row(kept, 0, Keys.EMPTY, position);
+        }
+        // The earlier a value departs from the reference, the further from it the value sorts.
+        long distance = Integer.signum(Keys.compare(value, reference)) * (long) (Integer.MAX_VALUE - common);
+        return new Row(
+                kept,
+                distance,
+                Keys.copy(value.slice(common, Math.min(value.limit() - common, VALUE_BYTES))),
+                position);
+    }
+
+    @Override
+    public int compare(Row one, Row other) {
+        if (one.position == other.position) {
+            return 0;
+        }
+        int order = one.number != other.number
+                ? Long.compare(one.number, other.number)
+                : Arrays.compareUnsigned(one.excerpt, other.excerpt);
+        if (order == 0 && one.excerpt.length == VALUE_BYTES && !Arrays.equals(digest(one), digest(other))) {
+            order = Arrays.compareUnsigned(value(one), value(other));
+        }
+        return order == 0 ? Long.compare(one.position, other.position) : query.isDescending() ? -order : order;
+    }
+
+    /** Returns a hash of the value, so that each of many equal values is looked up only once. */
+    private byte[] digest(Row row) {
+        try {
+            if (row.digest == null) {
+                row.digest = MessageDigest.getInstance("SHA-256").digest(value(row));
+            }
+            return row.digest;
+        } catch (NoSuchAlgorithmException e) {
+            throw new IllegalStateException(e);
+        }
+    }
+
+    private byte[] value(Row row) {
+        return fields.read(view.withValue(row.record())).value();
+    }
+}

@@ -1,0 +1,183 @@
+package dev.quoin.core.kv;
+
+import dev.quoin.core.kv.RowOrder.Row;
+import dev.quoin.core.response.HeapBudget;
+import dev.quoin.core.response.RequestException;
+import dev.quoin.core.store.StoreView;
+import dev.quoin.protocol.error.EtcdError;
+import java.nio.ByteBuffer;
+import java.util.NavigableSet;
+import java.util.TreeSet;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The records of a range in an order that no scan has. A pass over the range selects the next rows, as many as the
+ * limit needs and the memory allows. Their values are looked up when they are sent. One pass is usually enough.
+ */
+final class SortedRecords implements RangeRecords {
+    /** A range that needs more passes is refused, because their cost grows with the square of its size. */
+    private static final int MAX_PASSES = 32;
+
+    /**
+     * Memory is reserved in these units. The first is free, so that small ranges are served while the budget is full.
+     */
+    private static final int UNIT_BYTES = 64 << 10;
+
+    private final StoreView view;
+    private final RangeQuery query;
+    private final long revision;
+    private final HeapBudget.Reservation heap;
+    private final RowOrder order;
+
+    /** After a pass, the rows that follow the first {@link #takenBeforePass} ones, without a gap. */
+    private final NavigableSet<Row> rows;
+
+    private long rowBytes;
+    private long allowedBytes = UNIT_BYTES;
+    private long takenBeforePass;
+
+    /** The input of the pass in progress, or null. */
+    private @Nullable ScannedRecords pass;
+
+    private long position;
+
+    /** The lowest row that this pass has dropped. Keeping a higher one would leave a gap. */
+    private @Nullable Row dropped;
+
+    /** The number of records before the limit is applied, or -1 until the first pass has ended. */
+    private long matching = -1;
+
+    private long count;
+    private long taken;
+    private @Nullable Row last;
+    private long takenAtMark = -1;
+    private @Nullable Row lastAtMark;
+
+    SortedRecords(StoreView view, RangeQuery query, long revision, HeapBudget budget) {
+        this.view = view;
+        this.query = query;
+        this.revision = revision;
+        this.heap = budget.newReservation();
+        this.order = new RowOrder(view, query);
+        this.rows = new TreeSet<>(order);
+    }
+
+    @Override
+    public boolean advance(Step step, Consumer<ByteBuffer> sink) {
+        while (matching < 0 || remaining() > 0) {
+            if (step.isOver()) {
+                return false;
+            }
+            if (pass == null && taken >= takenBeforePass && taken < takenBeforePass + rows.size()) {
+                emit(step, sink);
+            } else if (!select(step)) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    private long remaining() {
+        return Math.min(matching, query.maxRecords()) - taken;
+    }
+
+    /** Continues a pass or begins one, and returns true if it has ended. */
+    private boolean select(Step step) {
+        ScannedRecords input = pass;
+        if (input == null) {
+            input = new ScannedRecords(view, query, revision, query.limitBeforeSorting(), order.needsValues());
+            pass = input;
+            rows.clear();
+            rowBytes = 0;
+            position = 0;
+            dropped = null;
+            takenBeforePass = taken;
+        }
+        if (!input.advance(step, this::consider)) {
+            return false;
+        }
+        pass = null;
+        matching = position;
+        count = input.count();
+        if (remaining() > (long) MAX_PASSES * rows.size()) {
+            EtcdError error = EtcdError.REQUEST_TOO_MANY_REQUESTS;
+            throw new RequestException(
+                    error,
+                    error.text() + ": no memory to sort " + remaining() + " keys; set a lower limit, or sort by key");
+        }
+        return true;
+    }
+
+    private void consider(ByteBuffer record) {
+        Row row = order.rowOf(record, position++);
+        if ((last != null && order.compare(row, last) <= 0) || (dropped != null && order.compare(row, dropped) > 0)) {
+            return;
+        }
+        rows.add(row);
+        rowBytes += row.heapBytes();
+        while (rows.size() > query.maxRecords() - taken || (rows.size() > 1 && !fits())) {
+            dropped = rows.removeLast();
+            rowBytes -= dropped.heapBytes();
+        }
+    }
+
+    private boolean fits() {
+        while (rowBytes > allowedBytes && heap.tryReserve(UNIT_BYTES)) {
+            allowedBytes += UNIT_BYTES;
+        }
+        return rowBytes <= allowedBytes;
+    }
+
+    private void emit(Step step, Consumer<ByteBuffer> sink) {
+        for (Row row : last == null ? rows : rows.tailSet(last, false)) {
+            ByteBuffer record = query.keysOnly() || takenAtMark >= 0 ? row.record() : view.withValue(row.record());
+            sink.accept(record);
+            last = row;
+            taken++;
+            step.spend(record.remaining());
+            if (step.isOver()) {
+                return;
+            }
+        }
+    }
+
+    @Override
+    public void mark() {
+        takenAtMark = taken;
+        lastAtMark = last;
+    }
+
+    @Override
+    public void rewind() {
+        taken = takenAtMark;
+        last = lastAtMark;
+        takenAtMark = -1;
+    }
+
+    @Override
+    public long count() {
+        return count;
+    }
+
+    @Override
+    public boolean hasMore() {
+        return matching > query.maxRecords();
+    }
+
+    @Override
+    public void pause() {
+        if (pass != null) {
+            pass.pause();
+        }
+    }
+
+    @Override
+    public void release() {
+        pause();
+        pass = null;
+        rows.clear();
+        heap.close();
+        allowedBytes = UNIT_BYTES;
+    }
+}

@@ -1,0 +1,66 @@
+package dev.quoin.core.read;
+
+import dev.quoin.api.internal.ResourceQueue;
+import dev.quoin.api.internal.ResourceQueue.Permit;
+import dev.quoin.api.transport.Call;
+import dev.quoin.api.transport.StatusCode;
+import dev.quoin.core.response.CallResponses;
+import dev.quoin.protocol.error.EtcdError;
+import java.util.function.Consumer;
+
+/**
+ * Runs reads on the reader threads as permits become available. A read has no view and no response while it waits for
+ * its first permit. Thread-safe.
+ *
+ * @param stallNanos the time without progress after which a client gives up its permit, if other reads wait
+ */
+public record ReadQueue(Readers readers, ResourceQueue permits, long stallNanos) {
+    /** The heap of a decoded request that is too small to be charged elsewhere. */
+    private static final int REQUEST_BYTES = 512;
+
+    private static final String OVERLOADED = EtcdError.REQUEST_TOO_MANY_REQUESTS.text()
+            + ": too many large reads are waiting; send fewer at a time, or spread them over more members";
+
+    /**
+     * Queues a read.
+     *
+     * @param read takes over the permit. If it throws, the permit is released and the call fails
+     * @param abandoned runs instead of the read if the call is canceled or refused, and has been closed
+     */
+    void submit(Call call, long weight, Consumer<Permit> read, Runnable abandoned) {
+        ResourceQueue.Waiter waiter = new ResourceQueue.Waiter() {
+            @Override
+            public boolean isCancelled() {
+                return call.isCancelled();
+            }
+
+            @Override
+            public void granted(Permit permit) {
+                if (!readers.offer(() -> run(call, permit, read))) {
+                    permit.close();
+                    dropped();
+                }
+            }
+
+            @Override
+            public void dropped() {
+                if (!CallResponses.closeIfCancelled(call)) {
+                    call.fail(StatusCode.RESOURCE_EXHAUSTED, OVERLOADED);
+                }
+                abandoned.run();
+            }
+        };
+        if (!permits.acquire(call.remoteAddress(), weight, REQUEST_BYTES, waiter)) {
+            waiter.dropped();
+        }
+    }
+
+    private static void run(Call call, Permit permit, Consumer<Permit> read) {
+        try {
+            read.accept(permit);
+        } catch (RuntimeException e) {
+            permit.close();
+            CallResponses.fail(call, e);
+        }
+    }
+}

@@ -1,0 +1,85 @@
+package dev.quoin.core.read;
+
+import dev.quoin.api.internal.HeapAccounts;
+import dev.quoin.api.internal.ResourceQueue;
+import dev.quoin.api.transport.Call;
+import dev.quoin.core.response.HeapBudget;
+import dev.quoin.core.store.ClientViews;
+
+/**
+ * The queues of the reads that leave the event loops. A read that cannot start at once first gets a brief trial, which
+ * completes it if it is small. Small reads therefore do not wait for large ones to end. Thread-safe.
+ */
+public final class ReadQueues {
+    /** The size of the largest response that a trial sends. */
+    static final int SMALL_BYTES = 64 << 10;
+
+    /** The heap of one slot. A large read takes one slot, or more if it sorts. */
+    private static final int SLOT_BYTES = 1 << 20;
+
+    private static final int MIN_SLOTS = 4;
+    private static final int TRIALS = 32;
+    private static final long STALL_NANOS = 500_000_000L;
+
+    /** Long enough that {@link ClientViews} has revoked the stalled download, whose place the next one needs. */
+    private static final long DOWNLOAD_STALL_NANOS = 4_000_000_000L;
+
+    private static final String WAITING = "read-requests";
+
+    final Readers readers;
+    final ReadQueue large;
+
+    /** The budget for sorts, and for responses that are built on the heap. */
+    final HeapBudget heap;
+
+    private final ReadQueue trials;
+    private final ReadQueue downloads;
+    private final long slots;
+
+    /** Creates the queues. The running reads, and the requests in each queue, may take {@code heapBytes}. */
+    public ReadQueues(Readers readers, ClientViews views, HeapAccounts accounts, long heapBytes) {
+        long max = Math.max(MIN_SLOTS, heapBytes / SLOT_BYTES);
+        this.readers = readers;
+        slots = max;
+        heap = new HeapBudget(accounts, "read-responses", heapBytes);
+        trials = new ReadQueue(readers, new ResourceQueue(accounts, WAITING, heapBytes, () -> TRIALS), STALL_NANOS);
+        large = new ReadQueue(
+                readers,
+                new ResourceQueue(accounts, WAITING, heapBytes, () -> Math.min(max, views.capacity())),
+                STALL_NANOS);
+        downloads = new ReadQueue(
+                readers,
+                new ResourceQueue(accounts, WAITING, heapBytes, () -> ClientViews.MAX_DOWNLOADS),
+                DOWNLOAD_STALL_NANOS);
+    }
+
+    /** Returns the queue of the snapshot downloads. */
+    public ReadQueue downloads() {
+        return downloads;
+    }
+
+    /** Returns true if a large read would probably have to wait. */
+    boolean isBusy() {
+        return large.permits().hasWaiters() || large.permits().used() >= slots;
+    }
+
+    /**
+     * Returns the slots for a read that sorts in this much heap. Even the largest sort leaves slots for other reads.
+     */
+    long slotsFor(long sortBytes) {
+        return Math.clamp(Math.ceilDiv(sortBytes, SLOT_BYTES), 1, slots * 3 / 4);
+    }
+
+    /** Runs a task on a reader thread. The task must keep no view afterwards. An exception fails the call. */
+    void trial(Call call, Runnable task) {
+        trials.submit(
+                call,
+                1,
+                permit -> {
+                    try (permit) {
+                        task.run();
+                    }
+                },
+                () -> {});
+    }
+}
