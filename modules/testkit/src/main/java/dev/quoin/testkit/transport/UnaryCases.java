@@ -276,5 +276,11 @@ public interface UnaryCases extends Cases {
                             .read())
                     .isEqualTo(someBytes(300_000));
         }
+        // Closing the connection races with the client's reading. A new server does not delay the next attempt.
+        for (int attempt = 0; attempt < 10; attempt++) {
+            TransportClient client = harness()
+                    .client(harness().start(api, TransportHarness.LIMITS).address());
+            assertThat(ask(client, METHOD, someBytes(300_000)).read()).isEqualTo(someBytes(300_000));
+        }
     }
 }

@@ -5,7 +5,9 @@ import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.ChannelOutboundHandlerAdapter;
+import io.netty.channel.ChannelPromise;
 import io.netty.channel.ServerChannel;
+import io.netty.channel.socket.DuplexChannel;
 import java.net.InetSocketAddress;
 import java.net.SocketAddress;
 import java.util.Map;
@@ -31,6 +33,7 @@ final class Departures extends ChannelInboundHandlerAdapter {
         if (channel != null && pauses.begin(client, System.nanoTime())) {
             connections.remove(client, channel);
             channel.closeFuture().addListener(closed -> pauses.drained());
+            channel.pipeline().addFirst(new LingeringClose());
             // grpc-java sends GOAWAY, and closes the connection after its calls have ended.
             channel.close();
         }
@@ -48,6 +51,23 @@ final class Departures extends ChannelInboundHandlerAdapter {
             }
         }
         context.fireChannelRead(accepted);
+    }
+
+    /**
+     * Lets the client close first. A closed socket responds to a late window update with a reset, which discards the
+     * responses that the client has not read yet.
+     */
+    private static final class LingeringClose extends ChannelOutboundHandlerAdapter {
+        private static final long SECONDS = 5;
+
+        @Override
+        public void close(ChannelHandlerContext context, ChannelPromise promise) {
+            if (context.channel() instanceof DuplexChannel socket && !socket.isOutputShutdown()) {
+                socket.shutdownOutput();
+                context.executor().schedule(() -> context.close(), SECONDS, TimeUnit.SECONDS);
+            }
+            context.channel().closeFuture().addListener(closed -> promise.trySuccess());
+        }
     }
 
     private static final class HeldOutput extends ChannelOutboundHandlerAdapter {

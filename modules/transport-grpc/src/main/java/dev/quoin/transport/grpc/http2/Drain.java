@@ -1,5 +1,7 @@
 package dev.quoin.transport.grpc.http2;
 
+import io.netty.channel.Channel;
+import io.netty.channel.socket.DuplexChannel;
 import io.netty.handler.codec.http2.Http2Error;
 import io.netty.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
@@ -57,7 +59,22 @@ final class Drain {
     /** Called when the last stream has closed. */
     void idle() {
         if (last && connection.streams().isEmpty() && !connection.isClosing()) {
-            connection.closeAfterFlush();
+            connection.end().addListener(flushed -> linger(connection.channel()));
+        }
+    }
+
+    /**
+     * Lets the client close first. A closed socket responds to a late window update with a reset, which discards the
+     * responses that the client has not read yet.
+     */
+    private void linger(Channel channel) {
+        if (channel instanceof DuplexChannel socket && socket.isActive()) {
+            stop();
+            timer = socket.eventLoop().schedule(() -> socket.close(), ACK_TIMEOUT_SECONDS, TimeUnit.SECONDS);
+            socket.config().setAutoRead(true);
+            socket.shutdownOutput();
+        } else {
+            channel.close();
         }
     }
 

@@ -324,11 +324,11 @@ public final class Http2Connection extends ByteToMessageDecoder implements Flush
         return closing;
     }
 
-    void closeAfterFlush() {
+    private void closeAfterFlush() {
         end().addListener(ChannelFutureListener.CLOSE);
     }
 
-    private ChannelFuture end() {
+    ChannelFuture end() {
         closing = true;
         abortStreams();
         output.handOver();
