@@ -26,13 +26,11 @@ class SnapshotStreamsTest {
             }
             fixture.host.simulation().runFor(Duration.ofSeconds(1));
             assertThat(unread).allMatch(call -> call.status() == null);
-            RecordedCall refused = open(fixture);
-            fixture.run("an answer", () -> refused.status() != null);
-            assertThat(refused.status()).isEqualTo(StatusCode.RESOURCE_EXHAUSTED);
-            assertThat(refused.text()).isEqualTo("etcdserver: too many requests");
+            RecordedCall next = open(fixture);
+            fixture.host.simulation().runFor(Duration.ofMillis(500));
+            assertThat(next.status()).as("the fifth download waits").isNull();
             unread.getFirst().ready(true);
             fixture.run("the end of the first", () -> unread.getFirst().status() == StatusCode.OK);
-            RecordedCall next = open(fixture);
             fixture.run("a snapshot", () -> next.status() == StatusCode.OK);
         }
     }

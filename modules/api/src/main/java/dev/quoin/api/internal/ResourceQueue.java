@@ -113,7 +113,7 @@ public final class ResourceQueue {
         if (total > maxWaitingBytes || !account.allows(total)) {
             return false;
         }
-        clients.computeIfAbsent(client, unused -> new ArrayDeque<>(1)).add(entry);
+        clients.computeIfAbsent(client, _ -> new ArrayDeque<>(1)).add(entry);
         waitingBytes = total;
         waiting++;
         return true;
@@ -145,7 +145,9 @@ public final class ResourceQueue {
         return cancelled;
     }
 
-    /** Calls the waiters outside the lock. Only one thread does so, so a waiter that releases at once does not recurse. */
+    /**
+     * Calls the waiters outside the lock. Only one thread does so, so a waiter that releases at once does not recurse.
+     */
     private void dispatch() {
         synchronized (this) {
             if (dispatching || waiting == 0) {

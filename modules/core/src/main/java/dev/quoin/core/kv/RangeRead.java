@@ -93,6 +93,7 @@ public final class RangeRead implements AutoCloseable {
         more = source.hasMore();
         if (measuring) {
             source.rewind();
+            fields.forget();
         }
         return true;
     }

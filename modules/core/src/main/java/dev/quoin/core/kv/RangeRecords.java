@@ -45,7 +45,7 @@ interface RangeRecords {
         }
 
         /** Counts a record that was read. */
-        void spend(int recordBytes) {
+        void spend(long recordBytes) {
             keys--;
             bytes -= recordBytes;
         }

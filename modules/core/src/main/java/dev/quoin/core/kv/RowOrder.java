@@ -26,12 +26,13 @@ final class RowOrder implements Comparator<RowOrder.Row> {
     static final int VALUE_BYTES = 128;
 
     private static final int DIGEST_BYTES = 64;
-    private static final int MAX_REFERENCE_BYTES = 64 << 10;
+    private static final int MAX_REFERENCE_BYTES = 8 << 10;
 
     private final StoreView view;
     private final RangeQuery query;
-    private final KvRecord fields = new KvRecord();
+
     private byte @Nullable [] reference;
+    private long lookedUpBytes;
 
     /** A record, or its outline, with its sort key. */
     static final class Row {
@@ -68,7 +69,7 @@ final class RowOrder implements Comparator<RowOrder.Row> {
 
     /** Returns the row for the record at a position in key order. */
     Row rowOf(ByteBuffer record, long position) {
-        fields.read(record);
+        KvRecord fields = new KvRecord().read(record);
         boolean keepsValue = !query.keysOnly() && record.remaining() - fields.bytesWithoutValue() <= VALUE_BYTES;
         byte[] kept = keepsValue ? Keys.copy(record) : fields.outline();
         return switch (query.sortTarget()) {
@@ -123,6 +124,13 @@ final class RowOrder implements Comparator<RowOrder.Row> {
     }
 
     private byte[] value(Row row) {
-        return fields.read(view.withValue(row.record())).value();
+        byte[] value = new KvRecord().read(view.withValue(row.record())).value();
+        lookedUpBytes += value.length;
+        return value;
+    }
+
+    /** Returns the total size of the values that comparisons have looked up. */
+    long lookedUpBytes() {
+        return lookedUpBytes;
     }
 }

@@ -168,6 +168,7 @@ final class ScannedRecords implements RangeRecords {
 
     @Override
     public void pause() {
+        fields.forget();
         if (scan != null) {
             scan.close();
             scan = null;

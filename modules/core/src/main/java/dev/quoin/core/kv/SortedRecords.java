@@ -3,6 +3,7 @@ package dev.quoin.core.kv;
 import dev.quoin.core.kv.RowOrder.Row;
 import dev.quoin.core.response.HeapBudget;
 import dev.quoin.core.response.RequestException;
+import dev.quoin.core.store.StoreTxn;
 import dev.quoin.core.store.StoreView;
 import dev.quoin.protocol.error.EtcdError;
 import java.nio.ByteBuffer;
@@ -23,6 +24,9 @@ final class SortedRecords implements RangeRecords {
      * Memory is reserved in these units. The first is free, so that small ranges are served while the budget is full.
      */
     private static final int UNIT_BYTES = 64 << 10;
+
+    /** All writes wait for a transaction, so its sort may repeat only this much reading, and take two passes. */
+    private static final long MAX_TXN_LOOKUP_BYTES = 256 << 20;
 
     private final StoreView view;
     private final RangeQuery query;
@@ -94,23 +98,36 @@ final class SortedRecords implements RangeRecords {
             dropped = null;
             takenBeforePass = taken;
         }
-        if (!input.advance(step, this::consider)) {
+        if (!input.advance(step, record -> consider(record, step))) {
             return false;
         }
         pass = null;
         matching = position;
         count = input.count();
-        if (remaining() > (long) MAX_PASSES * rows.size()) {
-            EtcdError error = EtcdError.REQUEST_TOO_MANY_REQUESTS;
-            throw new RequestException(
-                    error,
-                    error.text() + ": no memory to sort " + remaining() + " keys; set a lower limit, or sort by key");
+        if (remaining() > (view instanceof StoreTxn ? 2L : MAX_PASSES) * rows.size()) {
+            throw tooLarge();
         }
         return true;
     }
 
-    private void consider(ByteBuffer record) {
-        Row row = order.rowOf(record, position++);
+    private static RequestException tooLarge() {
+        EtcdError error = EtcdError.REQUEST_TOO_MANY_REQUESTS;
+        return new RequestException(
+                error, error.text() + ": no memory to sort so many keys; set a lower limit, or sort by key");
+    }
+
+    private void consider(ByteBuffer record, Step step) {
+        long before = order.lookedUpBytes();
+        keepIfNext(order.rowOf(record, position++));
+        if (order.lookedUpBytes() > before) {
+            step.spend(order.lookedUpBytes() - before);
+        }
+        if (view instanceof StoreTxn && order.lookedUpBytes() > MAX_TXN_LOOKUP_BYTES) {
+            throw tooLarge();
+        }
+    }
+
+    private void keepIfNext(Row row) {
         if ((last != null && order.compare(row, last) <= 0) || (dropped != null && order.compare(row, dropped) > 0)) {
             return;
         }

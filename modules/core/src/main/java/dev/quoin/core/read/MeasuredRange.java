@@ -66,6 +66,7 @@ final class MeasuredRange implements PacedStream.ChunkSource {
             sendChunk();
         }
         read.pause();
+        fields.forget();
         if (left > 0) {
             return false;
         }

@@ -87,6 +87,9 @@ final class MeasuredTxn implements PacedStream.ChunkSource {
 
     @Override
     public boolean send() {
+        if (queries.isEmpty() && before != null) {
+            call.send(before.wrap());
+        }
         while (!parts.isEmpty() && call.isReady()) {
             MeasuredRange part = parts.getFirst();
             if (before != null) {

@@ -15,8 +15,8 @@ import org.jspecify.annotations.Nullable;
  * The listener for a call with one request and a long response. A reader thread produces the response in chunks, and
  * pauses while the client applies backpressure.
  *
- * <p>A stream with a {@linkplain #through queue} sends only while it holds a permit. If its client stalls while other
- * reads wait, it gives up the permit, and queues again when the client continues.
+ * <p>A stream with a {@linkplain #through queue} sends only while it holds a permit. If it waits for its client while
+ * other reads wait, it gives up the permit, and queues again when the client continues.
  */
 public final class PacedStream implements CallListener, Runnable {
     private final Call call;
@@ -160,7 +160,9 @@ public final class PacedStream implements CallListener, Runnable {
             setTimer(turns);
             return;
         }
-        if (!hasSent && permit != null && turns.permits().hasWaiters()) {
+        if ((!hasSent || turns.rotates().getAsBoolean())
+                && permit != null
+                && turns.permits().hasWaiters()) {
             source.shrink();
             releasePermit();
         }
@@ -183,7 +185,7 @@ public final class PacedStream implements CallListener, Runnable {
         }
         try {
             if (!call.isCancelled()) {
-                if (!rest.send()) {
+                if (!call.isReady() || !rest.send()) {
                     return false;
                 }
                 call.close(StatusCode.OK, "");

@@ -103,7 +103,7 @@ final class RangeChunks implements PacedStream.ChunkSource {
             pass(scan);
         }
         if (hasMore && !hasEnough()) {
-            emit(new WireBuffer(0), out);
+            emit(call, new WireBuffer(0), out);
             return false;
         }
         count = sent + (hasMore ? rest(view) : 0);
@@ -146,10 +146,10 @@ final class RangeChunks implements PacedStream.ChunkSource {
         boolean more = !query.countOnly() && sent < count;
         out.varint(RangeResponse.MORE_FIELD_NUMBER, more ? 1 : 0);
         out.varint(RangeResponse.COUNT_FIELD_NUMBER, count);
-        emit(new WireBuffer(64).message(RangeResponse.HEADER_FIELD_NUMBER, headers.encode(headerRevision)), out);
+        emit(call, new WireBuffer(64).message(RangeResponse.HEADER_FIELD_NUMBER, headers.encode(headerRevision)), out);
     }
 
-    private void emit(WireBuffer head, ResponseChunks out) {
+    static void emit(Call call, WireBuffer head, ResponseChunks out) {
         int length = Math.toIntExact(head.size() + out.size());
         int field = RangeStreamResponse.RANGE_RESPONSE_FIELD_NUMBER;
         ByteBuffer frame = call.allocate(Wire.lengthFieldSize(field, length) - length + head.size());

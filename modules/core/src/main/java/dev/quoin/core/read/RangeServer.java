@@ -105,11 +105,8 @@ public final class RangeServer {
             // A sort that has begun its response has few rows.
             boolean maySortMuch = query.needsSort() && query.maxRecords() > RangeRead.SLICE_KEYS && first.size() == 0;
             permit = mayWait || maySortMuch ? null : queues.large.permits().tryAcquire(slots);
-            if (permit != null) {
-                opened.holdForClient(store.clientViews());
-                if (queues.readers.offer(this)) {
-                    return;
-                }
+            if (permit != null && opened.holdForClient(store.clientViews()) && queues.readers.offer(this)) {
+                return;
             }
             boolean isLarge = first.size() > ReadQueues.SMALL_BYTES;
             close();
@@ -148,14 +145,15 @@ public final class RangeServer {
         }
 
         private void awaitSlots() {
-            queues.large.submit(
-                    call,
-                    slots,
-                    granted -> {
-                        permit = granted;
-                        run();
-                    },
-                    () -> {});
+            queues.queueFor(slots)
+                    .submit(
+                            call,
+                            slots,
+                            granted -> {
+                                permit = granted;
+                                run();
+                            },
+                            () -> {});
         }
 
         @Override
@@ -166,7 +164,10 @@ public final class RangeServer {
         private void readSlices() {
             RangeRead slices = read;
             if (slices == null) {
-                openView().holdForClient(store.clientViews());
+                if (!openView().holdForClient(store.clientViews()) && !call.isCancelled()) {
+                    queues.awaitView(this);
+                    return;
+                }
                 slices = newRead(call::allocate);
             }
             while (!CallResponses.closeIfCancelled(call)) {
@@ -198,7 +199,7 @@ public final class RangeServer {
         private boolean sendMeasured(RangeRead measured) {
             StoreView held = Objects.requireNonNull(view);
             MeasuredRange chunks = new MeasuredRange(call, query, held, measured);
-            PacedStream stream = new PacedStream(call, queues.readers).through(queues.large, slots, permit);
+            PacedStream stream = new PacedStream(call, queues.readers).through(queues.queueFor(slots), slots, permit);
             if (!call.sendInPieces(chunks.size(), stream)) {
                 return false;
             }

@@ -43,8 +43,8 @@ public final class RangeStreams implements StreamHandler {
         Runnable read = () -> {
             Runnable check = () -> rules.requireRead(call, query.range());
             check.run();
-            if (!query.isInKeyOrder()) {
-                begin.accept(new SortedRangeChunk(store, query, headers, call, queues.heap, check));
+            if (query.needsSort()) {
+                begin.accept(new SortedRangeChunks(store, query, headers, call, queues.heap, check));
                 return;
             }
             RangeChunks chunks = new RangeChunks(store, query, headers, call, check);

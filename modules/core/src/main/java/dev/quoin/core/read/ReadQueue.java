@@ -6,6 +6,7 @@ import dev.quoin.api.transport.Call;
 import dev.quoin.api.transport.StatusCode;
 import dev.quoin.core.response.CallResponses;
 import dev.quoin.protocol.error.EtcdError;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
 /**
@@ -13,8 +14,9 @@ import java.util.function.Consumer;
  * its first permit. Thread-safe.
  *
  * @param stallNanos the time without progress after which a client gives up its permit, if other reads wait
+ * @param rotates returns true if a client that reads slowly gives up its permit after that time too
  */
-public record ReadQueue(Readers readers, ResourceQueue permits, long stallNanos) {
+public record ReadQueue(Readers readers, ResourceQueue permits, long stallNanos, BooleanSupplier rotates) {
     /** The heap of a decoded request that is too small to be charged elsewhere. */
     private static final int REQUEST_BYTES = 512;
 

@@ -5,6 +5,8 @@ import dev.quoin.api.internal.ResourceQueue;
 import dev.quoin.api.transport.Call;
 import dev.quoin.core.response.HeapBudget;
 import dev.quoin.core.store.ClientViews;
+import java.util.function.Function;
+import java.util.function.LongSupplier;
 
 /**
  * The queues of the reads that leave the event loops. A read that cannot start at once first gets a brief trial, which
@@ -21,8 +23,10 @@ public final class ReadQueues {
     private static final int TRIALS = 32;
     private static final long STALL_NANOS = 500_000_000L;
 
-    /** Long enough that {@link ClientViews} has revoked the stalled download, whose place the next one needs. */
-    private static final long DOWNLOAD_STALL_NANOS = 4_000_000_000L;
+    /** Long enough that sorts are rarely repeated, and that {@link ClientViews} has revoked a stalled download. */
+    private static final long LONG_STALL_NANOS = 4_000_000_000L;
+
+    private static final long VIEW_RETRY_NANOS = 50_000_000L;
 
     private static final String WAITING = "read-requests";
 
@@ -31,6 +35,9 @@ public final class ReadQueues {
 
     /** The budget for sorts, and for responses that are built on the heap. */
     final HeapBudget heap;
+
+    /** The reads that sort in more than one slot. They have their own queue, so that they hold up no list. */
+    private final ReadQueue sorts;
 
     private final ReadQueue trials;
     private final ReadQueue downloads;
@@ -42,15 +49,14 @@ public final class ReadQueues {
         this.readers = readers;
         slots = max;
         heap = new HeapBudget(accounts, "read-responses", heapBytes);
-        trials = new ReadQueue(readers, new ResourceQueue(accounts, WAITING, heapBytes, () -> TRIALS), STALL_NANOS);
+        Function<LongSupplier, ResourceQueue> permits =
+                capacity -> new ResourceQueue(accounts, WAITING, heapBytes, capacity);
+        trials = new ReadQueue(readers, permits.apply(() -> TRIALS), STALL_NANOS, () -> false);
         large = new ReadQueue(
-                readers,
-                new ResourceQueue(accounts, WAITING, heapBytes, () -> Math.min(max, views.capacity())),
-                STALL_NANOS);
-        downloads = new ReadQueue(
-                readers,
-                new ResourceQueue(accounts, WAITING, heapBytes, () -> ClientViews.MAX_DOWNLOADS),
-                DOWNLOAD_STALL_NANOS);
+                readers, permits.apply(() -> Math.min(max, views.capacity())), STALL_NANOS, views::hasAmpleCapacity);
+        sorts = new ReadQueue(readers, permits.apply(() -> max), LONG_STALL_NANOS, () -> false);
+        downloads =
+                new ReadQueue(readers, permits.apply(() -> ClientViews.MAX_DOWNLOADS), LONG_STALL_NANOS, () -> false);
     }
 
     /** Returns the queue of the snapshot downloads. */
@@ -63,11 +69,18 @@ public final class ReadQueues {
         return large.permits().hasWaiters() || large.permits().used() >= slots;
     }
 
-    /**
-     * Returns the slots for a read that sorts in this much heap. Even the largest sort leaves slots for other reads.
-     */
+    /** Returns the slots for a read that sorts in this much heap. Even the largest sort leaves slots for others. */
     long slotsFor(long sortBytes) {
         return Math.clamp(Math.ceilDiv(sortBytes, SLOT_BYTES), 1, slots * 3 / 4);
+    }
+
+    ReadQueue queueFor(long weight) {
+        return weight > 1 ? sorts : large;
+    }
+
+    /** Tries a read again that has a permit but got no view. Stalled clients lose their views in the meantime. */
+    void awaitView(Runnable read) {
+        readers.schedule(VIEW_RETRY_NANOS, read);
     }
 
     /** Runs a task on a reader thread. The task must keep no view afterwards. An exception fails the call. */

@@ -80,7 +80,16 @@ public final class TxnReads {
                     .max()
                     .orElse(0));
         }
-        queues.large.submit(call, slots, permit -> new Slices(call, txn, slots, permit).run(), () -> {});
+        queues.queueFor(slots).submit(call, slots, permit -> begin(call, txn, slots, permit), () -> {});
+    }
+
+    private void begin(Call call, TxnRequest txn, long slots, Permit permit) {
+        try {
+            new Slices(call, txn, slots, permit).run();
+        } catch (RuntimeException e) {
+            permit.close();
+            CallResponses.fail(call, e);
+        }
     }
 
     /**
@@ -180,7 +189,10 @@ public final class TxnReads {
             MeasuredTxn response = large;
             if (response == null) {
                 permissions.accept(call, txn);
-                view.holdForClient(store.clientViews());
+                if (!view.holdForClient(store.clientViews())) {
+                    queues.awaitView(() -> begin(call, txn, slots, permit));
+                    return true;
+                }
                 TxnExecution.Reads reads = TxnExecution.reads(view, txn, headers::encode);
                 response = new MeasuredTxn(call, view, reads.head(), reads.ranges(), queues.heap);
                 large = response;
@@ -192,7 +204,7 @@ public final class TxnReads {
                     return true;
                 }
             }
-            PacedStream stream = new PacedStream(call, queues.readers).through(queues.large, slots, permit);
+            PacedStream stream = new PacedStream(call, queues.readers).through(queues.queueFor(slots), slots, permit);
             if (call.sendInPieces(response.size(), stream)) {
                 view.awaitClient();
                 stream.begin(response);

@@ -39,11 +39,11 @@ public final class HeapBudget {
             }
         }
 
-        /** Reserves more bytes if they fit, and returns true in that case. */
+        /** Reserves more bytes, unless they do not fit or this reservation would exceed 75% of the budget. */
         public boolean tryReserve(long bytes) {
             reserved += bytes;
             long total = totalReserved.addAndGet(bytes);
-            boolean fits = total <= max && account.allows(total);
+            boolean fits = reserved <= max - max / 4 && total <= max && account.allows(total);
             if (!fits) {
                 release(bytes);
             }

@@ -76,6 +76,11 @@ public final class ClientViews {
         return Math.min(backend.maxClientViews(), backend.viewsRetainTooMuch() ? MIN_VIEWS : Integer.MAX_VALUE);
     }
 
+    /** Returns true if many more views can be held before any is revoked to make space. */
+    public synchronized boolean hasAmpleCapacity() {
+        return holds.size() + MIN_VIEWS < capacity() / 2;
+    }
+
     private synchronized boolean isExhausted() {
         return holds.size() >= capacity();
     }
@@ -139,6 +144,10 @@ public final class ClientViews {
         public synchronized void leave() {
             users--;
             usedSincePoll = true;
+        }
+
+        boolean isOpen() {
+            return !closed;
         }
 
         void requireOpen() {

@@ -15,6 +15,8 @@ public final class KvRecord {
     /** The most that a record adds to its key and value: 6 tags, 2 lengths of 5 bytes and 4 numbers of 10 bytes. */
     static final int MAX_OVERHEAD = 56;
 
+    private static final ByteBuffer NONE = ByteBuffer.allocate(0);
+
     private static final int KEY = 1;
     private static final int CREATE_REVISION = 2;
     private static final int MOD_REVISION = 3;
@@ -24,7 +26,7 @@ public final class KvRecord {
     private static final int OMITTED_BYTES = 7;
 
     private final WireReader reader = new WireReader();
-    private ByteBuffer source = ByteBuffer.allocate(0);
+    private ByteBuffer source = NONE;
     private int keyFrom;
     private int keyTo;
     private long createRevision;
@@ -90,6 +92,11 @@ public final class KvRecord {
             before = reader.position();
         }
         return this;
+    }
+
+    /** Drops the reference to the last record, which may be large. */
+    public void forget() {
+        read(NONE);
     }
 
     private void take(int fieldStart) {

@@ -262,10 +262,13 @@ public class StoreView implements AutoCloseable {
     /**
      * Subjects this view to the limits for clients. Scans may be open, but no other cursors. If the view is refused or
      * later revoked, reads fail with {@code BUSY}. The caller must close the view in any case.
+     *
+     * @return false if the view was refused
      */
-    public final void holdForClient(ClientViews limits) {
+    public final boolean holdForClient(ClientViews limits) {
         hold = limits.hold(openScans + 1, view::close);
         view = new RevocableView(view, hold);
+        return hold.isOpen();
     }
 
     /**

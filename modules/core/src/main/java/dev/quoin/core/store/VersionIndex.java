@@ -163,11 +163,11 @@ final class VersionIndex {
             for (boolean on = blocks.first(); on; on = blocks.next()) {
                 boolean samples = block++ % Math.ceilDiv(count, SAMPLED_BLOCKS) == 0
                         && head.seek(Keys.after(BlockCounts.firstKey(blocks.key())));
-                for (int i = 0;
-                        samples && i < SAMPLES_PER_BLOCK && saving < 16 * STEP_BYTES;
-                        i++, samples = head.next()) {
-                    saving += fields.read(head.value()).bytesWithValue()
-                            - MIN_SAVING * StoreSize.of(fields.bytesWithoutValue(), 0);
+                for (int i = 0, bytes = 0; samples && i < SAMPLES_PER_BLOCK && bytes < STEP_BYTES; i++) {
+                    int size = Math.min(STEP_BYTES, fields.read(head.value()).bytesWithValue());
+                    bytes += size;
+                    saving += size - MIN_SAVING * StoreSize.of(fields.bytesWithoutValue(), 0);
+                    samples = head.next();
                 }
             }
         }

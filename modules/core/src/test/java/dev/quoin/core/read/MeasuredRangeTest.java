@@ -16,6 +16,7 @@ import dev.quoin.core.store.Store;
 import dev.quoin.core.store.StoreTxn;
 import dev.quoin.core.store.Tables;
 import dev.quoin.core.tuning.Tuning;
+import dev.quoin.core.wire.WireBuffer;
 import dev.quoin.protocol.method.EtcdMethods;
 import dev.quoin.protocol.rpc.RangeRequest;
 import dev.quoin.protocol.rpc.RangeRequest.SortOrder;
@@ -107,7 +108,7 @@ class MeasuredRangeTest {
                         .build(),
                 false);
         assertThat(client.reply().getKvsCount()).isEqualTo(KEYS);
-        assertThat(queues.heap.newReservation().tryReserve(256 << 10))
+        assertThat(queues.heap.newReservation().tryReserve(192 << 10))
                 .as("the budget is free again")
                 .isTrue();
     }
@@ -137,6 +138,32 @@ class MeasuredRangeTest {
             assertThat(client.reply()).isEqualTo(large.reply());
         }
         assertThat(queues.large.permits().used()).isZero();
+    }
+
+    @Test
+    void slowClientsTakeTurnsWithAWaitingRead() {
+        List<Client> slow = stallAllSlots();
+        Client waiting = query(everything().build(), false);
+        for (int chunk = 0; chunk < 3; chunk++) {
+            for (Client client : slow) {
+                client.patience = 1;
+                client.listener.onReady();
+            }
+            host.simulation().runFor(Duration.ofMillis(300));
+        }
+        assertThat(waiting.code).isEqualTo(StatusCode.OK);
+        assertThat(slow).allMatch(client -> client.code == null);
+    }
+
+    /** A transaction that has waited compares again, and may then choose a branch without ranges. */
+    @Test
+    void streamedTransactionWithoutRangesHasAResponse() {
+        Client client = new Client(true);
+        try (MeasuredTxn txn =
+                new MeasuredTxn(client, store.openView(), new WireBuffer(2).bool(2, true), List.of(), queues.heap)) {
+            assertThat(txn.measure() && txn.send()).isTrue();
+            assertThat(client.bytes.size()).isEqualTo(txn.size());
+        }
     }
 
     private List<Client> stallAllSlots() {

@@ -91,6 +91,14 @@ final class Rows {
                         .orUnstreamed(TOO_MANY),
                 new Row("sorted range", EtcdMethods.KV_RANGE, "kv/range", data -> records(data, sorted()))
                         .orRefusal(TOO_MANY),
+                new Row(
+                                "descending range",
+                                EtcdMethods.KV_RANGE,
+                                "kv/range",
+                                data -> records(data, range().setSortOrder(RangeRequest.SortOrder.DESCEND)))
+                        .orUnstreamed(TOO_MANY),
+                new Row("sorted range stream", EtcdMethods.KV_RANGE_STREAM, "", data -> records(data, sorted()))
+                        .orRefusal(TOO_MANY),
                 new Row("range stream", EtcdMethods.KV_RANGE_STREAM, "", data -> records(data, range())),
                 txn("read-only txn", data -> records(data, txn(op().setRequestRange(range()))))
                         .orUnstreamed(TOO_MANY),
@@ -323,7 +331,7 @@ final class Rows {
     }
 
     private static RangeRequest.Builder sorted() {
-        return range().setSortOrder(RangeRequest.SortOrder.DESCEND);
+        return range().setSortTarget(RangeRequest.SortTarget.MOD);
     }
 
     private static Request records(Data data, Message.Builder request) {

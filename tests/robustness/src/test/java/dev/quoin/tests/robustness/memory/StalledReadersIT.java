@@ -14,23 +14,20 @@ import dev.quoin.tests.harness.ApiClient;
 import dev.quoin.tests.harness.Node;
 import dev.quoin.tests.harness.NodeSpec;
 import dev.quoin.tests.harness.ServerProgram;
-import io.grpc.StatusRuntimeException;
 import io.grpc.stub.ClientCallStreamObserver;
 import io.grpc.stub.ClientResponseObserver;
 import io.grpc.stub.StreamObserver;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.Arrays;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests that clients that hold views and stop reading neither end a member nor lock other clients out. */
 class StalledReadersIT {
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
-    private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
+
     private static final int KEYS = 12;
     private static final RangeRequest ALL = RangeRequest.newBuilder()
             .setKey(ByteString.copyFromUtf8("k"))
@@ -46,12 +43,16 @@ class StalledReadersIT {
                 ApiClient client = node.client();
                 ApiClient stalled = node.client()) {
             fill(client);
-            CompletableFuture<?>[] refusals = new CompletableFuture<?>[60];
-            Arrays.setAll(refusals, i -> stall(stalled, EtcdMethods.KV_RANGE, ALL, 0));
-            CompletableFuture.anyOf(refusals).join();
+            for (int i = 0; i < 60; i++) {
+                var _ = stall(stalled, EtcdMethods.KV_RANGE, ALL, 0);
+            }
+            // The member has all those requests once it responds to a later one on their connection.
+            put(stalled, 0);
 
             assertThatCode(() -> put(client, 0)).as(node::logTail).doesNotThrowAnyException();
-            assertThat(rangeWithRetries(client).getKvsCount()).isEqualTo(KEYS);
+            assertThat(client.call(EtcdMethods.KV_RANGE, ALL, RangeResponse.class)
+                            .getKvsCount())
+                    .isEqualTo(KEYS);
         }
     }
 
@@ -64,8 +65,12 @@ class StalledReadersIT {
             fill(client);
             assertThatCode(() -> {
                         for (int i = 0; i < 60; i++) {
-                            stall(stalled, EtcdMethods.MAINTENANCE_SNAPSHOT, SnapshotRequest.getDefaultInstance(), 1)
-                                    .join();
+                            CompletableFuture<Boolean> begun = stall(
+                                    stalled, EtcdMethods.MAINTENANCE_SNAPSHOT, SnapshotRequest.getDefaultInstance(), 1);
+                            // Later downloads wait for several seconds each, until stalled ones give way.
+                            if (i < 12) {
+                                begun.join();
+                            }
                             put(client, 0);
                         }
                     })
@@ -92,19 +97,6 @@ class StalledReadersIT {
                 .setValue(ByteString.copyFrom(new byte[1_000_000]))
                 .build();
         client.call(EtcdMethods.KV_PUT, put, Message.class);
-    }
-
-    private static RangeResponse rangeWithRetries(ApiClient client) {
-        long deadline = System.nanoTime() + TIMEOUT.toNanos();
-        while (true) {
-            try {
-                return client.call(EtcdMethods.KV_RANGE, ALL, RangeResponse.class);
-            } catch (StatusRuntimeException e) {
-                assertThat(e).hasMessageContaining("too many requests");
-                assertThat(System.nanoTime()).as("the range is still refused").isLessThan(deadline);
-                LockSupport.parkNanos(POLL_INTERVAL.toNanos());
-            }
-        }
     }
 
     /** Starts a call that reads at most the given number of messages. The result completes at a message or an error. */
