@@ -19,7 +19,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Tests the launcher script's parts in isolation, without starting a JVM. */
+/** Tests the launcher script's parts in isolation. */
 class LauncherTest {
     private static final Path PARTS =
             Path.of("../../distribution/src/assembly/launcher").toAbsolutePath().normalize();
@@ -193,6 +193,25 @@ class LauncherTest {
         assertThat(javaOptions(variable, "-XX:+UseG1GC")).doesNotContain("UseSerialGC", "soft-limit");
         assertThat(javaOptions(variable, "-XX:VMOptionsFile=" + dir + "/options"))
                 .doesNotContain("UseSerialGC");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "tool, QUOIN_JAVA_OPTS, -Xlog:gc, false, false",
+        "tool, JAVA_TOOL_OPTIONS, -Xlog:gc*:stdout -verbose:gc, false, false",
+        "tool, JAVA_OPTS, -XX:+PrintGCDetails -XX:+PrintCommandLineFlags, false, false",
+        "tool, QUOIN_JAVA_OPTS, -Xlog:gc:stderr, false, true",
+        "member, QUOIN_JAVA_OPTS, -Xlog:gc, true, false",
+    })
+    void jvmOfToolLeavesStandardOutputToResult(
+            String role, String variable, String options, boolean onOutput, boolean onError) throws Exception {
+        Map<String, String> variables = Map.of("role", role, variable, options, "jdk", System.getProperty("java.home"));
+        String java = "\"$(\"$jdk/bin/java\" $opts -version 2>\"$home/errors\")\"";
+        String output = run("environment given-options", java, variables);
+        String errors = Files.readString(dir.resolve("errors"));
+        assertThat(errors).contains("Runtime Environment");
+        assertThat(!output.isEmpty()).as(output).isEqualTo(onOutput);
+        assertThat(errors.contains("[gc")).as(errors).isEqualTo(onError);
     }
 
     @Test
