@@ -1,6 +1,7 @@
 package dev.quoin.backend.lmdb;
 
 import dev.quoin.api.internal.Fsync;
+import dev.quoin.api.internal.SpaceReserve;
 import dev.quoin.api.storage.StorageBackend;
 import dev.quoin.api.storage.StorageException;
 import dev.quoin.api.storage.Table;
@@ -44,6 +45,8 @@ final class LmdbStore implements BaseStore {
     private static final int MIN_WRITE_BYTES = 64;
 
     private final Path directory;
+    private final SpaceReserve volume = new SpaceReserve("the volume of the store");
+    private final SpaceReserve sizeLimit = new SpaceReserve("the space within --lmdb-max-size");
     private final DirectoryLock lock;
     private final PageChecksums sums;
     private final Environment environment;
@@ -371,8 +374,9 @@ final class LmdbStore implements BaseStore {
     @Override
     public long room() {
         long free = fileBytes() - inUseBytes();
-        long left = maxSize - inUseBytes() - Volume.kept(maxSize);
-        return Math.max(0, Math.min(left, Volume.room(directory, free)));
+        long left = sizeLimit.available(maxSize - inUseBytes(), Volume.kept(maxSize));
+        long reserve = Volume.kept(directory.toFile().getTotalSpace());
+        return Math.min(left, volume.available(Volume.usable(directory) + free, reserve));
     }
 
     @Override

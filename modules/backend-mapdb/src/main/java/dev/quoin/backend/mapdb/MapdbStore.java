@@ -1,6 +1,7 @@
 package dev.quoin.backend.mapdb;
 
 import dev.quoin.api.internal.Fsync;
+import dev.quoin.api.internal.SpaceReserve;
 import dev.quoin.api.storage.Table;
 import dev.quoin.backend.support.DirectoryLock;
 import dev.quoin.backend.support.StorageErrors;
@@ -22,6 +23,7 @@ final class MapdbStore implements BaseStore {
     private static final String NAME = "PAGES";
 
     private final Path directory;
+    private final SpaceReserve volume = new SpaceReserve("the volume of the store");
     private final DirectoryLock lock;
     private final PageSpace space;
     private final Writer writer;
@@ -158,7 +160,8 @@ final class MapdbStore implements BaseStore {
     /** Returns the available bytes. Freed space is reused, so it counts as available. */
     @Override
     public long room() {
-        return Volume.room(directory, writer.reusableBytes());
+        long reserve = Volume.kept(directory.toFile().getTotalSpace());
+        return volume.available(Volume.usable(directory) + writer.reusableBytes(), reserve);
     }
 
     @Override

@@ -1,5 +1,6 @@
 package dev.quoin.backend.rocksdb;
 
+import dev.quoin.api.internal.SpaceReserve;
 import dev.quoin.api.storage.StorageException;
 import dev.quoin.api.storage.StorageException.Kind;
 import dev.quoin.backend.support.Volume;
@@ -58,6 +59,7 @@ final class DiskSpaceGuard {
     private static final long MIN_UNFLUSHED = 1L << 20;
 
     private final Path directory;
+    private final SpaceReserve volume = new SpaceReserve("the volume of the store");
     private final SstFileManager files;
     private volatile long maxUnflushed;
 
@@ -134,8 +136,8 @@ final class DiskSpaceGuard {
      * RocksDB even deletions take space until a compaction rewrites the surviving records.
      */
     long left() {
-        long kept = Math.min(KEPT_TO_COMPACT, directory.toFile().getTotalSpace() / 8);
-        return Math.max(0, Volume.room(directory, 0) - kept);
+        long total = directory.toFile().getTotalSpace();
+        return volume.available(Volume.usable(directory), Volume.kept(total) + Math.min(KEPT_TO_COMPACT, total / 8));
     }
 
     /** Returns the bytes that a deletion may write. It leaves half of the reserve to the compaction that follows. */

@@ -8,6 +8,7 @@ import dev.quoin.api.consensus.Membership;
 import dev.quoin.api.consensus.Priority;
 import dev.quoin.api.consensus.StateMachine;
 import dev.quoin.api.internal.RareBranch;
+import dev.quoin.api.internal.SpaceReserve;
 import dev.quoin.api.peer.ClusterException;
 import dev.quoin.api.peer.ClusterException.Reason;
 import dev.quoin.api.peer.Completion;
@@ -30,6 +31,7 @@ final class RaftMember implements ConsensusNode {
     private static final Logger LOG = LoggerFactory.getLogger(RaftMember.class);
 
     private final RaftOptions options;
+    private final SpaceReserve volume = new SpaceReserve("the volume of the log", LOG::warn);
     private final ConsensusContext context;
     private final LogStore log;
     private final SnapshotSpool spool;
@@ -217,7 +219,7 @@ final class RaftMember implements ConsensusNode {
 
     @Override
     public long room() {
-        return Math.max(0, log.freeBytes() - options.log().keptFree());
+        return volume.available(log.freeBytes(), options.log().keptFree());
     }
 
     @Override

@@ -124,6 +124,7 @@ class FullDiskIT {
             Throwable refusal = ledger.putUntilRefused(client, PUTS);
             assertThat(refusal).hasMessageContaining("etcdserver: mvcc: database space exceeded");
             node.log().awaitLine(line -> line.contains("raising the NOSPACE alarm"), TIMEOUT, "the reason");
+            node.log().awaitLine(line -> line.contains("bytes are free, and the reserve"), TIMEOUT, "the sizes");
             ledger.check(client);
             System.out.println("full with " + ledger.size() + " keys of " + VALUE_BYTES + " bytes");
             terminate(node);
