@@ -110,7 +110,7 @@ public final class ElasticHeap implements AutoCloseable {
             LOG.atWarn()
                     .addKeyValue("budget", ConfigType.bytes(budget))
                     .addKeyValue("excess-bytes", now)
-                    .log("the heap exceeds its budget; with --memory set, this member would have exited");
+                    .log("the heap exceeds its budget; raise --memory or the memory limit");
         } else if (now == 0 && excess > 0) {
             LOG.info("the heap is within its budget again");
         }

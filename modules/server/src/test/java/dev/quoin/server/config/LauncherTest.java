@@ -153,7 +153,9 @@ class LauncherTest {
         ",,, max, unlimited, 13568",
         ",,, 4096, unlimited, 1856",
         ",,, 256, unlimited, 84",
-        "1GiB,,, max, unlimited, 256",
+        "1GiB,,, max, unlimited, 341",
+        ",,, 1024, unlimited, 330",
+        "256MiB,,, max, unlimited, 96",
         ", -XX:+UseG1GC,, max, unlimited, 256",
         ", -XX:+UseContainerSupport -XX:+PrintGC,, max, unlimited, 13568",
         ", -Xms512m,, max, unlimited, 512",
@@ -161,7 +163,7 @@ class LauncherTest {
         ",, utl, max, unlimited, 256",
         ",,, max, 8000000000, 256",
     })
-    void heapMayExceedOnlyDefaultBudget(
+    void heapGrowsByMarginOrToMemoryLimit(
             String memory, String options, String command, String limit, String addresses, long maximum)
             throws Exception {
         write("proc/meminfo", "MemTotal:       16777216 kB\n");
@@ -241,7 +243,7 @@ class LauncherTest {
     @CsvSource(
             delimiter = '|',
             value = {
-                "1GiB | | -Xmx268435456 | all=1073741824,heap=268435456",
+                "1GiB | | -Xmx357564416 | all=1073741824,heap=268435456",
                 "1GiB | -Xmx400m | -Xmx400m | heap=419430400",
                 "256MiB | | -XX:TieredStopAtLevel=1 | all=268435456",
                 "1GiB | -XX:+UseZGC | -XX:+UseZGC | heap=268435456",

@@ -163,6 +163,27 @@ class FullAccountsIT {
         }
     }
 
+    /** The budget is that of a container of 1 GiB. 180 MiB hold 83,000 watch streams, and 123 MiB hold 56,800. */
+    @ParameterizedTest
+    @CsvSource({"false,179", "true,122"})
+    void peersDoNotLowerTheLimitOnWatches(boolean encrypted, long mebibytes) throws IOException {
+        try (ProcessCluster cluster =
+                ProcessCluster.of(directory, 2).flag("--memory", "896MiB").flag("--election-timeout", "2000")) {
+            if (encrypted) {
+                Path keys = Files.writeString(directory.resolve("keys"), "k1 " + "A".repeat(43) + "=\n");
+                cluster.flag("--encryption-key-file", keys.toString());
+            }
+            cluster.launch().awaitReady(TIMEOUT);
+            Node node = cluster.nodes().getFirst();
+            try (ApiClient holder = node.client()) {
+                fillWatches(holder);
+                assertThat(Metrics.of(node.ports().client()).sum("quoin_memory_account_bytes{account=\"watches\""))
+                        .isGreaterThan(mebibytes << 20);
+                write(holder);
+            }
+        }
+    }
+
     /** Writes 100 MB, and retries the puts that are refused. */
     private static void writeLargeValues(ApiClient writer, Node full) {
         byte[] value = new byte[1_000_000];
