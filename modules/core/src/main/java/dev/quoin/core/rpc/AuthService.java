@@ -224,7 +224,7 @@ public final class AuthService {
         }
         boolean accepted = passwords.hash(
                 password,
-                () -> !call.isCancelled(),
+                () -> !CallResponses.closeIfCancelled(call),
                 hash -> hashed.accept(Base64.getEncoder().encodeToString(hash)));
         if (!accepted) {
             CallResponses.fail(call, EtcdError.REQUEST_TOO_MANY_REQUESTS);

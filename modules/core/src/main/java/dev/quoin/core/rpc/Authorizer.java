@@ -149,7 +149,7 @@ public final class Authorizer {
     private void checkAgain(
             Call call, ByteBuffer request, Consumer<Access> needs, BiConsumer<Caller, ByteBuffer> then) {
         copies.release(request);
-        if (call.isCancelled()) {
+        if (CallResponses.closeIfCancelled(call)) {
             return;
         }
         try {
