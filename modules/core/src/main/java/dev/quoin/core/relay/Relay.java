@@ -7,6 +7,7 @@ import dev.quoin.api.transport.ApiHandler;
 import dev.quoin.api.transport.Call;
 import dev.quoin.api.transport.ListenUrl;
 import dev.quoin.api.transport.StatusCode;
+import dev.quoin.core.auth.rules.CallKind;
 import dev.quoin.core.cluster.MemberContext;
 import dev.quoin.core.cluster.MemberInfo;
 import dev.quoin.core.membership.MemberRole;

@@ -11,6 +11,7 @@ import dev.quoin.core.auth.identity.DeferredStream;
 import dev.quoin.core.auth.identity.PendingLogins;
 import dev.quoin.core.auth.rules.Access;
 import dev.quoin.core.auth.rules.MethodRules;
+import dev.quoin.core.auth.rules.MethodRules.Guard;
 import dev.quoin.core.caller.Caller;
 import dev.quoin.core.caller.Callers;
 import dev.quoin.core.response.CallResponses;
@@ -22,32 +23,11 @@ import java.nio.ByteBuffer;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.Set;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /** The served methods by path. Filled before it is passed to a transport, and not modified afterwards. */
 public final class ApiMethods implements ApiHandler {
-    /** The hot methods. Their handlers have decoders of their own, and must not pay for a second pass. */
-    private static final Set<EtcdMethods> DECODED_BY_HANDLER =
-            Set.of(EtcdMethods.KV_RANGE, EtcdMethods.KV_PUT, EtcdMethods.KV_TXN);
-
-    /** The administrative methods that change no replicated state. They must work without a quorum. */
-    private static final Set<EtcdMethods> LOCAL = Set.of(
-            EtcdMethods.MAINTENANCE_DEFRAGMENT,
-            EtcdMethods.MAINTENANCE_HASH,
-            EtcdMethods.MAINTENANCE_HASH_KV,
-            EtcdMethods.MAINTENANCE_MOVE_LEADER,
-            EtcdMethods.QUOTAS_LIST,
-            EtcdMethods.WATCHERS_LIST);
-
-    /** These need a barrier even if auth seems to be disabled, because this member may lag and no later step checks. */
-    private static final Set<EtcdMethods> CHECKED_ONLY_HERE =
-            Set.of(EtcdMethods.KV_COMPACT, EtcdMethods.MEMBER_PROMOTE, EtcdMethods.MAINTENANCE_DOWNGRADE);
-
-    /** The unary methods that ignore the caller's token, and therefore do not wait for its login. */
-    private static final Set<EtcdMethods> PUBLIC =
-            Set.of(EtcdMethods.AUTHENTICATE, EtcdMethods.HEALTH_CHECK, EtcdMethods.HEALTH_LIST);
 
     private final Map<String, ApiMethod> methods = new HashMap<>();
     private final CallAdmission eligibility;
@@ -93,11 +73,13 @@ public final class ApiMethods implements ApiHandler {
 
     /** Adds a unary method. An exception from its handler becomes the call's error. */
     public void unary(EtcdMethods method, UnaryMethod handler) {
-        UnaryMethod checked = DECODED_BY_HANDLER.contains(method) ? handler : new CanonicalRequests(method, handler);
-        UnaryHandler local = (call, request) -> serve(method, checked, call, request);
+        MethodRules rules = MethodRules.of(method);
+        UnaryMethod checked =
+                rules.has(MethodRules.Trait.OWN_DECODER) ? handler : new CanonicalRequests(method, handler);
+        UnaryHandler local = (call, request) -> serve(rules.guard(), checked, call, request);
         UnaryHandler guarded = (call, request) -> {
             try {
-                eligibility.admit(method, call, request, local);
+                eligibility.admit(method, rules, call, request, local);
             } catch (RuntimeException e) {
                 CallResponses.fail(call, e);
             }
@@ -105,29 +87,29 @@ public final class ApiMethods implements ApiHandler {
         add(new ApiMethod.Unary(method.path(), meters.counted(method, guarded, observers.of(method))));
     }
 
-    private void serve(EtcdMethods method, UnaryMethod handler, Call call, ByteBuffer request) {
+    private void serve(Guard guard, UnaryMethod handler, Call call, ByteBuffer request) {
         try {
             // Ask before the token is validated. After a failed validation, the login may have been applied already.
-            if (arriving.isLoginPending(call) && !PUBLIC.contains(method)) {
-                serveLater(method, handler, call, request);
+            if (arriving.isLoginPending(call) && guard != Guard.PUBLIC) {
+                serveLater(guard, handler, call, request);
             } else if (authorizer.authentication().isTokenAhead(call)) {
-                authorizer.identifyAfterBarrier(call, request, (who, copy) -> permitted(method, handler, call, copy));
+                authorizer.identifyAfterBarrier(call, request, (who, copy) -> permitted(guard, handler, call, copy));
             } else {
-                permitted(method, handler, call, request);
+                permitted(guard, handler, call, request);
             }
         } catch (RuntimeException e) {
             CallResponses.fail(call, e);
         }
     }
 
-    private void permitted(EtcdMethods method, UnaryMethod handler, Call call, ByteBuffer request) {
+    private void permitted(Guard guard, UnaryMethod handler, Call call, ByteBuffer request) {
         Caller caller = CallObservers.tagCaller(call, callers.of(call));
 
-        if (authorizer.isEnabled() || CHECKED_ONLY_HERE.contains(method)) {
-            switch (MethodRules.of(method)) {
-                case ADMIN -> {
+        if (authorizer.isEnabled() || guard == Guard.STRICT_ADMIN) {
+            switch (guard) {
+                case LOCAL_ADMIN, ADMIN, STRICT_ADMIN -> {
                     BiConsumer<Caller, ByteBuffer> handle = (who, checked) -> handler.handle(call, who, checked);
-                    if (LOCAL.contains(method)) {
+                    if (guard == Guard.LOCAL_ADMIN) {
                         authorizer.check(call, caller, request, Access::requireAdmin, handle);
                     } else {
                         authorizer.admin(call, request, handle);
@@ -148,7 +130,7 @@ public final class ApiMethods implements ApiHandler {
                     }
                     authorizer.authentication().access(caller).requireUser();
                 }
-                case NOTHING -> {
+                case PUBLIC, HANDLER -> {
                     // The handler checks the request.
                 }
             }
@@ -156,7 +138,7 @@ public final class ApiMethods implements ApiHandler {
         handler.handle(call, caller, request);
     }
 
-    private void serveLater(EtcdMethods method, UnaryMethod handler, Call call, ByteBuffer request) {
+    private void serveLater(Guard guard, UnaryMethod handler, Call call, ByteBuffer request) {
         ByteBuffer copy = copies.copy(request);
         if (copy == null) {
             CallResponses.fail(call, EtcdError.REQUEST_TOO_MANY_REQUESTS);
@@ -165,7 +147,7 @@ public final class ApiMethods implements ApiHandler {
         boolean waits = arriving.await(call, () -> {
             copies.release(copy);
             try {
-                permitted(method, handler, call, copy);
+                permitted(guard, handler, call, copy);
             } catch (RuntimeException e) {
                 CallResponses.fail(call, e);
             }
@@ -176,8 +158,8 @@ public final class ApiMethods implements ApiHandler {
         }
     }
 
-    private CallListener openPermitted(EtcdMethods method, StreamHandler handler, Call call) {
-        if (authorizer.isEnabled() && MethodRules.of(method) == MethodRules.ADMIN) {
+    private CallListener openPermitted(Guard guard, StreamHandler handler, Call call) {
+        if (authorizer.isEnabled() && guard == Guard.LOCAL_ADMIN) {
             try {
                 authorizer.authentication().access(call).requireAdmin();
             } catch (RequestException e) {
@@ -205,7 +187,8 @@ public final class ApiMethods implements ApiHandler {
 
     /** Adds a streaming method. */
     public void streaming(EtcdMethods method, StreamHandler handler) {
-        StreamHandler permitted = call -> openPermitted(method, handler, call);
+        Guard guard = MethodRules.of(method).guard();
+        StreamHandler permitted = call -> openPermitted(guard, handler, call);
         StreamHandler known = call -> openWhenTokenIsKnown(permitted, call);
         StreamHandler admitted = eligibility.admitting(method, known);
         add(new ApiMethod.Streaming(

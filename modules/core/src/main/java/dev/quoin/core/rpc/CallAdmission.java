@@ -9,16 +9,25 @@ import dev.quoin.api.transport.StatusCode;
 import dev.quoin.api.transport.StreamHandler;
 import dev.quoin.api.transport.UnaryHandler;
 import dev.quoin.core.auth.identity.PendingLogins;
+import dev.quoin.core.auth.rules.CallKind;
+import dev.quoin.core.auth.rules.MethodRules;
+import dev.quoin.core.auth.rules.MethodRules.StreamKind;
+import dev.quoin.core.auth.rules.MethodRules.Trait;
 import dev.quoin.core.kv.RangeQuery;
+import dev.quoin.core.kv.TxnDecoding;
+import dev.quoin.core.kv.TxnExecution;
 import dev.quoin.core.membership.MemberRole;
 import dev.quoin.core.memory.HeapLimit;
-import dev.quoin.core.relay.CallKind;
 import dev.quoin.core.relay.Relay;
+import dev.quoin.core.response.Decoding;
 import dev.quoin.core.response.EndedStream;
 import dev.quoin.core.response.RequestException;
 import dev.quoin.protocol.error.EtcdError;
 import dev.quoin.protocol.method.EtcdMethods;
 import dev.quoin.protocol.method.MethodKind;
+import dev.quoin.protocol.rpc.AlarmRequest;
+import dev.quoin.protocol.rpc.MemberListRequest;
+import dev.quoin.protocol.rpc.TxnRequest;
 import java.nio.ByteBuffer;
 import java.util.function.Consumer;
 
@@ -74,9 +83,10 @@ public final class CallAdmission {
      *
      * @throws RequestException if the call is rejected
      */
-    void admit(EtcdMethods method, Call call, ByteBuffer request, UnaryHandler local) {
+    void admit(EtcdMethods method, MethodRules rules, Call call, ByteBuffer request, UnaryHandler local) {
         ConsensusStatus status = consensus.status();
-        if (role.isRestricted(status) && !isForLearners(method, request)) {
+        if (role.isRestricted(status)
+                && (!rules.has(Trait.ON_LEARNER) || kind(method, request).needsCluster())) {
             throw new RequestException(EtcdError.NOT_SUPPORTED_FOR_LEARNER);
         }
         if (consensus.isIsolated() && kind(method, request).needsCluster()) {
@@ -95,7 +105,7 @@ public final class CallAdmission {
             if (relay.isStuck() && kind.needsCluster()) {
                 call.preferOtherMembers();
                 call.fail(StatusCode.UNAVAILABLE, Relay.TRY_ELSEWHERE);
-            } else if (kind == CallKind.LOCAL && mustFailHealthCheck(method)) {
+            } else if (kind == CallKind.LOCAL && mustFailHealthCheck(rules)) {
                 call.fail(StatusCode.UNAVAILABLE, LeaderStreams.STUCK);
             } else {
                 local.handle(call, message);
@@ -106,17 +116,31 @@ public final class CallAdmission {
         }
     }
 
+    /** Classifies a request, which may need less than its method does. Throws if it cannot be decoded. */
     private CallKind kind(EtcdMethods method, ByteBuffer request) {
-        return CallKind.of(method, request, limits.maxTxnOps());
+        CallKind most = MethodRules.of(method).kind();
+        ByteBuffer message = request.duplicate();
+        return switch (method) {
+            case KV_RANGE -> RangeQuery.parse(message).serializable() ? CallKind.SERIALIZABLE : most;
+            case KV_TXN -> {
+                TxnRequest txn =
+                        TxnDecoding.received(message, limits.maxTxnOps()).txn();
+                CallKind linearizable = TxnExecution.isReadOnly(txn) ? CallKind.READ : most;
+                yield TxnExecution.isSerializable(txn) ? CallKind.SERIALIZABLE : linearizable;
+            }
+            case MAINTENANCE_ALARM -> {
+                AlarmRequest alarm = Decoding.parse(() -> AlarmRequest.parseFrom(message));
+                yield alarm.getAction() == AlarmRequest.AlarmAction.GET ? CallKind.LOCAL : most;
+            }
+            case MEMBER_LIST ->
+                Decoding.parse(() -> MemberListRequest.parseFrom(message)).getLinearizable() ? most : CallKind.LOCAL;
+            default -> most;
+        };
     }
 
-    /**
-     * {@code etcdctl endpoint health} reads a key and lists the alarms. It must not pass on a member that stores
-     * nothing.
-     */
-    private boolean mustFailHealthCheck(EtcdMethods method) {
-        return method == EtcdMethods.MAINTENANCE_ALARM && (relay.isStuck() || relay.masksStall())
-                || method == EtcdMethods.HEALTH_CHECK && role.isStuck();
+    private boolean mustFailHealthCheck(MethodRules rules) {
+        return rules.has(Trait.FAILS_IF_STALLED) && (relay.isStuck() || relay.masksStall())
+                || rules.has(Trait.FAILS_IF_FULL) && role.isStuck();
     }
 
     /**
@@ -124,36 +148,38 @@ public final class CallAdmission {
      * member has had no leader for a long time.
      */
     StreamHandler admitting(EtcdMethods method, StreamHandler handler) {
-        boolean readsState = method == EtcdMethods.MAINTENANCE_SNAPSHOT || method == EtcdMethods.KV_RANGE_STREAM;
+        MethodRules rules = MethodRules.of(method);
+        StreamKind kind = rules.stream();
+        boolean readsState = kind == StreamKind.BACKUP || kind == StreamKind.READ;
         StreamHandler current = call ->
                 readsState && relay.mustCatchUp() ? authorizer.openAfterBarrier(call, handler) : handler.open(call);
         StreamHandler counted = call -> open.open(call, current, method.kind() == MethodKind.SERVER_STREAM);
         return call -> {
             ConsensusStatus status = consensus.status();
             boolean needsLeader = needsLeader(call);
-            if (role.isRestricted(status) && method != EtcdMethods.MAINTENANCE_SNAPSHOT) {
+            if (role.isRestricted(status) && !rules.has(Trait.ON_LEARNER)) {
                 return EndedStream.with(call, EtcdError.NOT_SUPPORTED_FOR_LEARNER);
             }
-            if (consensus.isIsolated() && (method == EtcdMethods.WATCH || method == EtcdMethods.LEASE_KEEP_ALIVE)) {
+            if (consensus.isIsolated() && (kind == StreamKind.WATCH || kind == StreamKind.RENEWALS)) {
                 call.preferOtherMembers();
             }
             if (needsLeader && !role.hasLeader(status)) {
                 return EndedStream.with(call, EtcdError.NO_LEADER);
             }
-            if (relay.isStuck() && !worksWhileStuck(method, call)) {
-                return method == EtcdMethods.WATCH && (needsLeader || role.isStuck())
+            if (relay.isStuck() && !worksWhileStuck(kind, call)) {
+                return kind == StreamKind.WATCH && (needsLeader || role.isStuck())
                         ? open.open(call, this::refuseWatch, false)
                         : EndedStream.with(call, new RequestException(EtcdError.NO_LEADER, LeaderStreams.STUCK));
             }
 
             // A stream that opens during isolation waits, because its client may know no other member.
-            if (method == EtcdMethods.LEASE_KEEP_ALIVE && !consensus.isIsolated()) {
+            if (kind == StreamKind.RENEWALS && !consensus.isIsolated()) {
                 return streams.openRenewals(call, counted, needsLeader);
             }
             if (needsLeader) {
                 return streams.open(call, counted);
             }
-            boolean watches = method == EtcdMethods.WATCH || method == EtcdMethods.ELECTION_OBSERVE;
+            boolean watches = kind == StreamKind.WATCH || kind == StreamKind.EVENTS;
             return watches ? streams.openWatch(call, counted) : counted.open(call);
         };
     }
@@ -176,16 +202,10 @@ public final class CallAdmission {
     }
 
     /** The leader renews leases in any case, but this member checks the permissions, and may not know the token. */
-    private boolean worksWhileStuck(EtcdMethods method, Call call) {
-        return method == EtcdMethods.MAINTENANCE_SNAPSHOT && !relay.mustCatchUp()
-                || method == EtcdMethods.LEASE_KEEP_ALIVE
+    private boolean worksWhileStuck(StreamKind kind, Call call) {
+        return kind == StreamKind.BACKUP && !relay.mustCatchUp()
+                || kind == StreamKind.RENEWALS
                         && !logins.isLoginPending(call)
                         && !authorizer.authentication().isTokenAhead(call);
-    }
-
-    private static boolean isForLearners(EtcdMethods method, ByteBuffer request) {
-        return method == EtcdMethods.MAINTENANCE_STATUS
-                || method == EtcdMethods.KV_RANGE
-                        && RangeQuery.parse(request.duplicate()).serializable();
     }
 }

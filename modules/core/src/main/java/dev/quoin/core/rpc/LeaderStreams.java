@@ -5,9 +5,10 @@ import dev.quoin.api.host.Agent;
 import dev.quoin.api.transport.Call;
 import dev.quoin.api.transport.CallListener;
 import dev.quoin.api.transport.StreamHandler;
+import dev.quoin.core.auth.rules.MethodRules;
+import dev.quoin.core.auth.rules.MethodRules.StreamKind;
 import dev.quoin.core.membership.MemberRole;
 import dev.quoin.protocol.error.EtcdError;
-import dev.quoin.protocol.method.EtcdMethods;
 import java.util.Collections;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -56,9 +57,13 @@ public final class LeaderStreams {
     /** Closes the streams that need this member to apply entries. */
     public void memberStuck() {
         Stream.concat(List.copyOf(open).stream(), List.copyOf(otherWatches).stream())
-                .filter(call -> !call.method().equals(EtcdMethods.LEASE_KEEP_ALIVE.path())
-                        && !call.method().equals(EtcdMethods.MAINTENANCE_SNAPSHOT.path()))
+                .filter(LeaderStreams::needsEntries)
                 .forEach(call -> call.abort(STUCK));
+    }
+
+    private static boolean needsEntries(Call call) {
+        MethodRules rules = MethodRules.find(call.method());
+        return rules == null || (rules.stream() != StreamKind.RENEWALS && rules.stream() != StreamKind.BACKUP);
     }
 
     /** Opens a stream that ends when the leader is lost. */

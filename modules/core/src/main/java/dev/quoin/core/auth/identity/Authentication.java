@@ -4,6 +4,7 @@ import dev.quoin.api.auth.Credentials;
 import dev.quoin.api.auth.Identity;
 import dev.quoin.api.transport.Call;
 import dev.quoin.core.auth.rules.Access;
+import dev.quoin.core.auth.rules.MethodRules;
 import dev.quoin.core.auth.rules.Rules;
 import dev.quoin.core.auth.state.LiveRules;
 import dev.quoin.core.auth.token.Tokens;
@@ -13,6 +14,7 @@ import dev.quoin.core.response.RequestException;
 import dev.quoin.core.store.KeyRange;
 import dev.quoin.protocol.error.EtcdError;
 import dev.quoin.protocol.method.EtcdMethods;
+import dev.quoin.protocol.method.MethodKind;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,8 +29,6 @@ public final class Authentication implements Callers {
      * The header that marks calls from the gRPC gateway. Such calls carry the gateway's certificate, not the client's.
      */
     private static final String GATEWAY_HEADER = "grpcgateway-accept";
-    /** The path prefix of the health and reflection services, which need no authentication. */
-    private static final String GRPC_PREFIX = "/grpc.";
 
     private final LiveRules rules;
     private final Tokens tokens;
@@ -83,7 +83,8 @@ public final class Authentication implements Callers {
      * token must be able to log in again.
      */
     private static boolean isPublicMethod(String method) {
-        return method.startsWith(GRPC_PREFIX) || method.equals(EtcdMethods.AUTHENTICATE.path());
+        MethodRules known = MethodRules.find(method);
+        return known != null && known.guard() == MethodRules.Guard.PUBLIC;
     }
 
     /** Counts as a use of the call's token, so that it does not expire here while another member serves its calls. */
@@ -168,7 +169,8 @@ public final class Authentication implements Callers {
 
     /** Returns true for the streams on which a client can still send requests after its token has expired. */
     private static boolean hasManyRequests(String method) {
-        return method.equals(EtcdMethods.WATCH.path()) || method.equals(EtcdMethods.LEASE_KEEP_ALIVE.path());
+        EtcdMethods known = EtcdMethods.find(method);
+        return known != null && known.kind() == MethodKind.BIDIRECTIONAL;
     }
 
     /**

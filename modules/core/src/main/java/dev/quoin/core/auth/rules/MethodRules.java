@@ -1,71 +1,121 @@
 package dev.quoin.core.auth.rules;
 
 import dev.quoin.protocol.method.EtcdMethods;
+import java.util.Arrays;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /**
- * The authorization rules of the API methods. A method's rule applies to every call, regardless of the request's
- * content. The method's handler checks any permissions that depend on the request.
+ * The rules of one API method. {@link #of} is the table of all methods. Its switch has no default case, so a new method
+ * does not compile until it has a row.
+ *
+ * @param kind the kind of the method's most demanding request
  */
-public enum MethodRules {
-    /** No requirement: the method is public, or its handler checks the request. */
-    NOTHING,
-    /** Any authenticated user. */
-    USER,
-    /** A user with the root role. */
-    ADMIN;
+public record MethodRules(Guard guard, CallKind kind, StreamKind stream, Set<Trait> traits) {
+    private static final Map<String, MethodRules> BY_PATH =
+            Arrays.stream(EtcdMethods.values()).collect(Collectors.toMap(EtcdMethods::path, MethodRules::of));
 
-    /**
-     * Returns the rule for an API method. The switch has no default case, so after an API method is added, this class
-     * does not compile until the method has a rule.
-     */
+    /** The permission check that precedes the handler. */
+    public enum Guard {
+        /** The token is ignored, so that a client whose token has expired can log in again. */
+        PUBLIC,
+        /** The handler checks the permissions, which depend on the request. */
+        HANDLER,
+        /** Any authenticated user. */
+        USER,
+        /** The root role by this member's rules, which may be stale. The method must work without a quorum. */
+        LOCAL_ADMIN,
+        /** The root role, after a read barrier. */
+        ADMIN,
+        /** Like {@link #ADMIN}, even if auth seems disabled, because this member may lag and no later step checks. */
+        STRICT_ADMIN
+    }
+
+    /** Classifies a stream by what happens to it on a member that cannot follow the cluster. */
+    public enum StreamKind {
+        /** Is refused while the member is stuck. Also the value for unary methods. */
+        PLAIN,
+        /** Also waits until the member has applied the writes that it relayed. */
+        READ,
+        /** Like {@link #READ}, but works while the member is stuck. */
+        BACKUP,
+        /** Ends when the member gets stuck. */
+        EVENTS,
+        /** Like {@link #EVENTS}, and clients reopen it by themselves. */
+        WATCH,
+        /** Works while the member is stuck, because the leader serves each request. */
+        RENEWALS
+    }
+
+    /** An exception from the usual handling. A method is safe without any of them. */
+    public enum Trait {
+        /** The handler has its own decoder, and must not pay for a second pass. */
+        OWN_DECODER,
+        /** A learner serves the requests that do not need the cluster. */
+        ON_LEARNER,
+        /** Fails while the member's volume is too full to follow the cluster. */
+        FAILS_IF_FULL,
+        /** Fails while the member stores nothing, because {@code etcdctl endpoint health} relies on it. */
+        FAILS_IF_STALLED
+    }
+
+    /** Returns the rules for a gRPC path, or null if it is unknown. */
+    public static @Nullable MethodRules find(String path) {
+        return BY_PATH.get(path);
+    }
+
+    public boolean has(Trait trait) {
+        return traits.contains(trait);
+    }
+
+    /** Creates the rules of a method. Callers on a hot path keep the result. */
     public static MethodRules of(EtcdMethods method) {
         return switch (method) {
-            case KV_COMPACT,
-                    MEMBER_ADD,
-                    MEMBER_REMOVE,
-                    MEMBER_UPDATE,
-                    MEMBER_PROMOTE,
-                    MAINTENANCE_DEFRAGMENT,
-                    MAINTENANCE_HASH,
-                    MAINTENANCE_HASH_KV,
-                    MAINTENANCE_SNAPSHOT,
-                    MAINTENANCE_MOVE_LEADER,
-                    MAINTENANCE_DOWNGRADE,
-                    AUTH_ENABLE,
-                    AUTH_DISABLE,
-                    AUTH_USER_ADD,
-                    AUTH_USER_LIST,
-                    AUTH_USER_DELETE,
-                    AUTH_USER_CHANGE_PASSWORD,
-                    AUTH_USER_GRANT_ROLE,
-                    AUTH_USER_REVOKE_ROLE,
-                    AUTH_ROLE_ADD,
-                    AUTH_ROLE_LIST,
-                    AUTH_ROLE_DELETE,
-                    AUTH_ROLE_GRANT_PERMISSION,
-                    AUTH_ROLE_REVOKE_PERMISSION,
-                    QUOTAS_SET,
-                    QUOTAS_REMOVE,
-                    QUOTAS_LIST,
-                    RECORDER_RECORD,
-                    WATCHERS_LIST -> ADMIN;
-            case LEASE_GRANT,
-                    LEASE_REVOKE,
-                    LEASE_TIME_TO_LIVE,
-                    LEASE_LEASES,
-                    MEMBER_LIST,
-                    MAINTENANCE_STATUS,
-                    MAINTENANCE_ALARM -> USER;
-            case KV_RANGE, KV_RANGE_STREAM, KV_PUT, KV_DELETE_RANGE, KV_TXN, WATCH, LEASE_KEEP_ALIVE -> NOTHING;
-            case AUTH_STATUS, AUTHENTICATE, AUTH_USER_GET, AUTH_ROLE_GET -> NOTHING;
-            case ELECTION_CAMPAIGN,
-                    ELECTION_PROCLAIM,
-                    ELECTION_LEADER,
-                    ELECTION_OBSERVE,
-                    ELECTION_RESIGN,
-                    LOCK_LOCK,
-                    LOCK_UNLOCK -> NOTHING;
-            case HEALTH_CHECK, HEALTH_LIST, HEALTH_WATCH, REFLECTION, REFLECTION_ALPHA -> NOTHING;
+            case KV_RANGE -> unary(Guard.HANDLER, CallKind.READ, Trait.OWN_DECODER, Trait.ON_LEARNER);
+            case KV_PUT, KV_TXN -> unary(Guard.HANDLER, CallKind.WRITE, Trait.OWN_DECODER);
+            case KV_DELETE_RANGE -> unary(Guard.HANDLER, CallKind.WRITE);
+            case KV_COMPACT, MEMBER_PROMOTE, MAINTENANCE_DOWNGRADE -> unary(Guard.STRICT_ADMIN, CallKind.WRITE);
+            case KV_RANGE_STREAM -> streaming(Guard.HANDLER, StreamKind.READ);
+            case WATCH -> streaming(Guard.HANDLER, StreamKind.WATCH);
+            case LEASE_GRANT, LEASE_REVOKE -> unary(Guard.USER, CallKind.WRITE);
+            case LEASE_TIME_TO_LIVE, LEASE_LEASES, MEMBER_LIST -> unary(Guard.USER, CallKind.READ);
+            case LEASE_KEEP_ALIVE -> streaming(Guard.HANDLER, StreamKind.RENEWALS);
+            case MEMBER_ADD, MEMBER_REMOVE, MEMBER_UPDATE -> unary(Guard.ADMIN, CallKind.WRITE);
+            case MAINTENANCE_ALARM -> unary(Guard.USER, CallKind.WRITE, Trait.FAILS_IF_STALLED);
+            case MAINTENANCE_STATUS -> unary(Guard.USER, CallKind.LOCAL, Trait.ON_LEARNER);
+            case MAINTENANCE_DEFRAGMENT, MAINTENANCE_HASH, MAINTENANCE_HASH_KV, QUOTAS_LIST, WATCHERS_LIST ->
+                unary(Guard.LOCAL_ADMIN, CallKind.LOCAL);
+            case MAINTENANCE_MOVE_LEADER -> unary(Guard.LOCAL_ADMIN, CallKind.UNRELAYED);
+            case MAINTENANCE_SNAPSHOT -> streaming(Guard.LOCAL_ADMIN, StreamKind.BACKUP, Trait.ON_LEARNER);
+            case AUTHENTICATE -> unary(Guard.PUBLIC, CallKind.SECRET);
+            case AUTH_STATUS, AUTH_USER_GET, AUTH_ROLE_GET -> unary(Guard.HANDLER, CallKind.READ);
+            case AUTH_USER_LIST, AUTH_ROLE_LIST -> unary(Guard.ADMIN, CallKind.READ);
+            case AUTH_USER_ADD, AUTH_USER_CHANGE_PASSWORD -> unary(Guard.ADMIN, CallKind.SECRET);
+            case AUTH_ENABLE, AUTH_DISABLE, AUTH_ROLE_ADD, AUTH_ROLE_DELETE -> unary(Guard.ADMIN, CallKind.WRITE);
+            case AUTH_USER_DELETE, AUTH_USER_GRANT_ROLE, AUTH_USER_REVOKE_ROLE -> unary(Guard.ADMIN, CallKind.WRITE);
+            case AUTH_ROLE_GRANT_PERMISSION, AUTH_ROLE_REVOKE_PERMISSION -> unary(Guard.ADMIN, CallKind.WRITE);
+            case ELECTION_CAMPAIGN, LOCK_LOCK -> unary(Guard.HANDLER, CallKind.UNRELAYED);
+            case ELECTION_PROCLAIM, ELECTION_RESIGN, LOCK_UNLOCK -> unary(Guard.HANDLER, CallKind.WRITE);
+            case ELECTION_LEADER -> unary(Guard.HANDLER, CallKind.READ);
+            case ELECTION_OBSERVE -> streaming(Guard.HANDLER, StreamKind.EVENTS);
+            case HEALTH_CHECK -> unary(Guard.PUBLIC, CallKind.LOCAL, Trait.FAILS_IF_FULL);
+            case HEALTH_LIST -> unary(Guard.PUBLIC, CallKind.LOCAL);
+            case HEALTH_WATCH, REFLECTION, REFLECTION_ALPHA -> streaming(Guard.PUBLIC, StreamKind.PLAIN);
+            case QUOTAS_SET, QUOTAS_REMOVE -> unary(Guard.ADMIN, CallKind.WRITE);
+            case RECORDER_RECORD -> streaming(Guard.LOCAL_ADMIN, StreamKind.PLAIN);
         };
+    }
+
+    private static MethodRules unary(Guard guard, CallKind kind, Trait... traits) {
+        return new MethodRules(guard, kind, StreamKind.PLAIN, Set.of(traits));
+    }
+
+    private static MethodRules streaming(Guard guard, StreamKind stream, Trait... traits) {
+        if (guard != Guard.PUBLIC && guard != Guard.HANDLER && guard != Guard.LOCAL_ADMIN) {
+            throw new IllegalArgumentException("streams do not support the guard " + guard);
+        }
+        return new MethodRules(guard, CallKind.UNRELAYED, stream, Set.of(traits));
     }
 }
