@@ -30,6 +30,7 @@ final class RowOrder implements Comparator<RowOrder.Row> {
 
     private final StoreView view;
     private final RangeQuery query;
+    private final boolean descending;
 
     private byte @Nullable [] reference;
     private long lookedUpBytes;
@@ -61,23 +62,32 @@ final class RowOrder implements Comparator<RowOrder.Row> {
     RowOrder(StoreView view, RangeQuery query) {
         this.view = view;
         this.query = query;
+        this.descending = query.isDescending();
     }
 
     boolean needsValues() {
         return query.sortTarget() == SortTarget.VALUE_VALUE;
     }
 
-    /** Returns the row for the record at a position in key order. */
-    Row rowOf(ByteBuffer record, long position) {
-        KvRecord fields = new KvRecord().read(record);
-        boolean keepsValue = !query.keysOnly() && record.remaining() - fields.bytesWithoutValue() <= VALUE_BYTES;
-        byte[] kept = keepsValue ? Keys.copy(record) : fields.outline();
-        return switch (query.sortTarget()) {
-            case SortTarget.VERSION_VALUE -> new Row(kept, fields.version(), Keys.EMPTY, position);
-            case SortTarget.CREATE_VALUE -> new Row(kept, fields.createRevision(), Keys.EMPTY, position);
-            case SortTarget.MOD_VALUE -> new Row(kept, fields.modRevision(), Keys.EMPTY, position);
-            default -> byValue(kept, fields.valueInPlace(), position);
+    /**
+     * Returns the row for the record at a position in key order, or null if it clearly sorts after the earlier row
+     * {@code bound}.
+     */
+    @Nullable
+    Row rowOf(ByteBuffer record, KvRecord fields, long position, @Nullable Row bound) {
+        long number = switch (query.sortTarget()) {
+            case SortTarget.VERSION_VALUE -> fields.version();
+            case SortTarget.CREATE_VALUE -> fields.createRevision();
+            default -> fields.modRevision();
         };
+        if (bound != null && !needsValues() && (descending ? number <= bound.number : number >= bound.number)) {
+            return null;
+        }
+        boolean keepsValue = !query.keysOnly() && record.remaining() - fields.bytesWithoutValue() <= VALUE_BYTES;
+        byte[] kept = keepsValue || fields.lacksValue() ? Keys.copy(record) : fields.outline();
+        return needsValues()
+                ? byValue(kept, fields.valueInPlace(), position)
+                : new Row(kept, number, Keys.EMPTY, position);
     }
 
     private Row byValue(byte[] kept, ByteBuffer value, long position) {
@@ -108,7 +118,7 @@ final class RowOrder implements Comparator<RowOrder.Row> {
         if (order == 0 && one.excerpt.length == VALUE_BYTES && !Arrays.equals(digest(one), digest(other))) {
             order = Arrays.compareUnsigned(value(one), value(other));
         }
-        return order == 0 ? Long.compare(one.position, other.position) : query.isDescending() ? -order : order;
+        return order == 0 ? Long.compare(one.position, other.position) : descending ? -order : order;
     }
 
     /** Returns a hash of the value, so that each of many equal values is looked up only once. */

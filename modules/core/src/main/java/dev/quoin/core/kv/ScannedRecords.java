@@ -109,6 +109,11 @@ final class ScannedRecords implements RangeRecords {
         return scan;
     }
 
+    /** Returns the fields of the record that the sink has just received. A filter may have parsed them already. */
+    KvRecord fieldsOf(ByteBuffer record) {
+        return needsValues || query.bounds().isEverything() ? fields.read(record) : fields;
+    }
+
     private boolean passesValues() {
         return needsValues && marked == null;
     }

@@ -3,6 +3,7 @@ package dev.quoin.core.kv;
 import dev.quoin.core.kv.RowOrder.Row;
 import dev.quoin.core.response.HeapBudget;
 import dev.quoin.core.response.RequestException;
+import dev.quoin.core.store.KvRecord;
 import dev.quoin.core.store.StoreTxn;
 import dev.quoin.core.store.StoreView;
 import dev.quoin.protocol.error.EtcdError;
@@ -98,7 +99,8 @@ final class SortedRecords implements RangeRecords {
             dropped = null;
             takenBeforePass = taken;
         }
-        if (!input.advance(step, record -> consider(record, step))) {
+        ScannedRecords source = input;
+        if (!input.advance(step, record -> consider(record, source.fieldsOf(record), step))) {
             return false;
         }
         pass = null;
@@ -116,9 +118,13 @@ final class SortedRecords implements RangeRecords {
                 error, error.text() + ": no memory to sort so many keys; set a lower limit, or sort by key");
     }
 
-    private void consider(ByteBuffer record, Step step) {
+    private void consider(ByteBuffer record, KvRecord fields, Step step) {
         long before = order.lookedUpBytes();
-        keepIfNext(order.rowOf(record, position++));
+        Row row = order.rowOf(record, fields, position++, dropped);
+        if (row == null) {
+            return;
+        }
+        keepIfNext(row);
         if (order.lookedUpBytes() > before) {
             step.spend(order.lookedUpBytes() - before);
         }

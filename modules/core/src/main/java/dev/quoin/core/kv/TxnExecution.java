@@ -225,7 +225,7 @@ public final class TxnExecution {
         }
         RangeQuery query = RangeQuery.of(op.getRequestRange());
         try (RangeRead read = new RangeRead(view, query, innerHeader(view.revision()), this::allocate, limit.heap())) {
-            while (!read.step(RangeRead.SLICE_KEYS, RangeRead.SLICE_BYTES, true)) {
+            while (!read.step(RangeRead.SLICE_KEYS / 4, RangeRead.SLICE_BYTES / 4, true)) {
                 if (limit.isTrial()) {
                     limit.exceeded();
                     return response;

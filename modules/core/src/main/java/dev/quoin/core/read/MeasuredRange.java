@@ -11,6 +11,8 @@ import dev.quoin.core.wire.WireBuffer;
 import dev.quoin.protocol.rpc.RangeResponse;
 import java.nio.ByteBuffer;
 import java.util.List;
+import java.util.Objects;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -54,6 +56,18 @@ final class MeasuredRange implements PacedStream.ChunkSource {
     /** Returns the size of the whole response in bytes. */
     int size() {
         return size;
+    }
+
+    boolean isBuffered() {
+        return left == 0;
+    }
+
+    /** Ends the call with one message, which consists of a prefix and this buffered response. */
+    void sendWhole(ByteBuffer prefix) {
+        call.send(Stream.of(List.of(prefix), Objects.requireNonNull(head), List.of(tail.wrap()))
+                .flatMap(List::stream)
+                .toList());
+        call.close(StatusCode.OK, "");
     }
 
     @Override

@@ -60,9 +60,16 @@ final class MeasuredTxn implements PacedStream.ChunkSource {
         RangeQuery query = queries.get(parts.size());
         RangeRead read = measuring;
         if (read == null) {
-            read = new RangeRead(view, query, TxnExecution.innerHeader(view.revision()), ByteBuffer::allocate, heap);
-            read.measureRest();
+            read = new RangeRead(
+                    view,
+                    query,
+                    TxnExecution.innerHeader(view.revision()),
+                    mayBuffer() ? call::allocate : ByteBuffer::allocate,
+                    heap);
             measuring = read;
+        }
+        if (!mayBuffer()) {
+            read.measureRest();
         }
 
         boolean isComplete = read.step(RangeRead.SLICE_KEYS, RangeRead.SLICE_BYTES, true);
@@ -80,6 +87,26 @@ final class MeasuredTxn implements PacedStream.ChunkSource {
         return false;
     }
 
+    /** Returns true if the records may go straight into the transport's memory, like those of a plain range. */
+    private boolean mayBuffer() {
+        return queries.size() == 1 && call.isReady();
+    }
+
+    /** Sends the response as one message if all of it is in memory, and returns true in that case. */
+    boolean sendWhole() {
+        if (parts.size() != 1 || before == null || !parts.getFirst().isBuffered()) {
+            return false;
+        }
+        parts.getFirst().sendWhole(frame(before, parts.getFirst()));
+        return true;
+    }
+
+    private static ByteBuffer frame(WireBuffer before, MeasuredRange part) {
+        return before.begin(RESPONSES, Wire.lengthFieldSize(RANGE, part.size()))
+                .begin(RANGE, part.size())
+                .wrap();
+    }
+
     /** Returns the size of the whole response in bytes. */
     int size() {
         return Math.toIntExact(size);
@@ -93,9 +120,7 @@ final class MeasuredTxn implements PacedStream.ChunkSource {
         while (!parts.isEmpty() && call.isReady()) {
             MeasuredRange part = parts.getFirst();
             if (before != null) {
-                call.send(before.begin(RESPONSES, Wire.lengthFieldSize(RANGE, part.size()))
-                        .begin(RANGE, part.size())
-                        .wrap());
+                call.send(frame(before, part));
                 before = null;
             }
             if (!part.send()) {

@@ -204,6 +204,9 @@ public final class TxnReads {
                     return true;
                 }
             }
+            if (response.sendWhole()) {
+                return false;
+            }
             PacedStream stream = new PacedStream(call, queues.readers).through(queues.queueFor(slots), slots, permit);
             if (call.sendInPieces(response.size(), stream)) {
                 view.awaitClient();

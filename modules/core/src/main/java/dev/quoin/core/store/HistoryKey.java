@@ -37,9 +37,10 @@ public final class HistoryKey {
     public static byte[] userKey(ByteBuffer row) {
         int end = row.limit() - SUFFIX;
         byte[] key = new byte[end - row.position()];
+        row.get(row.position(), key);
         int size = 0;
-        for (int i = row.position(); i < end; i++) {
-            byte b = row.get(i);
+        for (int i = 0; i < key.length; i++) {
+            byte b = key[i];
             key[size++] = b;
             i += b == 0 ? 1 : 0;
         }

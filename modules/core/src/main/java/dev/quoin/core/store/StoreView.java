@@ -190,16 +190,17 @@ public class StoreView implements AutoCloseable {
     public final KeyScan outlines(KeyRange range, long atRevision, boolean descending, boolean once) {
         boolean indexed = hasIndex();
         KeyScan records = scan(range, atRevision, descending, once);
-        return !indexed
-                ? records
-                : new OutlineScan(
-                        records,
-                        key -> open(
-                                VersionIndex.cursors(backend()),
-                                VersionIndex.rowsOf(range.beyond(key, descending)),
-                                atRevision,
-                                descending,
-                                false));
+        return indexed
+                ? new OutlineScan(records, key -> scanIndex(range.beyond(key, descending), atRevision, descending))
+                : records;
+    }
+
+    private KeyScan scanIndex(KeyRange range, long atRevision, boolean descending) {
+        Cursors cursors = VersionIndex.cursors(backend());
+        KeyRange rows = VersionIndex.rowsOf(range);
+        return descending || range.isEmpty()
+                ? open(cursors, rows, atRevision, descending, false)
+                : opened(new IndexScan(this, cursors.openHistory(rows), atRevision));
     }
 
     final boolean hasIndex() {
@@ -237,6 +238,10 @@ public class StoreView implements AutoCloseable {
         } else {
             scan = new PastScan(this, cursors, range, atRevision);
         }
+        return opened(scan);
+    }
+
+    private KeyScan opened(KeyScan scan) {
         if (hold != null) {
             hold.enter();
         }
