@@ -5,6 +5,7 @@ import dev.quoin.api.consensus.Priority;
 import dev.quoin.api.consensus.StateMachine;
 import dev.quoin.api.host.Agent;
 import dev.quoin.api.host.Host;
+import dev.quoin.api.internal.HeapSize;
 import dev.quoin.backup.upload.BackupOptions;
 import dev.quoin.backup.upload.BackupSource;
 import dev.quoin.backup.upload.CommandBuffer;
@@ -58,6 +59,7 @@ import dev.quoin.core.read.ConfirmedReads;
 import dev.quoin.core.read.LinearizableReads;
 import dev.quoin.core.recording.Recorder;
 import dev.quoin.core.response.HeapBudget;
+import dev.quoin.core.rpc.RequestOptions;
 import dev.quoin.protocol.error.EtcdError;
 import java.util.HashMap;
 import java.util.List;
@@ -144,10 +146,7 @@ final class ConsensusParts {
                 new ApplyTimes(host, options.metering().slowApply(), environment.tracing()),
                 recorder,
                 commands == null ? CommandTap.NONE : commands,
-                new HeapBudget(
-                        storage.heap.parent(),
-                        "write-responses",
-                        options.requests().heapBytes()));
+                new HeapBudget(storage.heap.parent(), "write-responses", writeResponseBytes(options.requests())));
 
         parts.add(() -> pending.failAll(EtcdError.STOPPED));
         parts.add(peers.snapshots());
@@ -291,5 +290,18 @@ final class ConsensusParts {
         if (backup != null) {
             backup.start();
         }
+    }
+
+    /**
+     * Returns the heap for assembling the response to one write, which takes twice the response's size. Even if the
+     * heap can grow, a response stays within 1/4 of its budget, because a larger one would make the transports evict
+     * other calls.
+     */
+    private static long writeResponseBytes(RequestOptions limits) {
+        long heap = limits.totalHeapBytes();
+        if (heap == Long.MAX_VALUE) {
+            return limits.heapBytes();
+        }
+        return Math.min(Math.min((heap + HeapSize.growth()) / 4, heap / 2), Integer.MAX_VALUE);
     }
 }
