@@ -64,7 +64,9 @@ final class UnaryPage implements PageHandler {
         protected boolean admit(int bytes) {
             if (!cancelled && !memory.reserve(bytes)) {
                 cancelled = true;
-                close(StatusCode.RESOURCE_EXHAUSTED, "etcdserver: too many requests");
+                close(
+                        StatusCode.RESOURCE_EXHAUSTED,
+                        "etcdserver: too many requests: the response does not fit in --console-max-large-responses");
             }
             return !cancelled;
         }

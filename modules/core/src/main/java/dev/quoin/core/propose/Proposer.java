@@ -4,6 +4,7 @@ import dev.quoin.api.consensus.ConsensusNode;
 import dev.quoin.api.consensus.Priority;
 import dev.quoin.api.host.Clock;
 import dev.quoin.api.internal.HeapAccounts;
+import dev.quoin.api.internal.OverloadLog;
 import dev.quoin.api.internal.RareBranch;
 import dev.quoin.api.peer.ClusterException;
 import dev.quoin.api.trace.Tracing;
@@ -14,6 +15,7 @@ import dev.quoin.protocol.error.EtcdError;
 import dev.quoin.protocol.internal.InternalRaftRequest;
 import java.util.concurrent.atomic.LongAdder;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.LoggerFactory;
 
 /**
  * Proposes requests to the log. Requests beyond the {@link InFlightLimit} wait in order of arrival, and are proposed by
@@ -37,6 +39,10 @@ public final class Proposer {
     private final LeaderlessQueue leaderless;
     private final InFlightLimit inFlight;
     private final WaitingRequests waiting;
+    private final OverloadLog overload = new OverloadLog(
+            LoggerFactory.getLogger(Proposer.class)::warn,
+            "writes arrive faster than the cluster applies them",
+            "send fewer at once, or check the latency of disks and peers");
     private final LongAdder failed = new LongAdder();
 
     /**
@@ -147,6 +153,9 @@ public final class Proposer {
     }
 
     private void fail(Waiter waiter, EtcdError error) {
+        if (error == EtcdError.REQUEST_TOO_MANY_REQUESTS) {
+            overload.refused(clock.nanoTime());
+        }
         failed.increment();
         waiter.done(Outcome.of(error));
     }

@@ -33,7 +33,6 @@ final class CallOpener implements StreamOpener {
 
     private static final AsciiString AUTHORIZATION = AsciiString.cached("authorization");
 
-    private static final String TOO_MANY_REQUESTS = "etcdserver: too many requests";
     /** The heap of a call whose own headers have at most {@link #USUAL_HEADER_BYTES}. */
     private static final int CALL_BYTES = 640;
 
@@ -144,7 +143,7 @@ final class CallOpener implements StreamOpener {
                 : HTTP_STREAM_BYTES + 2 * headers.heapBytes(null);
         if (!memory.take(bytes)) {
             int status = grpc ? 200 : 429;
-            return refuse(connection, streamId, status, StatusCode.RESOURCE_EXHAUSTED, TOO_MANY_REQUESTS);
+            return refuse(connection, streamId, status, StatusCode.RESOURCE_EXHAUSTED, Overload.CALLS.report());
         }
         latestHeaders = headers;
         latestId = streamId;
@@ -200,7 +199,7 @@ final class CallOpener implements StreamOpener {
             return new RefusedCall(connection, streamId, Responses.unsupportedEncoding(why));
         }
         if (connection.isOverloaded() || service.small().refusesCall()) {
-            return refuse(connection, streamId, 200, StatusCode.RESOURCE_EXHAUSTED, TOO_MANY_REQUESTS);
+            return refuse(connection, streamId, 200, StatusCode.RESOURCE_EXHAUSTED, Overload.SMALL_RESPONSES.report());
         }
         CallHead head = new CallHead(method.path(), headers, deadline, gzip);
         // Avoid pattern switches here and on the response path: the JVM generates a class for each one, which slows

@@ -25,8 +25,6 @@ abstract class GrpcCall extends MessageStream implements Call, MessageReader.Sin
     private static final long STUCK_SECONDS = 2;
     private static final Logger LOG = LoggerFactory.getLogger(GrpcCall.class);
 
-    private static final String TOO_MANY = "etcdserver: too many requests";
-
     private final CallOpener client;
     private final String path;
     private final RequestHeaders headers;
@@ -111,7 +109,7 @@ abstract class GrpcCall extends MessageStream implements Call, MessageReader.Sin
     private void refuse() {
         service().responses().evictStalled();
         if (!isEndedByHandler()) {
-            endFromOutside(StatusCode.RESOURCE_EXHAUSTED, TOO_MANY);
+            endFromOutside(StatusCode.RESOURCE_EXHAUSTED, Overload.LARGE_RESPONSES.report());
         }
     }
 
@@ -232,7 +230,7 @@ abstract class GrpcCall extends MessageStream implements Call, MessageReader.Sin
             reader.release();
         }
         if (!holdKept()) {
-            endFromOutside(StatusCode.RESOURCE_EXHAUSTED, TOO_MANY);
+            endFromOutside(StatusCode.RESOURCE_EXHAUSTED, Overload.REQUESTS.report());
         }
     }
 
