@@ -20,8 +20,9 @@ import java.util.function.LongSupplier;
  * <ol>
  *   <li>Above the limit, calls without progress for 2 seconds are evicted, longest stall first.
  *   <li>Above 150% of the limit, producers that respect backpressure wait. After they have waited for 2 seconds, the
- *       calls that have freed no memory for longest are evicted, even if they read a little.
- *   <li>Above 300% of the limit, calls are evicted immediately, longest stall first.
+ *       calls that have freed no memory for longest are evicted, even if they read a little. Calls that wait only for
+ *       this member do not count here.
+ *   <li>Above the {@link #ceiling}, usually 300% of the limit, calls are evicted immediately, longest stall first.
  * </ol>
  *
  * <p>The only holder is evicted only if other calls wait, so a single response may exceed the limit. Callbacks run
@@ -39,6 +40,7 @@ public final class ResponseMemory {
     private static final Executor TIMER = CompletableFuture.delayedExecutor(200, TimeUnit.MILLISECONDS, Runnable::run);
 
     private final long max;
+    private final long maxBurst;
     private final HeapAccounts.Account account;
 
     private final long ceilingStallNanos;
@@ -50,6 +52,9 @@ public final class ResponseMemory {
     /** The maximum, lowered so that the ceiling fits in the parent budget. Written under the lock. */
     private volatile long limit;
 
+    /** Written under the lock. */
+    private volatile long ceiling;
+
     private final Share refusals = new Share(() -> 0, () -> {}, () -> {});
 
     private boolean isTimerSet;
@@ -58,7 +63,15 @@ public final class ResponseMemory {
 
     /** Creates a budget for responses on the heap. */
     public ResponseMemory(HeapAccounts parent, String name, long limit) {
-        this(parent, name, limit, Duration.ZERO);
+        this(parent, name, limit, 1);
+    }
+
+    /**
+     * Creates a budget whose ceiling rises to {@code burstFactor} times the limit, within 2/3 of the free parent
+     * budget.
+     */
+    public ResponseMemory(HeapAccounts parent, String name, long limit, int burstFactor) {
+        this(parent, name, limit, burstFactor, Duration.ZERO);
     }
 
     /** Creates a budget for responses outside the heap, with a limit in bytes. */
@@ -72,13 +85,15 @@ public final class ResponseMemory {
      * @param ceilingStall the time without progress after which a call is evicted above the ceiling
      */
     public ResponseMemory(long limit, Duration ceilingStall) {
-        this(HeapAccounts.unlimited(), "", limit, ceilingStall);
+        this(HeapAccounts.unlimited(), "", limit, 1, ceilingStall);
     }
 
-    private ResponseMemory(HeapAccounts parent, String name, long limit, Duration ceilingStall) {
+    private ResponseMemory(HeapAccounts parent, String name, long limit, int burstFactor, Duration ceilingStall) {
         this.ceilingStallNanos = ceilingStall.toNanos();
         this.max = Math.min(limit, Long.MAX_VALUE / 4);
+        this.maxBurst = Math.min(max, Long.MAX_VALUE / burstFactor) * burstFactor;
         this.limit = max;
+        this.ceiling = 3 * max;
         this.account = parent.open(name, this::used);
     }
 
@@ -99,7 +114,13 @@ public final class ResponseMemory {
 
     /** Returns the number of bytes above which calls are evicted immediately. */
     public long ceiling() {
-        return 3 * limit;
+        return ceiling;
+    }
+
+    private void adaptToParent() {
+        long allowance = account.allowance();
+        limit = Math.min(max, allowance / 3);
+        ceiling = Math.max(3 * limit, Math.min(maxBurst, allowance / 3 * 2));
     }
 
     /**
@@ -129,7 +150,7 @@ public final class ResponseMemory {
         List<Runnable> callbacks = new ArrayList<>();
         synchronized (this) {
             isTimerSet = false;
-            limit = limit();
+            adaptToParent();
             evict(
                     ceiling(),
                     ceilingStallNanos,
@@ -139,7 +160,16 @@ public final class ResponseMemory {
             // If calls are waiting, even the only holder is using memory that others need.
             evict(limit, STALL_NANOS, waiters.isEmpty() ? 1 : 0, Share::stalledSince, callbacks);
             if (!waiters.isEmpty() && System.nanoTime() - waitingSince >= STALL_NANOS) {
-                evict(limit + limit / 2, 0, 0, (share, now) -> share.shrunk, callbacks);
+                long awaitingMember = holders.stream()
+                        .filter(share -> !share.awaitsClient)
+                        .mapToLong(share -> share.counted)
+                        .sum();
+                evict(
+                        limit + limit / 2 + awaitingMember,
+                        1,
+                        0,
+                        (share, now) -> share.awaitsClient ? share.shrunk : now,
+                        callbacks);
             }
             settle(callbacks);
         }
@@ -151,7 +181,9 @@ public final class ResponseMemory {
         long now = System.nanoTime();
         List<Stall> stalls = holders.stream()
                 .map(share -> new Stall(share, now - since.of(share, now)))
-                .sorted(Comparator.comparingLong(Stall::nanos).reversed())
+                .sorted(Comparator.comparingLong(Stall::nanos)
+                        .thenComparingLong(stall -> now - stall.share().shrunk)
+                        .reversed())
                 .toList();
         for (Stall stall : stalls) {
             if (total <= target || holders.size() <= keep || Math.max(0, stall.nanos()) < stallNanos) {
@@ -315,7 +347,7 @@ public final class ResponseMemory {
             if (counted == 0 || bytes < counted) {
                 shrunk = System.nanoTime();
             }
-            limit = limit();
+            adaptToParent();
             total += bytes - counted;
             counted = bytes;
         }

@@ -40,6 +40,11 @@ public final class HeldMemory {
 
         private Share() {}
 
+        /** Returns true if all shares together use more than 25% of the limit. */
+        public boolean isBudgetLow() {
+            return held.get() > most / 4;
+        }
+
         /**
          * Sets the number of bytes that this share uses. Returns false if that number grew and the total of all shares
          * now exceeds the limit. Even then, the new number stays recorded until the caller lowers it.

@@ -26,6 +26,11 @@ final class RequestRouter implements RequestHandler {
     private static final String API = "/v3/";
     private static final String OLD_API = "/v3beta/";
 
+    /**
+     * A member produces responses faster than it converts them to JSON, so a burst may exceed their limit this much.
+     */
+    private static final int BURST_FACTOR = 16;
+
     private final HostAndOriginPolicy visitors;
     private final Pages pages;
     private final @Nullable Gateway gateway;
@@ -40,8 +45,8 @@ final class RequestRouter implements RequestHandler {
         authenticator = context.authenticator();
         serves = !context.handler().methods().isEmpty();
         memory = new HeldMemory(HeapAccounts.ofProcess(), "http-requests", options.heldBytes());
-        responses = new ResponseMemory(HeapAccounts.ofProcess(), "http-unread", options.responseBytes());
-        gateway = serves && options.gateway() ? new Gateway(context, memory, responses) : null;
+        responses = new ResponseMemory(HeapAccounts.ofProcess(), "http-unread", options.responseBytes(), BURST_FACTOR);
+        gateway = serves && options.gateway() ? new Gateway(context, memory, options.heldBytes(), responses) : null;
     }
 
     @Override

@@ -27,7 +27,8 @@ record CallHead(
         ResponseMemory responses,
         int maxMessageBytes,
         long deadlineNanos) {
-    static final String TOO_MUCH_HELD = "etcdserver: too many requests";
+    static final String TOO_MUCH_HELD = "etcdserver: too many requests: incomplete requests fill their memory;"
+            + " send fewer at once, or raise --http-max-held-requests";
 
     private static final String BY_GATEWAY = "grpcgateway-accept";
     private static final String METADATA = "grpc-metadata-";

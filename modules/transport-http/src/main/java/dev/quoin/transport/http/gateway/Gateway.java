@@ -2,6 +2,8 @@ package dev.quoin.transport.http.gateway;
 
 import dev.quoin.api.auth.Authenticator;
 import dev.quoin.api.auth.Identity;
+import dev.quoin.api.internal.HeapAccounts;
+import dev.quoin.api.internal.ResourceQueue;
 import dev.quoin.api.internal.ResponseMemory;
 import dev.quoin.api.transport.ApiMethod;
 import dev.quoin.api.transport.ClientTransportContext;
@@ -18,17 +20,21 @@ public final class Gateway {
 
     private final ClientTransportContext context;
     private final HeldMemory memory;
+    private final ResourceQueue bodies;
     private final ResponseMemory responses;
 
     /**
      * Creates a gateway to the methods of a context.
      *
      * @param memory the budget for incomplete requests
+     * @param heldBytes the size of that budget
      * @param responses the budget for unread responses
      */
-    public Gateway(ClientTransportContext context, HeldMemory memory, ResponseMemory responses) {
+    public Gateway(ClientTransportContext context, HeldMemory memory, long heldBytes, ResponseMemory responses) {
         this.context = context;
         this.memory = memory;
+        long waitingBytes = 2 * Math.min(heldBytes, Long.MAX_VALUE / 2);
+        bodies = new ResourceQueue(HeapAccounts.ofProcess(), "http-requests", waitingBytes, () -> heldBytes / 2);
         this.responses = responses;
     }
 
@@ -78,7 +84,7 @@ public final class Gateway {
                                 "not a streaming method: send the request without WebSocket")
                         : isTooLong(exchange)
                                 ? tooLong(exchange)
-                                : new UnaryCall(exchange, head, unary.handler(), maxBodyBytes());
+                                : new UnaryCall(exchange, head, unary.handler(), bodies, maxBodyBytes());
             case ApiMethod.Streaming streaming -> {
                 if (socket) {
                     WebSocketStream.open(exchange, head, streaming.handler(), maxBodyBytes());

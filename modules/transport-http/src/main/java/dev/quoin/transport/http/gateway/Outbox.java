@@ -314,7 +314,7 @@ final class Outbox {
             return;
         }
         waiting = true;
-        memory.awaitsClient(true);
+        memory.awaitsClient(!written.isDone());
         unsent.addAndGet(size);
         memory.update();
         written.addListener(done -> continueLater(size));

@@ -1,5 +1,6 @@
 package dev.quoin.transport.http.gateway;
 
+import dev.quoin.api.internal.ResourceQueue;
 import dev.quoin.api.internal.ResponseMemory;
 import dev.quoin.api.transport.CallListener;
 import dev.quoin.api.transport.StatusCode;
@@ -9,13 +10,8 @@ import dev.quoin.transport.http.json.RequestJson;
 import dev.quoin.transport.http.wire.Exchange;
 import dev.quoin.transport.http.wire.RequestBody;
 import io.netty.buffer.ByteBuf;
-import io.netty.buffer.ByteBufInputStream;
 import io.netty.channel.ChannelFuture;
-import java.io.InputStreamReader;
-import java.io.Reader;
-import java.io.StringReader;
 import java.nio.ByteBuffer;
-import java.nio.charset.StandardCharsets;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -24,17 +20,16 @@ import org.jspecify.annotations.Nullable;
  * Everything else runs on the event loop.
  */
 final class UnaryCall extends HttpCall implements RequestBody {
-    /** A larger body is parsed incrementally instead of being decoded into one string. */
-    private static final int SMALL = 8 << 10;
-
     /** A response of up to this size is never refused. */
     private static final int SMALL_RESPONSE = 64 << 10;
+
+    private static final String NO_RESPONSE_MEMORY =
+            "etcdserver: too many requests: unread responses fill their memory; list in pages, or raise --memory";
 
     private final Exchange exchange;
     private final UnaryHandler handler;
     private final int maxBytes;
-    /** The request body. It is off-heap so that clients cannot cause garbage collection load with large bodies. */
-    private @Nullable ByteBuf body;
+    private final BodyBuffer body;
 
     private boolean over;
 
@@ -50,11 +45,13 @@ final class UnaryCall extends HttpCall implements RequestBody {
     private long allocated;
     private @Nullable List<ByteBuffer> response;
 
-    UnaryCall(Exchange exchange, CallHead head, UnaryHandler handler, int maxBytes) {
+    UnaryCall(Exchange exchange, CallHead head, UnaryHandler handler, ResourceQueue bodies, int maxBytes) {
         super(head);
         this.exchange = exchange;
         this.handler = handler;
         this.maxBytes = maxBytes;
+        body = new BodyBuffer(
+                head, bodies, maxBytes, () -> endFromOutside(StatusCode.RESOURCE_EXHAUSTED, CallHead.TOO_MUCH_HELD));
         watchDeadline();
     }
 
@@ -65,35 +62,20 @@ final class UnaryCall extends HttpCall implements RequestBody {
         if (over) {
             return;
         }
-        int size = bodySize() + bytes.readableBytes();
-        if (size > maxBytes) {
+        if (body.size() + bytes.readableBytes() > maxBytes) {
             over = true;
             release();
             exchange.respond(
                     413, Gateway.JSON, ErrorJson.of(StatusCode.RESOURCE_EXHAUSTED, Gateway.tooLarge(maxBytes)));
             return;
         }
-        if (!head().held().holdOrRelease(size)) {
-            endFromOutside(StatusCode.RESOURCE_EXHAUSTED, CallHead.TOO_MUCH_HELD);
-            return;
-        }
-        if (body == null) {
-            body = exchange.connection().channel().alloc().directBuffer(bytes.readableBytes());
-        }
-        body.writeBytes(bytes);
-    }
-
-    private int bodySize() {
-        return body == null ? 0 : body.readableBytes();
+        body.add(bytes);
     }
 
     @Override
     void dropRequest() {
         super.dropRequest();
-        if (body != null) {
-            body.release();
-            body = null;
-        }
+        body.release();
     }
 
     @Override
@@ -103,7 +85,7 @@ final class UnaryCall extends HttpCall implements RequestBody {
         }
         byte[] request;
         try {
-            request = RequestJson.encode(json(), head().method().request());
+            request = RequestJson.encode(body.text(), head().method().request());
         } catch (JsonException e) {
             endFromOutside(StatusCode.INVALID_ARGUMENT, String.valueOf(e.getMessage()));
             return;
@@ -119,15 +101,6 @@ final class UnaryCall extends HttpCall implements RequestBody {
         } catch (RuntimeException | Error e) {
             handlerFailed(e);
         }
-    }
-
-    private Reader json() {
-        if (body == null) {
-            return Reader.nullReader();
-        }
-        return body.readableBytes() <= SMALL
-                ? new StringReader(body.toString(StandardCharsets.UTF_8))
-                : new InputStreamReader(new ByteBufInputStream(body), StandardCharsets.UTF_8);
     }
 
     @Override
@@ -172,7 +145,7 @@ final class UnaryCall extends HttpCall implements RequestBody {
         allocated += size;
         if (listener == null && allocated > SMALL_RESPONSE && !isCancelled() && !fits(size)) {
             setCancelled();
-            queue().execute(() -> endFromOutside(StatusCode.RESOURCE_EXHAUSTED, CallHead.TOO_MUCH_HELD));
+            queue().execute(() -> endFromOutside(StatusCode.RESOURCE_EXHAUSTED, NO_RESPONSE_MEMORY));
         }
         if (!isCancelled()) {
             outbox().lend(size);
@@ -183,7 +156,7 @@ final class UnaryCall extends HttpCall implements RequestBody {
     private boolean fits(int size) {
         ResponseMemory budget = head().responses();
         // Stay below the ceiling, so that the calls that were admitted can continue without an eviction.
-        long max = 2 * budget.limit();
+        long max = budget.ceiling() / 3 * 2;
         if (budget.used() + size > max) {
             budget.evictStalled();
         }

@@ -75,6 +75,11 @@ public final class Exchange {
         return owner;
     }
 
+    /** Returns false for a stream of an HTTP/2 connection, whose input does not stop when reading is paused. */
+    public boolean hasOwnSocket() {
+        return codec() != null;
+    }
+
     // ---- the response
 
     /** Sets a header for the response, whether it is a success or an error. */

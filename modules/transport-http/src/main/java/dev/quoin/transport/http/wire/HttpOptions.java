@@ -90,8 +90,8 @@ public record HttpOptions(
                         HELD_BYTES,
                         MemoryShare.atMostDefault(MemoryPart.HEAP, 8),
                         "32MiB",
-                        "Buffer for incomplete requests of all connections of a port. Further requests are"
-                                + " refused.",
+                        "Buffer for incomplete requests of all connections of a port. Above 25% usage, large"
+                                + " requests take turns.",
                         ConfigRange.any())
                 .size(
                         RESPONSE_BYTES,

@@ -1,0 +1,28 @@
+package dev.quoin.api.internal;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Test;
+
+final class ResponseMemoryTest {
+    private static final long LIMIT = 1 << 20;
+
+    private final ResponseMemory memory = new ResponseMemory(LIMIT);
+
+    @Test
+    void congestionDoesNotEvictCallThatWaitsForMember() throws Exception {
+        ResponseMemory.Share converting = memory.share(() -> 2 * LIMIT, () -> {}, () -> {});
+        converting.awaitsClient(false);
+        converting.update();
+        assertThat(memory.share(() -> 0, () -> {}, () -> {}).mayGrow()).isFalse();
+        CompletableFuture<Long> usedAfterEviction = new CompletableFuture<>();
+
+        memory.share(() -> LIMIT / 2, () -> usedAfterEviction.complete(memory.used()), () -> {})
+                .update();
+
+        assertThat(usedAfterEviction.get(60, TimeUnit.SECONDS)).isEqualTo(2 * LIMIT);
+        converting.close();
+    }
+}
