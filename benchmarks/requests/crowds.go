@@ -8,6 +8,7 @@ import (
 	"math/rand/v2"
 	"runtime/debug"
 	"slices"
+	"strings"
 	"time"
 )
 
@@ -39,13 +40,15 @@ func allCases(opts *options) (cases []crowdCase) {
 	transports := []string{"grpc", "json"}
 	// The first group keeps its store small, because 1,000 clients download it.
 	groups := [][]scenario{adminScenarios, slices.Concat(readScenarios(opts), writeScenarios, coordinationScenarios)}
-	for _, limitMiB := range []int{0, 512} {
+	for l, limitMiB := range []int{0, 512} {
 		for group, scenarios := range groups {
-			for _, s := range scenarios {
-				for _, transport := range transports {
-					for _, clients := range []int{1, 50, 1000} {
-						// The gateway has no RangeStream.
-						if s.name != "range-stream" || transport == "grpc" {
+			for i, s := range scenarios {
+				for t, transport := range transports {
+					for n, clients := range []int{1, 50, 1000} {
+						// To save time, a range shape uses one transport without the limit, and the other one with it.
+						isOtherTurn := strings.HasPrefix(s.name, "range-") && (l+i+t+n)%2 == 0
+						isMissingInGateway := s.name == "list-stream" && transport == "json"
+						if !isOtherTurn && !isMissingInGateway {
 							cases = append(cases, crowdCase{s, setting{limitMiB, group}, transport, clients})
 						}
 					}

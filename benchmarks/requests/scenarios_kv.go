@@ -20,7 +20,7 @@ func readScenarios(opts *options) []scenario {
 		scenario{"get", func(c *crowd) { get(c, 100) }},
 		scenario{"get-large", func(c *crowd) { get(c, c.largeValue()) }},
 		scenario{"list-large", func(c *crowd) { c.list(shape{}, c.dataset(4000, 10_000), c.bySize(4000, 400, 30)) }},
-		scenario{"range-stream", rangeStream})
+		scenario{"list-stream", rangeStream})
 }
 
 var writeScenarios = []scenario{
