@@ -299,6 +299,11 @@ public final class RaftNode {
         return raft.log.stableIndex();
     }
 
+    /** Returns the first index that a follower can get without a snapshot. */
+    public long firstIndex() {
+        return raft.log.firstIndex();
+    }
+
     /** Returns the index of the last log entry. */
     public long lastIndex() {
         return raft.log.lastIndex();

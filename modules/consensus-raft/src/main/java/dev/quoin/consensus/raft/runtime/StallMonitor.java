@@ -24,7 +24,8 @@ import org.slf4j.LoggerFactory;
  * <ul>
  *   <li>If the log thread is stalled, the leader transfers leadership only if the followers are demonstrably faster.
  *       The followers must be committing entries that are not durable on the leader. Also, the stall must have lasted
- *       at least twice as long as the slowest recent commit.
+ *       at least twice as long as the slowest recent commit. After a long stall, it is enough that they would commit if
+ *       one of them had its snapshot.
  *   <li>If the apply thread is stalled, the leader cannot compare itself with the followers, because the protocol does
  *       not report their applied indexes. The leader therefore waits longer: at least twice as long as its own longest
  *       recent stall. In addition, a follower that is busy applying a long batch ignores the transfer.
@@ -148,10 +149,31 @@ final class StallMonitor {
             // members form a quorum. They evidently do if entries are committed that are not yet durable on this
             // member.
             case LOG ->
-                node.committed() > node.stableIndex()
-                        && commit.ticks() < electionTicks
-                        && (log.ticks() >= 2 * commit.longestRecent() || commitsDuringWait >= CONVINCING_COMMITS);
+                (node.committed() > node.stableIndex()
+                                && commit.ticks() < electionTicks
+                                && (log.ticks() >= 2 * commit.longestRecent()
+                                        || commitsDuringWait >= CONVINCING_COMMITS))
+                        || quorumAwaitsSnapshot(node);
         };
+    }
+
+    /** Returns true if the other voters could commit, but one of them needs a snapshot from this member's hung disk. */
+    private boolean quorumAwaitsSnapshot(RaftNode node) {
+        if (Math.min(log.ticks(), commit.ticks()) < Math.max(APPLY_TIMEOUTS * electionTicks, 2 * log.longestRecent())) {
+            return false;
+        }
+        ProgressMap members = node.status().progress();
+        int voters = 0;
+        int able = 0;
+        for (int i = 0; i < members.size(); i++) {
+            Progress member = members.at(i);
+            if (!member.isLearner()) {
+                voters++;
+                boolean isCurrentOrCutOff = member.match() > node.committed() || member.next() < node.firstIndex();
+                able += members.idAt(i) != node.id() && member.isRecentActive() && isCurrentOrCutOff ? 1 : 0;
+            }
+        }
+        return able > voters / 2;
     }
 
     /** Transfers leadership to the up-to-date voter that the state machine chooses, if any. That voter may decline. */

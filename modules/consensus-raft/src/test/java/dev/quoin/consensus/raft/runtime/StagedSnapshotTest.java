@@ -121,6 +121,24 @@ class StagedSnapshotTest {
                 .runUntil("installation", () -> SimCluster.commandsOf(late).contains("c19"), SimCluster.PATIENCE);
     }
 
+    @Test
+    void leaderWithFrozenVolumeLetsAnotherMemberSendTheSnapshot() {
+        SimMember late = leaveBehind();
+        SimMember leader = cluster.awaitLeader();
+        leader.host()
+                .disk()
+                .stallSyncsUntil(cluster.simulation().now() + Duration.ofDays(1).toNanos());
+        leader.host().suspend(thread -> thread.contains("apply"));
+        cluster.propose(leader, "waits");
+        late.start();
+
+        cluster.simulation()
+                .runUntil(
+                        "the others commit",
+                        () -> SimCluster.commandsOf(late).contains("waits"),
+                        Duration.ofSeconds(20));
+    }
+
     /**
      * Crashes a member just before it installs a snapshot file. Quoin releases without snapshot staging could leave the
      * data directory in this state.
