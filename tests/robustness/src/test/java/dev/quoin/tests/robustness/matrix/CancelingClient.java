@@ -72,7 +72,8 @@ final class CancelingClient {
                 stream.halfClose();
             }
         }
-        LockSupport.parkNanos(delayNanos());
+        // Without a pause, the request and its cancellation arrive together.
+        LockSupport.parkNanos(random.nextInt(4) == 0 ? 0 : delayNanos());
     }
 
     void json(String path, Message request) throws IOException {

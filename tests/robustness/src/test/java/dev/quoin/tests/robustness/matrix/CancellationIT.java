@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.Message;
 import dev.quoin.protocol.method.EtcdMethods;
+import dev.quoin.protocol.method.MethodKind;
 import dev.quoin.protocol.rpc.AuthenticateResponse;
 import dev.quoin.tests.harness.ApiClient;
 import dev.quoin.tests.harness.Metrics;
@@ -158,7 +159,9 @@ class CancellationIT {
             }
             for (String text : CanceledRequests.of(method, ports.peerUrl())) {
                 Message request = CanceledRequests.parse(method, text);
+                // A stream has more states in which a cancellation can arrive.
                 fromAllClients(
+                        method.kind() == MethodKind.UNARY ? CLIENTS : 3 * CLIENTS,
                         switch (transport) {
                             case "http" -> client -> client.json(path, request);
                             case "console" -> client -> client.console(method, request);
@@ -174,14 +177,14 @@ class CancellationIT {
                     .complete("PUT /v2/keys/d/" + i + "?value=" + "v".repeat(2000), new byte[0]);
         }
         for (String target : CanceledRequests.V2) {
-            fromAllClients(client -> client.abandon(target, new byte[0]));
+            fromAllClients(CLIENTS, client -> client.abandon(target, new byte[0]));
         }
     }
 
-    private void fromAllClients(Attempt attempt) throws Exception {
+    private void fromAllClients(int count, Attempt attempt) throws Exception {
         List<Future<?>> results = new ArrayList<>();
         try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
-            for (int i = 0; i < CLIENTS; i++) {
+            for (int i = 0; i < count; i++) {
                 CancelingClient client = new CancelingClient(ports, token, random.nextLong());
                 results.add(threads.submit(() -> {
                     attempt.run(client);
