@@ -28,6 +28,7 @@ import dev.quoin.core.read.Readers;
 import dev.quoin.core.read.TxnReads;
 import dev.quoin.core.recording.RecorderService;
 import dev.quoin.core.relay.Relay;
+import dev.quoin.core.response.CallQueue;
 import dev.quoin.core.response.HeapBudget;
 import dev.quoin.core.rpc.ApiMeters;
 import dev.quoin.core.rpc.ApiMethods;
@@ -70,6 +71,7 @@ final class Services {
     private final Authorizer authorizer;
     private final Readers readers;
     private final ReadQueues queues;
+    private final CallQueue.Limits waiting;
     /** The budget for large requests that wait for a read barrier or a reader thread. */
     private final HeapBudget requests;
     /**
@@ -93,9 +95,14 @@ final class Services {
         RequestOptions limits = config.options().requests();
         requests = requestBudget(storage, "read-requests", limits);
         queues = new ReadQueues(readers, storage.store.clientViews(), storage.heap.parent(), limits.heapBytes() / 2);
+        waiting = new CallQueue.Limits(storage.heap.parent(), limits.heapBytes() / 2, host.clock());
         hasher = parts.add(new Readers(host, "hasher", 1));
         state = new LocalState(storage.store, storage.headers, storage.tuning);
-        authorizer = new Authorizer(storage.auth.authentication, storage.store, log.reads);
+        authorizer = new Authorizer(
+                storage.auth.authentication,
+                storage.store,
+                log.reads,
+                requestBudget(storage, "waiting-writes", limits));
         PacedRejections rejections =
                 new PacedRejections(log.housekeeping, host.clock(), storage.tuning.pacedRejections());
         QuotaAdmission prefixes =
@@ -138,7 +145,7 @@ final class Services {
         WatchLister watches = new WatchLister(storage.watches, storage.auth.authentication);
         methods.unary(EtcdMethods.WATCHERS_LIST, (call, caller, request) -> watches.list(call));
         Contenders contenders = new Contenders(
-                new LocalApi(methods),
+                new LocalApi(methods, waiting),
                 log.proposer,
                 storage.auth.authentication::root,
                 log.housekeeping,
@@ -223,22 +230,31 @@ final class Services {
     }
 
     private void leases() {
-        LeaseQueries replies = new LeaseQueries(log.reads, log.renewals, storage.lessor, state, log.leaderCalls);
+        LeaseQueries replies =
+                new LeaseQueries(log.reads, log.renewals, storage.lessor, state, log.leaderCalls, waiting);
         replies.register(environment.peers());
         new LeaseService(
                         state,
                         writes,
                         replies,
                         storage.lessor,
-                        environment.host().random("lease-id"))
+                        environment.host().random("lease-id"),
+                        waiting)
                 .register(methods);
     }
 
     private void users() {
         AuthParts auth = storage.auth;
         LoginHandler logIns = new LoginHandler(
-                storage.store, log.reads, auth.authentication, auth.tokens, auth.passwords, log.proposer, requests);
-        new AuthService(log.proposer, auth.passwords, logIns, auth.rules::now, storage.heap).register(methods);
+                storage.store,
+                log.reads,
+                auth.authentication,
+                auth.tokens,
+                auth.passwords,
+                log.proposer,
+                requests,
+                waiting);
+        new AuthService(log.proposer, auth.passwords, logIns, auth.rules::now, storage.heap, waiting).register(methods);
     }
 
     private void members() {
@@ -275,7 +291,7 @@ final class Services {
     private void maintenance(Defragmenter defragmenter) {
         FullScanTimes times = new FullScanTimes(environment.host());
         new StatusService(state, log.consensus, log.role, config.member(), log.quota::bytes).register(methods);
-        new HashService(state, hasher, storage.hashCache, times).register(methods);
+        new HashService(state, hasher, storage.hashCache, times, waiting).register(methods);
         new MaintenanceService(state, queues.downloads(), writes, times)
                 .register(methods, storage.compactor, defragmenter, log.maintenance, log.moves);
     }

@@ -36,6 +36,8 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -165,6 +167,36 @@ class JwtRevocationTest {
                         .getAuthenticate()
                         .getSimpleToken())
                 .hasSize(16);
+    }
+
+    /** Password checks and signatures share their threads, so neither may crowd out the other. */
+    @Test
+    void everyLoginOfBurstGetsToken() {
+        AuthenticateRequest.Builder request = AuthenticateRequest.newBuilder().setName("root");
+        request.setPassword("pw");
+        List<RecordedCall> logins = new ArrayList<>();
+        for (int i = 0; i < 200; i++) {
+            logins.add(member.begin(EtcdMethods.AUTHENTICATE, request.build()));
+        }
+        member.run("all logins end", () -> logins.stream().allMatch(RecordedCall::isEnded));
+        assertThat(logins).extracting(RecordedCall::text).containsOnly("");
+    }
+
+    @Test
+    void everyUserOfBurstIsAdded() {
+        member.host.simulation().after(Duration.ofSeconds(1), member.host.suspend(role -> role.contains("password")));
+        List<RecordedCall> calls = new ArrayList<>();
+        for (int i = 0; i < 200; i++) {
+            calls.add(member.begin(
+                    EtcdMethods.AUTH_USER_ADD,
+                    AuthUserAddRequest.newBuilder()
+                            .setName("u" + i)
+                            .setPassword("pw")
+                            .build(),
+                    Map.of("token", root)));
+        }
+        member.run("all calls end", () -> calls.stream().allMatch(RecordedCall::isEnded));
+        assertThat(calls).extracting(RecordedCall::text).containsOnly("");
     }
 
     private static byte[] secret() {

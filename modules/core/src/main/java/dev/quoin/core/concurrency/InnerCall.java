@@ -5,8 +5,6 @@ import dev.quoin.api.internal.InProcessCall;
 import dev.quoin.api.transport.Call;
 import dev.quoin.api.transport.StatusCode;
 import dev.quoin.core.relay.Relay;
-import dev.quoin.protocol.error.EtcdError;
-import dev.quoin.protocol.method.EtcdMethods;
 import java.nio.ByteBuffer;
 import java.util.concurrent.Executor;
 import java.util.function.BooleanSupplier;
@@ -25,6 +23,14 @@ final class InnerCall extends InProcessCall {
 
         /** Called when the call ends. */
         void ended(StatusCode code, String text);
+
+        /** Returns true if the call is a read that may be repeated later. */
+        default boolean mayPostpone() {
+            return false;
+        }
+
+        /** Called instead of the other methods if the backlog had no space for the response. */
+        default void postponed() {}
     }
 
     private static final int SMALL_BYTES = 64 << 10;
@@ -77,6 +83,9 @@ final class InnerCall extends InProcessCall {
 
     @Override
     public void send(ByteBuffer message) {
+        if (isRefused) {
+            return;
+        }
         int size = message.remaining();
         backlog.add(size);
         client.loop().execute(() -> {
@@ -91,9 +100,7 @@ final class InnerCall extends InProcessCall {
     @Override
     public void close(StatusCode code, String text) {
         if (isRefused) {
-            client.loop()
-                    .execute(() ->
-                            listener.ended(StatusCode.RESOURCE_EXHAUSTED, EtcdError.REQUEST_TOO_MANY_REQUESTS.text()));
+            client.loop().execute(listener::postponed);
         } else {
             client.loop().execute(() -> listener.ended(code, text));
         }
@@ -104,10 +111,10 @@ final class InnerCall extends InProcessCall {
         return isReady.getAsBoolean();
     }
 
-    /** Refuses a large range while the backlog is far above its limit. Unlike a watch, a range cannot wait. */
+    /** Refuses a large range while the backlog is far above its limit. The caller repeats it. */
     @Override
     protected boolean admit(int bytes) {
-        isRefused |= bytes > SMALL_BYTES && method().equals(EtcdMethods.KV_RANGE.path()) && backlog.isOverfull();
+        isRefused |= bytes > SMALL_BYTES && listener.mayPostpone() && backlog.isOverfull();
         return !isRefused;
     }
 

@@ -3,11 +3,14 @@ package dev.quoin.core.concurrency;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.MessageLite;
 import com.google.protobuf.Parser;
+import dev.quoin.api.internal.ResourceQueue;
+import dev.quoin.api.internal.ResourceQueue.Permit;
 import dev.quoin.api.transport.ApiHandler;
 import dev.quoin.api.transport.ApiMethod;
 import dev.quoin.api.transport.Call;
 import dev.quoin.api.transport.CallListener;
 import dev.quoin.api.transport.StatusCode;
+import dev.quoin.core.response.CallQueue;
 import dev.quoin.core.response.CallResponses;
 import dev.quoin.protocol.error.EtcdError;
 import dev.quoin.protocol.method.EtcdMethods;
@@ -15,6 +18,7 @@ import dev.quoin.protocol.rpc.WatchCreateRequest;
 import dev.quoin.protocol.rpc.WatchRequest;
 import dev.quoin.protocol.rpc.WatchResponse;
 import java.nio.ByteBuffer;
+import java.util.Objects;
 import java.util.concurrent.Executor;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
@@ -22,11 +26,16 @@ import org.jspecify.annotations.Nullable;
 
 /** Calls this member's own API on behalf of clients. All methods and callbacks run on the client's event loop. */
 public final class LocalApi {
+    /** The number of repeated ranges in flight. Each reads one value. */
+    private static final int LARGE_READS = 2;
+
     private final ApiHandler api;
+    private final ResourceQueue largeReads;
     private final InnerBacklog backlog = new InnerBacklog();
 
     /** Creates a local client of the given API. */
-    public LocalApi(ApiHandler api) {
+    public LocalApi(ApiHandler api, CallQueue.Limits limits) {
+        this.largeReads = limits.permits(LARGE_READS);
         this.api = api;
     }
 
@@ -41,8 +50,17 @@ public final class LocalApi {
     /** Calls a unary method and passes any error to {@code failed}. */
     <R extends MessageLite> void invoke(
             Call client, EtcdMethods method, MessageLite request, Parser<R> parser, Consumer<R> then, Failure failed) {
-        ApiMethod.Unary unary = (ApiMethod.Unary) served(method);
-        InnerCall.ResponseListener listener = new InnerCall.ResponseListener() {
+        final class Invocation implements InnerCall.ResponseListener, ResourceQueue.Waiter {
+            private volatile @Nullable Permit permit;
+            // Null after the start of a call that cannot be repeated, so that a large write is not kept twice.
+            private @Nullable MessageLite kept;
+
+            void start(MessageLite sent) {
+                kept = mayPostpone() ? sent : null;
+                Call call = new InnerCall(client, method.path(), this, backlog, () -> true);
+                ((ApiMethod.Unary) served(method)).handler().handle(call, ByteBuffer.wrap(sent.toByteArray()));
+            }
+
             @Override
             public void message(ByteBuffer message) {
                 guard(client, () -> then.accept(parser.parseFrom(message)));
@@ -50,15 +68,44 @@ public final class LocalApi {
 
             @Override
             public void ended(StatusCode code, String text) {
-                if (code != StatusCode.OK) {
-                    failed.failed(code, text);
+                try (Permit _ = permit) {
+                    if (code != StatusCode.OK) {
+                        failed.failed(code, text);
+                    }
                 }
             }
-        };
-        unary.handler()
-                .handle(
-                        new InnerCall(client, method.path(), listener, backlog, () -> true),
-                        ByteBuffer.wrap(request.toByteArray()));
+
+            @Override
+            public boolean mayPostpone() {
+                return method == EtcdMethods.KV_RANGE && permit == null;
+            }
+
+            @Override
+            public void postponed() {
+                if (!largeReads.acquire(
+                        client.remoteAddress(), 1, Objects.requireNonNull(kept).getSerializedSize(), this)) {
+                    dropped();
+                }
+            }
+
+            @Override
+            public boolean isCancelled() {
+                return client.isCancelled();
+            }
+
+            @Override
+            public void granted(Permit granted) {
+                permit = granted;
+                client.loop().execute(() -> start(Objects.requireNonNull(kept)));
+            }
+
+            @Override
+            public void dropped() {
+                String text = EtcdError.REQUEST_TOO_MANY_REQUESTS.text();
+                client.loop().execute(() -> ended(StatusCode.RESOURCE_EXHAUSTED, text));
+            }
+        }
+        new Invocation().start(request);
     }
 
     /**

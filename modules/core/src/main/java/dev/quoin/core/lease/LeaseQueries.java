@@ -12,6 +12,7 @@ import dev.quoin.core.peer.LeaderDispatcher;
 import dev.quoin.core.peer.PeerHub;
 import dev.quoin.core.read.LinearizableReads;
 import dev.quoin.core.read.LocalState;
+import dev.quoin.core.response.CallQueue;
 import dev.quoin.core.response.CallResponses;
 import dev.quoin.core.response.ResponseHeaders;
 import dev.quoin.core.store.Store;
@@ -48,7 +49,12 @@ public final class LeaseQueries {
      *     committed entries
      */
     public LeaseQueries(
-            LinearizableReads reads, LinearizableReads renewals, Lessor lessor, LocalState state, LeaderCalls leader) {
+            LinearizableReads reads,
+            LinearizableReads renewals,
+            Lessor lessor,
+            LocalState state,
+            LeaderCalls leader,
+            CallQueue.Limits limits) {
 
         this.reads = reads;
         this.renewals = renewals;
@@ -56,7 +62,7 @@ public final class LeaseQueries {
         this.store = state.store();
         this.headers = state.headers();
         this.leader = new LeaderDispatcher(leader, lessor::isLeading);
-        this.scans = new LeaseScans(state, lessor);
+        this.scans = new LeaseScans(state, lessor, limits);
     }
 
     /** Registers the handlers for requests that followers forward. */

@@ -1,5 +1,6 @@
 package dev.quoin.core.lease;
 
+import dev.quoin.api.internal.ResourceQueue.Permit;
 import dev.quoin.api.peer.ClusterException;
 import dev.quoin.api.peer.ClusterException.Reason;
 import dev.quoin.api.peer.Completion;
@@ -10,6 +11,7 @@ import dev.quoin.core.kv.RangeRead;
 import dev.quoin.core.read.LocalState;
 import dev.quoin.core.read.PacedStream;
 import dev.quoin.core.read.Readers;
+import dev.quoin.core.response.CallQueue;
 import dev.quoin.core.response.CallResponses;
 import dev.quoin.core.response.RequestException;
 import dev.quoin.core.response.ResponseHeaders;
@@ -25,9 +27,9 @@ import dev.quoin.protocol.rpc.LeaseTimeToLiveResponse;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
-import java.util.function.Supplier;
 
 /**
  * Builds the responses whose size grows with the data: the list of leases, and the keys of a lease.
@@ -45,11 +47,15 @@ public final class LeaseScans {
     private static final int MAX_BUFFERED_BYTES = 1 << 20;
 
     private static final int CHUNK_BYTES = 240 << 10;
+    private static final long RETRY_NANOS = 20_000_000L;
+    /** Limits the wait for the transport's memory, which stalled clients can hold until another response needs it. */
+    private static final int MAX_PAUSES = 50;
 
     private final Store store;
     private final ResponseHeaders headers;
     private final Lessor lessor;
     private final Readers reader;
+    private final CallQueue queue;
 
     /** Decides whether a caller may see a response. Its methods throw {@link RequestException} to refuse. */
     public interface Permission {
@@ -63,11 +69,12 @@ public final class LeaseScans {
         void requireUnchanged();
     }
 
-    public LeaseScans(LocalState state, Lessor lessor) {
+    public LeaseScans(LocalState state, Lessor lessor, CallQueue.Limits limits) {
         this.store = state.store();
         this.headers = state.headers();
         this.lessor = lessor;
         this.reader = lessor.reader();
+        this.queue = new CallQueue(limits, 1, reader::offer);
     }
 
     /**
@@ -75,7 +82,12 @@ public final class LeaseScans {
      * keys.
      */
     public void list(Call call, Permission permission) {
-        onReader(call, this::openOnReader, view -> {
+        int pauses = lessor.heapBytes() > MAX_BUFFERED_BYTES ? MAX_PAUSES : 0;
+        queue.acquire(call, 0, permit -> whenReady(call, permit, pauses, () -> sendList(call, permission)));
+    }
+
+    private boolean sendList(Call call, Permission permission) {
+        try (StoreView view = openOnReader()) {
             if (permission.isRestricted()) {
                 LeaseKeys.forEachLeased(view.backend(), key -> {
                     requireWanted(call);
@@ -94,7 +106,8 @@ public final class LeaseScans {
                 response.flushIfFull();
             }
             response.send();
-        });
+            return true;
+        }
     }
 
     /**
@@ -118,8 +131,10 @@ public final class LeaseScans {
         if (checked) {
             passed.run();
         } else {
-            onReader(call, store::openView, view -> {
-                LeaseKeys.forEach(view.backend(), id, visitor);
+            queue.submit(call, 0, () -> {
+                try (StoreView view = store.openView()) {
+                    LeaseKeys.forEach(view.backend(), id, visitor);
+                }
                 call.loop().execute(passed);
             });
         }
@@ -136,30 +151,32 @@ public final class LeaseScans {
                 return;
             }
         }
-        if (!reader.offer(() -> sendWithManyKeys(call, time, permission))) {
-            CallResponses.fail(call, EtcdError.REQUEST_TOO_MANY_REQUESTS);
-        }
+        queue.acquire(
+                call, 0, permit -> whenReady(call, permit, MAX_PAUSES, () -> sendWithManyKeys(call, time, permission)));
     }
 
-    private void sendWithManyKeys(Call call, LeaseTimeToLiveResponse time, Permission permission) {
-        StoreView view = null;
+    /** Returns false if long reads hold all views. Stalled clients lose theirs soon. */
+    private boolean sendWithManyKeys(Call call, LeaseTimeToLiveResponse time, Permission permission) {
+        StoreView view = openOnReader();
+        boolean isStreamed = false;
         try {
-            requireWanted(call);
-            view = openOnReader();
-            if (stream(call, view, time, permission)) {
-                return;
+            long bytes = checkedKeyBytes(call, view, time, permission);
+            if (bytes > MAX_BUFFERED_BYTES && !view.holdForClient(store.clientViews())) {
+                return false;
             }
-            sendWithKeys(call, view, time, permission);
-        } catch (RuntimeException e) {
-            CallResponses.fail(call, e);
-        }
-        if (view != null) {
-            view.close();
+            isStreamed = bytes > MAX_BUFFERED_BYTES && stream(call, view, time, bytes);
+            if (!isStreamed) {
+                sendWithKeys(call, view, time, permission);
+            }
+            return true;
+        } finally {
+            if (!isStreamed) {
+                view.close();
+            }
         }
     }
 
-    /** Returns true if the response is large and the transport takes it in pieces. The stream then owns the view. */
-    private boolean stream(Call call, StoreView view, LeaseTimeToLiveResponse time, Permission permission) {
+    private long checkedKeyBytes(Call call, StoreView view, LeaseTimeToLiveResponse time, Permission permission) {
         long[] bytes = {0};
         boolean restricted = permission.isRestricted();
         LeaseKeys.forEach(view.backend(), time.getID(), key -> {
@@ -170,16 +187,17 @@ public final class LeaseScans {
             bytes[0] += Wire.lengthFieldSize(LeaseTimeToLiveResponse.KEYS_FIELD_NUMBER, key.length);
             return true;
         });
-        if (bytes[0] <= MAX_BUFFERED_BYTES) {
-            return false;
-        }
         permission.requireUnchanged();
+        return bytes[0];
+    }
+
+    /** Returns true if the transport takes the response in pieces. The stream then owns the view. */
+    private boolean stream(Call call, StoreView view, LeaseTimeToLiveResponse time, long bytes) {
         byte[] head = encodedHead(view, time);
-        RangeRead.requireWithinMessageLimit(head.length + bytes[0]);
-        view.holdForClient(store.clientViews());
-        KeyPieces keys = new KeyPieces(call, view, time.getID(), bytes[0]);
+        RangeRead.requireWithinMessageLimit(head.length + bytes);
+        KeyPieces keys = new KeyPieces(call, view, time.getID(), bytes);
         PacedStream stream = new PacedStream(call, reader);
-        if (!call.sendInPieces((int) (head.length + bytes[0]), stream)) {
+        if (!call.sendInPieces((int) (head.length + bytes), stream)) {
             return false;
         }
         call.send(ByteBuffer.wrap(head));
@@ -261,19 +279,19 @@ public final class LeaseScans {
         });
     }
 
-    private void onReader(Call call, Supplier<StoreView> views, Consumer<StoreView> scan) {
-        boolean accepted = reader.offer(() -> {
-            try (StoreView view = views.get()) {
-                requireWanted(call);
-                scan.accept(view);
-            } catch (RuntimeException e) {
-                // Failing a cancelled call also frees its transport buffers.
-                CallResponses.fail(call, e);
+    /** Waits for the transport's memory, and then repeats a scan until it returns true. Later calls wait meanwhile. */
+    private void whenReady(Call call, Permit permit, int pauses, BooleanSupplier scan) {
+        try {
+            requireWanted(call);
+            if ((pauses > 0 && !call.isReady()) || !scan.getAsBoolean()) {
+                lessor.readLater(RETRY_NANOS, () -> whenReady(call, permit, pauses - 1, scan));
+                return;
             }
-        });
-        if (!accepted) {
-            CallResponses.fail(call, EtcdError.REQUEST_TOO_MANY_REQUESTS);
+        } catch (RuntimeException e) {
+            // Failing a cancelled call also frees its transport buffers.
+            CallResponses.fail(call, e);
         }
+        permit.close();
     }
 
     /**

@@ -161,6 +161,15 @@ public final class Lessor implements AutoCloseable {
         return stored.get() * LEASE_BYTES;
     }
 
+    /** Runs a task on the reader thread after a delay, or after several if its inbox is full. Thread-safe. */
+    void readLater(long nanos, Runnable task) {
+        agent.schedule(nanos, () -> {
+            if (!reader.offer(task)) {
+                readLater(nanos, task);
+            }
+        });
+    }
+
     private void restart() {
         PrimaryLessor before;
         long started;

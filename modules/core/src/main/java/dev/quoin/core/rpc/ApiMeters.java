@@ -30,6 +30,7 @@ public final class ApiMeters {
     final LongAdder sentBytes = new LongAdder();
     final long slowNanos;
     final LogSampler slowLines = new LogSampler();
+    final RefusalLog refusals = new RefusalLog();
     private final Meters meters;
     private final KeyPrefixes prefixes;
     /** Filled before the first call and not modified afterwards. */

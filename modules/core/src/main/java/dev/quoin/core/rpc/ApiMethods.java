@@ -36,7 +36,6 @@ public final class ApiMethods implements ApiHandler {
     private final PendingLogins arriving;
     private final CallObservers observers;
     private final ApiMeters meters;
-    private final RequestCopies copies = new RequestCopies();
 
     /**
      * Creates an empty registry. The arguments are the checks and observers that apply to every call.
@@ -139,21 +138,19 @@ public final class ApiMethods implements ApiHandler {
     }
 
     private void serveLater(Guard guard, UnaryMethod handler, Call call, ByteBuffer request) {
-        ByteBuffer copy = copies.copy(request);
+        Authorizer.Copy copy = authorizer.copy(call, request);
         if (copy == null) {
-            CallResponses.fail(call, EtcdError.REQUEST_TOO_MANY_REQUESTS);
             return;
         }
         boolean waits = arriving.await(call, () -> {
-            copies.release(copy);
             try {
-                permitted(guard, handler, call, copy);
+                permitted(guard, handler, call, copy.release());
             } catch (RuntimeException e) {
                 CallResponses.fail(call, e);
             }
         });
         if (!waits) {
-            copies.release(copy);
+            copy.release();
             CallResponses.fail(call, EtcdError.REQUEST_TOO_MANY_REQUESTS);
         }
     }

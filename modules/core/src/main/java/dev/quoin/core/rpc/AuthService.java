@@ -27,6 +27,7 @@ import dev.quoin.core.caller.Caller;
 import dev.quoin.core.memory.HeapLimit;
 import dev.quoin.core.propose.Proposal;
 import dev.quoin.core.propose.Proposer;
+import dev.quoin.core.response.CallQueue;
 import dev.quoin.core.response.CallResponses;
 import dev.quoin.core.response.Decoding;
 import dev.quoin.core.response.RequestException;
@@ -61,6 +62,7 @@ public final class AuthService {
 
     private final Proposer proposer;
     private final Passwords passwords;
+    private final CallQueue hashes;
     private final LoginHandler logIns;
     private final Supplier<Rules> rules;
     /** The heap that is reserved for additions that have been proposed but not applied. */
@@ -70,7 +72,13 @@ public final class AuthService {
 
     /** Creates the service. */
     public AuthService(
-            Proposer proposer, Passwords passwords, LoginHandler logIns, Supplier<Rules> rules, HeapLimit heap) {
+            Proposer proposer,
+            Passwords passwords,
+            LoginHandler logIns,
+            Supplier<Rules> rules,
+            HeapLimit heap,
+            CallQueue.Limits limits) {
+        this.hashes = new CallQueue(limits, passwords.threads(), passwords::offer);
         this.rules = rules;
         this.memory = heap.register("users and roles", () -> rules.get().heapBytes() + reserved.get());
         this.proposer = proposer;
@@ -176,6 +184,7 @@ public final class AuthService {
             hash(
                     call,
                     request.getPassword(),
+                    bare,
                     hash -> add.accept(bare.toBuilder().setHashedPassword(hash).build()));
         }
     }
@@ -191,6 +200,7 @@ public final class AuthService {
             hash(
                     call,
                     request.getPassword(),
+                    bare,
                     hash -> propose(
                             call,
                             caller,
@@ -217,18 +227,15 @@ public final class AuthService {
         }
     }
 
-    private void hash(Call call, String password, Consumer<String> hashed) {
+    private void hash(Call call, String password, MessageLite kept, Consumer<String> hashed) {
         if (Passwords.isTooLong(password)) {
             call.fail(StatusCode.UNKNOWN, "bcrypt: password length exceeds 72 bytes");
             return;
         }
-        boolean accepted = passwords.hash(
-                password,
-                () -> !CallResponses.closeIfCancelled(call),
-                hash -> hashed.accept(Base64.getEncoder().encodeToString(hash)));
-        if (!accepted) {
-            CallResponses.fail(call, EtcdError.REQUEST_TOO_MANY_REQUESTS);
-        }
+        hashes.submit(
+                call,
+                2L * kept.getSerializedSize(),
+                () -> hashed.accept(Base64.getEncoder().encodeToString(passwords.hash(password))));
     }
 
     private void propose(Call call, Caller caller, int operation, MessageLite request) {

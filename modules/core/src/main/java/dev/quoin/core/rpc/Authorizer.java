@@ -13,6 +13,7 @@ import dev.quoin.core.auth.rules.RequestRules;
 import dev.quoin.core.caller.Caller;
 import dev.quoin.core.read.LinearizableReads;
 import dev.quoin.core.response.CallResponses;
+import dev.quoin.core.response.HeapBudget;
 import dev.quoin.core.response.RequestException;
 import dev.quoin.core.store.LeaseKeys;
 import dev.quoin.core.store.Store;
@@ -22,6 +23,7 @@ import dev.quoin.protocol.rpc.TxnRequest;
 import java.nio.ByteBuffer;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Authorizes requests before they are proposed. Requests are authorized a second time when they are applied. This
@@ -34,10 +36,11 @@ public final class Authorizer {
     private final Authentication authentication;
     private final Store store;
     private final LinearizableReads reads;
-    private final RequestCopies copies = new RequestCopies();
+    private final HeapBudget copies;
 
-    /** Creates an authorizer. */
-    public Authorizer(Authentication authentication, Store store, LinearizableReads reads) {
+    /** Creates an authorizer whose waiting requests count against {@code copies}. */
+    public Authorizer(Authentication authentication, Store store, LinearizableReads reads, HeapBudget copies) {
+        this.copies = copies;
         this.authentication = authentication;
         this.store = store;
         this.reads = reads;
@@ -126,15 +129,36 @@ public final class Authorizer {
 
     private void checkAfterBarrier(
             Call call, ByteBuffer request, Consumer<Access> needs, BiConsumer<Caller, ByteBuffer> then) {
-        ByteBuffer copy = copies.copy(request);
-        if (copy == null) {
-            CallResponses.fail(call, EtcdError.REQUEST_TOO_MANY_REQUESTS);
-            return;
+        Copy copy = copy(call, request);
+        if (copy != null) {
+            reads.begin(call.loop(), Priority.NORMAL, () -> checkAgain(call, copy.release(), needs, then), error -> {
+                copy.release();
+                CallResponses.fail(call, error);
+            });
         }
-        reads.begin(call.loop(), Priority.NORMAL, () -> checkAgain(call, copy, needs, then), error -> {
-            copies.release(copy);
-            CallResponses.fail(call, error);
-        });
+    }
+
+    /** A request that waits until this member knows the caller's token or permissions. */
+    record Copy(ByteBuffer request, HeapBudget.Reservation memory) {
+        ByteBuffer release() {
+            memory.close();
+            return request;
+        }
+    }
+
+    /** Copies a request. If too many are waiting, fails the call and returns null. */
+    @Nullable
+    Copy copy(Call call, ByteBuffer request) {
+        HeapBudget.Reservation memory = copies.newReservation();
+        if (!memory.tryReserve(request.remaining())) {
+            CallResponses.fail(call, EtcdError.REQUEST_TOO_MANY_REQUESTS);
+            return null;
+        }
+        return new Copy(
+                ByteBuffer.allocate(request.remaining())
+                        .put(request.duplicate())
+                        .flip(),
+                memory);
     }
 
     private boolean isPermitted(Caller caller, Consumer<Access> needs) {
@@ -148,7 +172,7 @@ public final class Authorizer {
 
     private void checkAgain(
             Call call, ByteBuffer request, Consumer<Access> needs, BiConsumer<Caller, ByteBuffer> then) {
-        copies.release(request);
+
         if (CallResponses.closeIfCancelled(call)) {
             return;
         }

@@ -5,6 +5,7 @@ import dev.quoin.api.transport.Call;
 import dev.quoin.core.caller.Caller;
 import dev.quoin.core.read.LocalState;
 import dev.quoin.core.read.Readers;
+import dev.quoin.core.response.CallQueue;
 import dev.quoin.core.response.CallResponses;
 import dev.quoin.core.response.Decoding;
 import dev.quoin.core.response.ResponseHeaders;
@@ -27,10 +28,13 @@ public final class HashService {
     private final Store store;
     private final ResponseHeaders headers;
     private final Readers readers;
+    private final CallQueue queue;
     private final HashCache hashes;
     private final FullScanTimes times;
 
-    public HashService(LocalState state, Readers readers, HashCache hashes, FullScanTimes times) {
+    public HashService(
+            LocalState state, Readers readers, HashCache hashes, FullScanTimes times, CallQueue.Limits limits) {
+        this.queue = new CallQueue(limits, 1, readers::offer);
         this.store = state.store();
         this.headers = state.headers();
         this.readers = readers;
@@ -76,17 +80,12 @@ public final class HashService {
     }
 
     private void onReader(Call call, Function<StoreView, MessageLite> reply) {
-        boolean accepted = readers.offer(() -> {
+        queue.submit(call, 0, () -> {
             try (StoreView view = store.openView()) {
                 CallResponses.send(call, reply.apply(view));
             } catch (KeyHash.Interrupted e) {
                 CallResponses.fail(call, EtcdError.STOPPED);
-            } catch (RuntimeException e) {
-                CallResponses.fail(call, e);
             }
         });
-        if (!accepted) {
-            CallResponses.fail(call, EtcdError.REQUEST_TOO_MANY_REQUESTS);
-        }
     }
 }

@@ -16,6 +16,7 @@ import dev.quoin.core.memory.HeapLimit;
 import dev.quoin.core.propose.Proposal;
 import dev.quoin.core.propose.Proposer;
 import dev.quoin.core.read.LocalState;
+import dev.quoin.core.response.CallQueue;
 import dev.quoin.core.response.CallResponses;
 import dev.quoin.core.response.Decoding;
 import dev.quoin.core.response.RequestException;
@@ -40,13 +41,20 @@ public final class LeaseService {
     private final Authorizer authorizer;
     private final HeapLimit.Resource memory;
 
-    public LeaseService(LocalState state, WritePath writes, LeaseQueries times, Lessor lessor, RandomGenerator random) {
+    public LeaseService(
+            LocalState state,
+            WritePath writes,
+            LeaseQueries times,
+            Lessor lessor,
+            RandomGenerator random,
+            CallQueue.Limits limits) {
         this.quota = writes.quota();
         this.authorizer = writes.authorizer();
         this.proposer = writes.proposer();
         this.memory = writes.heap().register("leases", lessor::heapBytes);
         this.times = times;
-        this.scans = new LeaseScans(state, lessor);
+        // These scans have their own queue, so that renewals do not wait behind a crowd of lists.
+        this.scans = new LeaseScans(state, lessor, limits);
         this.random = random;
     }
 

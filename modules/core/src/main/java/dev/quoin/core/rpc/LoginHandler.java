@@ -13,6 +13,7 @@ import dev.quoin.core.caller.Caller;
 import dev.quoin.core.propose.Proposal;
 import dev.quoin.core.propose.Proposer;
 import dev.quoin.core.read.LinearizableReads;
+import dev.quoin.core.response.CallQueue;
 import dev.quoin.core.response.CallResponses;
 import dev.quoin.core.response.Decoding;
 import dev.quoin.core.response.HeapBudget;
@@ -52,6 +53,9 @@ public final class LoginHandler {
     private final Passwords passwords;
     private final Proposer proposer;
     private final HeapBudget requests;
+    private final CallQueue checks;
+    /** A separate queue, so that a login does not wait behind all others twice. */
+    private final CallQueue signatures;
 
     /** Creates the login handler. */
     public LoginHandler(
@@ -61,7 +65,10 @@ public final class LoginHandler {
             Tokens tokens,
             Passwords passwords,
             Proposer proposer,
-            HeapBudget requests) {
+            HeapBudget requests,
+            CallQueue.Limits limits) {
+        this.checks = new CallQueue(limits, passwords.threads(), passwords::offer);
+        this.signatures = new CallQueue(limits, passwords.threads(), passwords::offer);
         this.requests = requests;
         this.store = store;
         this.reads = reads;
@@ -92,13 +99,10 @@ public final class LoginHandler {
 
         void check() {
             tries++;
-            try {
-                begin();
-            } catch (RuntimeException e) {
-                CallResponses.fail(call, e);
-            }
+            checks.submit(call, request.getSerializedSize(), this::begin);
         }
 
+        /** Reads the user only now, because a long wait would often span a change of the auth revision. */
         private void begin() {
             if (!authentication.isOn()) {
                 throw new RequestException(EtcdError.AUTH_NOT_ENABLED);
@@ -114,14 +118,7 @@ public final class LoginHandler {
             }
             passwordId = user == null ? "" : PasswordVersion.idOf(user);
             byte[] hash = user == null ? null : user.getPassword().toByteArray();
-            if (!passwords.check(
-                    hash, request.getPassword(), () -> !CallResponses.closeIfCancelled(call), this::checked)) {
-                throw new RequestException(EtcdError.REQUEST_TOO_MANY_REQUESTS);
-            }
-        }
-
-        private void checked(boolean right) {
-            if (!right) {
+            if (!passwords.matches(hash, request.getPassword())) {
                 LOG.atWarn()
                         .addKeyValue("user", request.getName())
                         .addKeyValue("client", call.remoteAddress())
@@ -129,11 +126,7 @@ public final class LoginHandler {
                 CallResponses.fail(call, EtcdError.AUTH_FAILED);
                 return;
             }
-            try {
-                propose(tokens.generateRandomPart());
-            } catch (RequestException e) {
-                CallResponses.fail(call, e);
-            }
+            propose(tokens.generateRandomPart());
         }
 
         private void propose(String randomPart) {
@@ -172,8 +165,8 @@ public final class LoginHandler {
         private void finish(Outcome outcome, AuthenticateResponse response) {
             if (!response.getToken().isEmpty()) {
                 CallResponses.send(call, outcome);
-            } else if (!passwords.offer(() -> sign(response))) {
-                CallResponses.fail(call, EtcdError.REQUEST_TOO_MANY_REQUESTS);
+            } else {
+                signatures.submit(call, 0, () -> sign(response));
             }
         }
 

@@ -87,6 +87,7 @@ final class MeteredCall extends ForwardedCall {
             long nanos = now - begun;
             StatusCode outcome = outcome(code);
             meter.ended(outcome, nanos);
+            meters.refusals.ended(call, outcome, message, now);
             meters.sentBytes.add(responseBytes);
             if (prefix != null) {
                 prefix.add(requestBytes + responseBytes);

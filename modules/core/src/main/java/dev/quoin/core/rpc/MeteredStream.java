@@ -80,6 +80,7 @@ final class MeteredStream extends ForwardedCall {
         if (ended.compareAndSet(false, true)) {
             long now = meters.clock.nanoTime();
             meter.ended(code, now - begun);
+            meters.refusals.ended(call, code, text, now);
             if (observer != null) {
                 observer.ended(code, text, now, now - begun);
             }

@@ -7,8 +7,6 @@ import dev.quoin.api.host.Host;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.function.BooleanSupplier;
-import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
@@ -41,38 +39,13 @@ public final class Passwords implements AutoCloseable {
         return password.getBytes(UTF_8).length > Bcrypt.MAX_BYTES;
     }
 
-    /**
-     * Hashes a password, which must not be too long.
-     *
-     * @param wanted called when the task is about to start. If {@code wanted} returns false, the task is skipped
-     * @param done receives the hash on a password thread; must not throw
-     * @return false if the queues are full; the task then does not run
-     */
-    public boolean hash(String password, BooleanSupplier wanted, Consumer<byte[]> done) {
-        return offer(() -> {
-            if (wanted.getAsBoolean()) {
-                done.accept(bcrypt.hash(password));
-            }
-        });
+    /** Hashes a password, which must not be too long. Call it on a password thread. */
+    public byte[] hash(String password) {
+        return bcrypt.hash(password);
     }
 
-    /**
-     * Checks a password.
-     *
-     * @param hash the user's hash, or null if the user is unknown. The check takes equally long in both cases
-     * @param wanted called when the task is about to start. If {@code wanted} returns false, the task is skipped
-     * @param done called on a password thread, with true if the password matches; must not throw
-     * @return false if the queues are full; the task then does not run
-     */
-    public boolean check(byte @Nullable [] hash, String password, BooleanSupplier wanted, Consumer<Boolean> done) {
-        return offer(() -> {
-            if (wanted.getAsBoolean()) {
-                done.accept(matches(hash, password));
-            }
-        });
-    }
-
-    private boolean matches(byte @Nullable [] hash, String password) {
+    /** Checks a password on a password thread. Takes equally long if the user is unknown and the hash is null. */
+    public boolean matches(byte @Nullable [] hash, String password) {
         if (hash == null) {
             bcrypt.dummyCheck(password);
             return false;
@@ -80,7 +53,11 @@ public final class Passwords implements AutoCloseable {
         return bcrypt.matches(hash, password);
     }
 
-    /** Runs another slow task, such as signing, on the password threads. Returns false if the queues are full. */
+    public int threads() {
+        return agents.size();
+    }
+
+    /** Runs a slow task on the password threads. Returns false if the queues are full. */
     public boolean offer(Runnable task) {
         int first = nextAgent.getAndIncrement();
         for (int i = 0; i < agents.size(); i++) {

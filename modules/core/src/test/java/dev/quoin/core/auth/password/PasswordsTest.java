@@ -15,25 +15,22 @@ class PasswordsTest {
     @Test
     void hashesAndChecksOnDedicatedThreads() {
         List<byte[]> hashes = new ArrayList<>();
-        assertThat(passwords.hash("secret", () -> true, hashes::add)).isTrue();
+        assertThat(passwords.offer(() -> hashes.add(passwords.hash("secret")))).isTrue();
         assertThat(hashes).isEmpty();
         host.simulation().runUntilIdle();
-        List<Boolean> verdicts = new ArrayList<>();
-        passwords.check(hashes.getFirst(), "secret", () -> true, verdicts::add);
-        passwords.check(hashes.getFirst(), "guess", () -> true, verdicts::add);
-        passwords.check(null, "secret", () -> true, verdicts::add);
-        host.simulation().runUntilIdle();
-        assertThat(verdicts).hasSize(3).containsOnlyOnce(true);
+        assertThat(passwords.matches(hashes.getFirst(), "secret")).isTrue();
+        assertThat(passwords.matches(hashes.getFirst(), "guess")).isFalse();
+        assertThat(passwords.matches(null, "secret")).isFalse();
     }
 
     @Test
     void rejectsTasksWhenQueuesAreFull() {
         int accepted = 0;
-        while (passwords.check(null, "x", () -> true, verdict -> {})) {
+        while (passwords.offer(() -> {})) {
             accepted++;
         }
         assertThat(accepted).isEqualTo(128);
         host.simulation().runUntilIdle();
-        assertThat(passwords.check(null, "x", () -> true, verdict -> {})).isTrue();
+        assertThat(passwords.offer(() -> {})).isTrue();
     }
 }
