@@ -1,11 +1,13 @@
 #!/bin/sh
-# Runs the Maven release that this build is pinned to, on a JDK that can compile it; brings both together by itself.
-# The usual wrapper has the address of a download host in the repository, which is wrong behind a mirror or a proxy. This one lets any Maven fetch
-# the pinned one as an artifact, by that Maven's own settings, and compares its SHA-256. Maven itself must run on the JDK that compiles, because
-# Error Prone runs inside it. For another release change both lines of .mvn/maven.pin.
+# Finds a suitable JDK and runs the pinned Maven version on it. Downloads that version on first use.
 #
-#   MVNW_REPOURL     a Maven repository to take Maven from; otherwise any mvn on PATH fetches it from where it is set up to look
-#   MAVEN_USER_HOME  where Maven goes, and where the home folder cannot be written, what it fetches too
+# This script is not the Apache Maven Wrapper, whose fixed download URL fails behind a mirror or a proxy. Instead, an
+# installed Maven downloads the pinned version with its own settings, and this script verifies the SHA-256 checksum.
+# Maven must run on the JDK that compiles the code, because Error Prone runs in Maven's process.
+# To change the Maven version, update the version and the checksum in .mvn/maven.pin.
+#
+#   MVNW_REPOURL     the repository to download Maven from; by default, the mvn on PATH downloads it
+#   MAVEN_USER_HOME  the directory to install Maven in; also holds the local repository if the default is not writable
 #   MVNW_VERBOSE     if true, "verify" also prints the heading of each goal
 set -eu
 
@@ -19,7 +21,7 @@ fail() {
   exit 1
 }
 
-# can_write FOLDER: whether it can be written, or made.
+# can_write DIRECTORY: succeeds if the directory is writable or can be created.
 can_write() {
   folder=$1
   while [ -n "$folder" ] && [ ! -e "$folder" ]; do
@@ -32,7 +34,7 @@ sha256_of() {
   if command -v sha256sum >/dev/null 2>&1; then sha256sum "$1"; else shasum -a 256 "$1"; fi | cut -d ' ' -f 1
 }
 
-# installed: prints the home of the pinned Maven, also where another project's wrapper has unpacked it.
+# installed: prints the home directory of the pinned Maven, even if another project's wrapper installed it.
 installed() {
   for home in "$dists/apache-maven-$version" "$dists"/apache-maven-"$version"*/*/apache-maven-"$version" \
     "$dists"/apache-maven-"$version"*/*; do
@@ -55,7 +57,7 @@ download() {
   fi
 }
 
-# Run inside the empty folder, so that this project's .mvn does not apply to somebody else's Maven.
+# Runs mvn in an empty directory, so that this project's .mvn settings do not apply to another Maven version.
 copy_with_mvn() {
   # The JVM would warn about the libraries of an older Maven, and C2 does not pay off in a run this short.
   options='--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow -XX:TieredStopAtLevel=1'
@@ -65,7 +67,7 @@ copy_with_mvn() {
   mv "$1/apache-maven-$version-bin.zip" "$1/maven.zip"
 }
 
-# Unpacked aside and moved into place whole: two first builds at once must not see half a Maven.
+# Unpacks Maven in a temporary directory and renames it, so that a concurrent build never sees a partial installation.
 install() {
   { can_write "$dists" && mkdir -p "$dists"; } ||
     fail "cannot write to $dists: set MAVEN_USER_HOME to a folder that can be written"
@@ -86,8 +88,9 @@ install() {
   trap - EXIT INT TERM
 }
 
-# loader: prints the directory of the compiled .mvn/loader, and compiles it on first use. Fails if it cannot be written,
-# or if MAVEN_OPTS cannot hold its path. The build is then slower, but has the same result.
+# loader: prints the class directory of .mvn/loader, which loads the linters once for all modules. Compiles it on first
+# use. Fails if the directory is not writable, or if MAVEN_OPTS cannot hold its path. The build is then slower, but has
+# the same result.
 loader() {
   source=$root/.mvn/loader/src/main/java/dev/quoin/build/SharedLoader.java
   classes=$dists/quoin-loader-$(cksum <"$source" | cut -d ' ' -f 1)
