@@ -111,7 +111,8 @@ final class CancelingClient {
         return response.substring(response.indexOf("\r\n\r\n")).strip();
     }
 
-    private String exchange(String target, byte[] body) throws IOException {
+    /** Returns the whole response to a request. */
+    String exchange(String target, byte[] body) throws IOException {
         try (Socket socket = begin(target, body.length, "close")) {
             socket.getOutputStream().write(body);
             return new String(socket.getInputStream().readAllBytes(), UTF_8);

@@ -87,6 +87,7 @@ class CancellationIT {
             Map<String, Long> baseline = gauges();
             for (int round = 0; round < ROUNDS; round++) {
                 for (String transport : transports.split(",", -1)) {
+                    logIn();
                     if (transport.equals("v2")) {
                         cancelV2();
                     } else {
@@ -157,6 +158,10 @@ class CancellationIT {
             if (!method.name().matches(METHODS) || (transport.equals("http") && path == null)) {
                 continue;
             }
+            if (transport.equals("http")) {
+                String response = new CancelingClient(ports, token, 0).exchange("GET /v3/" + path, new byte[0]);
+                assertThat(response).as(path).doesNotStartWith("HTTP/1.1 404");
+            }
             for (String text : CanceledRequests.of(method, ports.peerUrl())) {
                 Message request = CanceledRequests.parse(method, text);
                 // A stream has more states in which a cancellation can arrive.
@@ -172,6 +177,8 @@ class CancellationIT {
     }
 
     private void cancelV2() throws Exception {
+        // The v2 API caches a token, and learns only from a request that disabling auth has invalidated it.
+        new CancelingClient(ports, token, 0).exchange("GET /v2/keys/d", new byte[0]);
         for (int i = 0; i < 20; i++) {
             new CancelingClient(ports, token, 0)
                     .complete("PUT /v2/keys/d/" + i + "?value=" + "v".repeat(2000), new byte[0]);
