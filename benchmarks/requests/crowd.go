@@ -81,6 +81,25 @@ func ask[R any](c *crowd, method string, request func(i int) proto.Message, isRi
 	})
 }
 
+// askSame is like ask, for long responses that are equal for all clients.
+func askSame[R any](c *crowd, method string, request proto.Message, isRight func(response *R) bool) {
+	c.fetchSame(method, request, func(own *client, encoded []byte) error {
+		response := new(R)
+		return cmp.Or(own.decode(encoded, any(response).(proto.Message)), expect(isRight(response), "wrong response"))
+	})
+}
+
+func (c *crowd) fetchSame(method string, request proto.Message, check func(own *client, encoded []byte) error) {
+	var checked memo[error]
+	c.burst(method, func(_ int, own *client) error {
+		response, err := own.fetch(c.ctx, method, request)
+		if err != nil {
+			return err
+		}
+		return checked.get(func() error { return check(own, response) }, response)
+	})
+}
+
 // admin sends one request from a client outside the crowd.
 func (c *crowd) admin(method string, request, response proto.Message) {
 	if c.err == nil {

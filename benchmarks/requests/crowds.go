@@ -45,8 +45,9 @@ func allCases(opts *options) (cases []crowdCase) {
 			for i, s := range scenarios {
 				for t, transport := range transports {
 					for n, clients := range []int{1, 50, 1000} {
-						// To save time, a range shape uses one transport without the limit, and the other one with it.
-						isOtherTurn := strings.HasPrefix(s.name, "range-") && (l+i+t+n)%2 == 0
+						// To save time, these cases use one transport without the limit, and the other one with it.
+						isOtherTurn := (clients == 1000 || strings.HasPrefix(s.name, "range-")) &&
+							(uint64(l+i+t+n)+opts.seed)%2 == 1
 						isMissingInGateway := s.name == "list-stream" && transport == "json"
 						if !isOtherTurn && !isMissingInGateway {
 							cases = append(cases, crowdCase{s, setting{limitMiB, group}, transport, clients})

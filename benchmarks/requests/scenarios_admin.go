@@ -5,6 +5,7 @@ import (
 	"crypto/sha256"
 	"encoding/base64"
 	"slices"
+	"strconv"
 
 	"go.etcd.io/etcd/api/v3/authpb"
 	pb "go.etcd.io/etcd/api/v3/etcdserverpb"
@@ -64,6 +65,8 @@ func membership(c *crowd) {
 	c.send("MoveLeader", same(&pb.MoveLeaderRequest{TargetID: own.Leader}))
 	c.send("Downgrade", same(&pb.DowngradeRequest{Version: "3.0"}), "invalid downgrade target version")
 	c.send("MemberPromote", same(&pb.MemberPromoteRequest{ID: unknown}), "member not found")
+	// etcd drops concurrent changes without a response, so only one client sends them.
+	c.all, c.size = c.all[:1], 1
 	c.send("MemberRemove", same(&pb.MemberRemoveRequest{ID: unknown}), "member not found")
 	c.send("MemberUpdate", same(&pb.MemberUpdateRequest{ID: unknown, PeerURLs: urls}), "member not found")
 	c.send("MemberAdd", same(&pb.MemberAddRequest{PeerURLs: urls, IsLearner: true}), "Peer URLs already exists")
@@ -76,7 +79,7 @@ func (c *crowd) hashedPassword(cost int) string {
 }
 
 func usersAndRoles(c *crowd) {
-	name := func(i int) string { return string(c.key(i)) }
+	name := strconv.Itoa
 	hashed := c.hashedPassword(bcrypt.MinCost)
 	c.send("UserAdd", func(i int) proto.Message {
 		return &pb.AuthUserAddRequest{Name: name(i), Options: &authpb.UserAddOptions{NoPassword: true}}
@@ -93,10 +96,10 @@ func usersAndRoles(c *crowd) {
 		func(i int, r *pb.AuthUserGetResponse) bool { return slices.Equal(r.Roles, []string{name(i)}) })
 	ask(c, "RoleGet", func(i int) proto.Message { return &pb.AuthRoleGetRequest{Role: name(i)} },
 		func(_ int, r *pb.AuthRoleGetResponse) bool { return len(r.Perm) == 1 })
-	ask(c, "UserList", same(&pb.AuthUserListRequest{}),
-		func(_ int, r *pb.AuthUserListResponse) bool { return len(r.Users) == c.size })
-	ask(c, "RoleList", same(&pb.AuthRoleListRequest{}),
-		func(_ int, r *pb.AuthRoleListResponse) bool { return len(r.Roles) == c.size })
+	askSame(c, "UserList", &pb.AuthUserListRequest{},
+		func(r *pb.AuthUserListResponse) bool { return len(r.Users) == c.size })
+	askSame(c, "RoleList", &pb.AuthRoleListRequest{},
+		func(r *pb.AuthRoleListResponse) bool { return len(r.Roles) == c.size })
 	c.send("UserRevokeRole", func(i int) proto.Message { return &pb.AuthUserRevokeRoleRequest{Name: name(i), Role: name(i)} })
 	c.send("RoleRevokePermission", func(i int) proto.Message {
 		return &pb.AuthRoleRevokePermissionRequest{Role: name(i), Key: c.key(i)}

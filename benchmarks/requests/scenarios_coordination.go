@@ -118,8 +118,8 @@ func leases(c *crowd) {
 		func(i int, r *pb.LeaseTimeToLiveResponse) bool {
 			return len(r.Keys) == 1 && bytes.Equal(r.Keys[0], c.key(i))
 		})
-	ask(c, "LeaseLeases", same(&pb.LeaseLeasesRequest{}),
-		func(_ int, r *pb.LeaseLeasesResponse) bool { return len(r.Leases) == c.size })
+	askSame(c, "LeaseLeases", &pb.LeaseLeasesRequest{},
+		func(r *pb.LeaseLeasesResponse) bool { return len(r.Leases) == c.size })
 	c.renewLeases(ids)
 }
 

@@ -45,16 +45,7 @@ func (c *crowd) list(s shape, d *dataset, keys int) {
 	}
 }
 
-func (c *crowd) query(q query) {
-	var checked memo[error]
-	c.burst(q.method, func(_ int, own *client) error {
-		response, err := own.fetch(c.ctx, q.method, q.request)
-		if err != nil {
-			return err
-		}
-		return checked.get(func() error { return q.checkEncoded(own, response) }, response)
-	})
-}
+func (c *crowd) query(q query) { c.fetchSame(q.method, q.request, q.checkEncoded) }
 
 func get(c *crowd, size int) {
 	d, err := load(c.ctx, c.member.admin, 1, func(int, int64) ([]byte, []byte) { return c.key(0), randomValue(0, size) })
