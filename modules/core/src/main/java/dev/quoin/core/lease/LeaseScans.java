@@ -283,7 +283,9 @@ public final class LeaseScans {
     private void whenReady(Call call, Permit permit, int pauses, BooleanSupplier scan) {
         try {
             requireWanted(call);
-            if ((pauses > 0 && !call.isReady()) || !scan.getAsBoolean()) {
+            // The JSON gateway is never ready for a whole response, however much memory it has.
+            boolean isMemoryLow = !call.isReady() && call.header("grpcgateway-accept") == null;
+            if ((pauses > 0 && isMemoryLow) || !scan.getAsBoolean()) {
                 lessor.readLater(RETRY_NANOS, () -> whenReady(call, permit, pauses - 1, scan));
                 return;
             }

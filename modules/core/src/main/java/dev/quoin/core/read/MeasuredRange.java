@@ -114,6 +114,11 @@ final class MeasuredRange implements PacedStream.ChunkSource {
     }
 
     @Override
+    public void setQueued(boolean queued) {
+        view.setQueued(queued);
+    }
+
+    @Override
     public void shrink() {
         read.close();
     }

@@ -133,6 +133,11 @@ final class MeasuredTxn implements PacedStream.ChunkSource {
     }
 
     @Override
+    public void setQueued(boolean queued) {
+        view.setQueued(queued);
+    }
+
+    @Override
     public void shrink() {
         parts.forEach(MeasuredRange::shrink);
     }

@@ -8,7 +8,6 @@ import dev.quoin.core.response.CallResponses;
 import dev.quoin.protocol.error.EtcdError;
 import java.nio.ByteBuffer;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -45,6 +44,9 @@ public final class PacedStream implements CallListener, Runnable {
         /** Frees the memory that the next {@link #send} can rebuild. */
         default void shrink() {}
 
+        /** Says whether the stream waits in its queue. It then waits for this member, and its client is not stalled. */
+        default void setQueued(boolean queued) {}
+
         /** Called once when the response ends, whether or not it is complete. */
         @Override
         default void close() {}
@@ -56,9 +58,9 @@ public final class PacedStream implements CallListener, Runnable {
         /**
          * Called on the event loop. An exception fails the call.
          *
-         * @param begin receives the response, immediately or later on the same loop
+         * @param stream the stream to {@link PacedStream#begin}, immediately or later
          */
-        void open(Call call, ByteBuffer request, Consumer<ChunkSource> begin);
+        void open(Call call, ByteBuffer request, PacedStream stream);
     }
 
     /** Creates a stream that waits for the call's only request. */
@@ -92,7 +94,7 @@ public final class PacedStream implements CallListener, Runnable {
             throw new IllegalStateException("unexpected second request for " + call.method());
         }
         try {
-            opener.open(call, message, this::begin);
+            opener.open(call, message, this);
         } catch (RuntimeException e) {
             CallResponses.fail(call, e);
         }
@@ -105,15 +107,18 @@ public final class PacedStream implements CallListener, Runnable {
     }
 
     private void schedule() {
-        if (chunks == null || !scheduled.compareAndSet(false, true)) {
+        ChunkSource source = chunks;
+        if (source == null || !scheduled.compareAndSet(false, true)) {
             return;
         }
         if (queue != null && permit == null && !call.isCancelled()) {
+            source.setQueued(true);
             queue.submit(
                     call,
                     weight,
                     granted -> {
                         permit = granted;
+                        source.setQueued(false);
                         run();
                     },
                     this::end);

@@ -80,7 +80,7 @@ public final class RangeServer {
         private @Nullable StoreView view;
         private @Nullable RangeRead read;
         private @Nullable Permit permit;
-        private long slots = 1;
+        private long sortBytes;
         private boolean takesPieces = true;
 
         Range(Call call, RangeQuery query) {
@@ -90,7 +90,8 @@ public final class RangeServer {
 
         void begin() {
             // A transport reclaims its buffers only when the call ends, so a read that may have to wait takes none.
-            boolean mayWait = !call.isReady() || (!query.range().single() && queues.isBusy());
+            boolean mayWait =
+                    !call.isReady() || query.needsSort() || (!query.range().single() && queues.isBusy());
             StoreView opened = openView();
             RangeRead first = newRead(mayWait ? ByteBuffer::allocate : call::allocate);
             // A scan at a past revision has to step over deleted keys, so it can do a lot of work for few keys.
@@ -102,13 +103,12 @@ public final class RangeServer {
                 finish(first);
                 return;
             }
-            // A sort that has begun its response has few rows.
-            boolean maySortMuch = query.needsSort() && query.maxRecords() > RangeRead.SLICE_KEYS && first.size() == 0;
-            permit = mayWait || maySortMuch ? null : queues.large.permits().tryAcquire(slots);
+
+            permit = mayWait ? null : turn().queue().permits().tryAcquire(1);
             if (permit != null && opened.holdForClient(store.clientViews()) && queues.readers.offer(this)) {
                 return;
             }
-            boolean isLarge = first.size() > ReadQueues.SMALL_BYTES;
+            boolean isLarge = !query.needsSort() && first.size() > ReadQueues.SMALL_BYTES;
             close();
             if (isLarge) {
                 awaitSlots();
@@ -131,9 +131,9 @@ public final class RangeServer {
         }
 
         private void trial() {
-            slots = queues.slotsFor(RangeRead.sortBytes(openView(), query));
+            sortBytes = RangeRead.sortBytes(openView(), query);
             RangeRead brief = newRead(ByteBuffer::allocate);
-            for (int i = 0; slots == 1 && i < TRIAL_STEPS && brief.size() <= ReadQueues.SMALL_BYTES; i++) {
+            for (int i = 0; turn().slots() == 1 && i < TRIAL_STEPS && brief.size() <= ReadQueues.SMALL_BYTES; i++) {
                 if (brief.step(RangeRead.SLICE_KEYS, ReadQueues.SMALL_BYTES, true)
                         && brief.size() <= ReadQueues.SMALL_BYTES) {
                     finish(brief);
@@ -144,16 +144,17 @@ public final class RangeServer {
             awaitSlots();
         }
 
+        private ReadQueues.Turn turn() {
+            return queues.turnOf(query.range().single(), sortBytes);
+        }
+
         private void awaitSlots() {
-            queues.queueFor(slots)
-                    .submit(
-                            call,
-                            slots,
-                            granted -> {
-                                permit = granted;
-                                run();
-                            },
-                            () -> {});
+            turn().await(call, this::granted);
+        }
+
+        private void granted(Permit granted) {
+            permit = granted;
+            run();
         }
 
         @Override
@@ -165,7 +166,8 @@ public final class RangeServer {
             RangeRead slices = read;
             if (slices == null) {
                 if (!openView().holdForClient(store.clientViews()) && !call.isCancelled()) {
-                    queues.awaitView(this);
+                    close();
+                    turn().awaitView(call, this::granted);
                     return;
                 }
                 slices = newRead(call::allocate);
@@ -199,7 +201,7 @@ public final class RangeServer {
         private boolean sendMeasured(RangeRead measured) {
             StoreView held = Objects.requireNonNull(view);
             MeasuredRange chunks = new MeasuredRange(call, query, held, measured);
-            PacedStream stream = new PacedStream(call, queues.readers).through(queues.queueFor(slots), slots, permit);
+            PacedStream stream = turn().stream(call, permit);
             if (!call.sendInPieces(chunks.size(), stream)) {
                 return false;
             }

@@ -12,7 +12,6 @@ import dev.quoin.core.store.Store;
 import dev.quoin.core.store.StoreView;
 import dev.quoin.core.wire.WireBuffer;
 import java.nio.ByteBuffer;
-import java.util.function.Consumer;
 
 /** Serves streamed ranges. A paused stream holds no view, and resumes at its original revision. */
 public final class RangeStreams implements StreamHandler {
@@ -37,26 +36,32 @@ public final class RangeStreams implements StreamHandler {
         return new PacedStream(call, queues.readers, this::begin).through(queues.large, 1, null);
     }
 
-    private void begin(Call call, ByteBuffer request, Consumer<PacedStream.ChunkSource> begin) {
+    private void begin(Call call, ByteBuffer request, PacedStream stream) {
         RangeQuery query = RangeQuery.parse(request);
         checkStreamable(query);
         Runnable read = () -> {
             Runnable check = () -> rules.requireRead(call, query.range());
             check.run();
             if (query.needsSort()) {
-                begin.accept(new SortedRangeChunks(store, query, headers, call, queues.heap, check));
+                queues.trial(call, () -> {
+                    try (StoreView view = store.openView()) {
+                        ReadQueues.Turn turn = queues.turnOf(false, RangeRead.sortBytes(view, query));
+                        stream.through(turn.queue(), turn.slots(), null);
+                    }
+                    stream.begin(new SortedRangeChunks(store, query, headers, call, queues.heap, check));
+                });
                 return;
             }
             RangeChunks chunks = new RangeChunks(store, query, headers, call, check);
             if (!queues.isBusy()) {
-                begin.accept(chunks);
+                stream.begin(chunks);
                 return;
             }
             queues.trial(call, () -> {
                 if (isSmall(query) && chunks.send()) {
                     call.close(StatusCode.OK, "");
                 } else {
-                    begin.accept(chunks);
+                    stream.begin(chunks);
                 }
             });
         };

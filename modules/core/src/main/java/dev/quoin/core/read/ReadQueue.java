@@ -3,7 +3,6 @@ package dev.quoin.core.read;
 import dev.quoin.api.internal.ResourceQueue;
 import dev.quoin.api.internal.ResourceQueue.Permit;
 import dev.quoin.api.transport.Call;
-import dev.quoin.api.transport.StatusCode;
 import dev.quoin.core.response.CallResponses;
 import dev.quoin.protocol.error.EtcdError;
 import java.util.function.BooleanSupplier;
@@ -19,9 +18,6 @@ import java.util.function.Consumer;
 public record ReadQueue(Readers readers, ResourceQueue permits, long stallNanos, BooleanSupplier rotates) {
     /** The heap of a decoded request that is too small to be charged elsewhere. */
     private static final int REQUEST_BYTES = 512;
-
-    private static final String OVERLOADED = EtcdError.REQUEST_TOO_MANY_REQUESTS.text()
-            + ": too many large reads are waiting; send fewer at a time, or spread them over more members";
 
     /**
      * Queues a read.
@@ -47,7 +43,7 @@ public record ReadQueue(Readers readers, ResourceQueue permits, long stallNanos,
             @Override
             public void dropped() {
                 if (!CallResponses.closeIfCancelled(call)) {
-                    call.fail(StatusCode.RESOURCE_EXHAUSTED, OVERLOADED);
+                    CallResponses.fail(call, EtcdError.REQUEST_TOO_MANY_REQUESTS);
                 }
                 abandoned.run();
             }

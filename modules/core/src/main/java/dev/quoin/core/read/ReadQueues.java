@@ -2,11 +2,14 @@ package dev.quoin.core.read;
 
 import dev.quoin.api.internal.HeapAccounts;
 import dev.quoin.api.internal.ResourceQueue;
+import dev.quoin.api.internal.ResourceQueue.Permit;
 import dev.quoin.api.transport.Call;
 import dev.quoin.core.response.HeapBudget;
 import dev.quoin.core.store.ClientViews;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The queues of the reads that leave the event loops. A read that cannot start at once first gets a brief trial, which
@@ -36,8 +39,10 @@ public final class ReadQueues {
     /** The budget for sorts, and for responses that are built on the heap. */
     final HeapBudget heap;
 
-    /** The reads that sort in more than one slot. They have their own queue, so that they hold up no list. */
+    // Gets do not wait for lists, nor lists for sorts. A sort keeps its turn, because it would have to start over.
+    private final ReadQueue gets;
     private final ReadQueue sorts;
+    private final ReadQueue hugeSorts;
 
     private final ReadQueue trials;
     private final ReadQueue downloads;
@@ -54,7 +59,9 @@ public final class ReadQueues {
         trials = new ReadQueue(readers, permits.apply(() -> TRIALS), STALL_NANOS, () -> false);
         large = new ReadQueue(
                 readers, permits.apply(() -> Math.min(max, views.capacity())), STALL_NANOS, views::hasAmpleCapacity);
-        sorts = new ReadQueue(readers, permits.apply(() -> max), LONG_STALL_NANOS, () -> false);
+        gets = new ReadQueue(readers, permits.apply(() -> max / 2), STALL_NANOS, views::hasAmpleCapacity);
+        sorts = new ReadQueue(readers, permits.apply(() -> max / 2), LONG_STALL_NANOS, () -> false);
+        hugeSorts = new ReadQueue(readers, permits.apply(() -> max * 3 / 4), LONG_STALL_NANOS, () -> false);
         downloads =
                 new ReadQueue(readers, permits.apply(() -> ClientViews.MAX_DOWNLOADS), LONG_STALL_NANOS, () -> false);
     }
@@ -69,18 +76,32 @@ public final class ReadQueues {
         return large.permits().hasWaiters() || large.permits().used() >= slots;
     }
 
-    /** Returns the slots for a read that sorts in this much heap. Even the largest sort leaves slots for others. */
-    long slotsFor(long sortBytes) {
-        return Math.clamp(Math.ceilDiv(sortBytes, SLOT_BYTES), 1, slots * 3 / 4);
+    /** The queue of a read, and the number of slots that the read takes there. */
+    record Turn(ReadQueue queue, long slots) {
+        void await(Call call, Consumer<Permit> read) {
+            queue.submit(call, slots, read, () -> {});
+        }
+
+        /**
+         * Queues a read again that got no view, and has released its permit. Stalled clients lose their views
+         * meanwhile.
+         */
+        void awaitView(Call call, Consumer<Permit> read) {
+            queue.readers().schedule(VIEW_RETRY_NANOS, () -> await(call, read));
+        }
+
+        PacedStream stream(Call call, @Nullable Permit held) {
+            return new PacedStream(call, queue.readers()).through(queue, slots, held);
+        }
     }
 
-    ReadQueue queueFor(long weight) {
-        return weight > 1 ? sorts : large;
-    }
-
-    /** Tries a read again that has a permit but got no view. Stalled clients lose their views in the meantime. */
-    void awaitView(Runnable read) {
-        readers.schedule(VIEW_RETRY_NANOS, read);
+    /** Returns the turn of a read that sorts in {@code sortBytes} of heap, which is 0 if it does not sort. */
+    Turn turnOf(boolean readsSingleKeys, long sortBytes) {
+        long needed = Math.ceilDiv(sortBytes, SLOT_BYTES);
+        if (needed == 0) {
+            return new Turn(readsSingleKeys ? gets : large, 1);
+        }
+        return new Turn(needed <= slots / 4 ? sorts : hugeSorts, needed);
     }
 
     /** Runs a task on a reader thread. The task must keep no view afterwards. An exception fails the call. */

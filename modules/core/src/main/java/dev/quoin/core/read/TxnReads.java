@@ -66,7 +66,7 @@ public final class TxnReads {
 
     /** Responds if the response is small, and otherwise queues the transaction to start over. */
     private void trial(Call call, TxnRequest txn, @Nullable TxnScans scans) {
-        long slots;
+        ReadQueues.Turn turn;
         try (StoreView view = store.openView()) {
             permissions.accept(call, txn);
             if (scans != null) {
@@ -75,21 +75,14 @@ public final class TxnReads {
             if (CallResponses.closeIfCancelled(call) || respond(call, txn, view, ReadQueues.SMALL_BYTES)) {
                 return;
             }
-            slots = queues.slotsFor(Stream.concat(txn.getSuccessList().stream(), txn.getFailureList().stream())
-                    .mapToLong(op -> RangeRead.sortBytes(view, RangeQuery.of(op.getRequestRange())))
-                    .max()
-                    .orElse(0));
+            turn = queues.turnOf(
+                    TxnExecution.readsSingleKeys(txn),
+                    Stream.concat(txn.getSuccessList().stream(), txn.getFailureList().stream())
+                            .mapToLong(op -> RangeRead.sortBytes(view, RangeQuery.of(op.getRequestRange())))
+                            .max()
+                            .orElse(0));
         }
-        queues.queueFor(slots).submit(call, slots, permit -> begin(call, txn, slots, permit), () -> {});
-    }
-
-    private void begin(Call call, TxnRequest txn, long slots, Permit permit) {
-        try {
-            new Slices(call, txn, slots, permit).run();
-        } catch (RuntimeException e) {
-            permit.close();
-            CallResponses.fail(call, e);
-        }
+        turn.await(call, permit -> new Slices(call, txn, turn, permit).run());
     }
 
     /**
@@ -155,14 +148,14 @@ public final class TxnReads {
         private final Call call;
         private final TxnRequest txn;
         private final StoreView view = store.openView();
-        private final long slots;
+        private final ReadQueues.Turn turn;
         private final Permit permit;
         private @Nullable MeasuredTxn large;
 
-        Slices(Call call, TxnRequest txn, long slots, Permit permit) {
+        Slices(Call call, TxnRequest txn, ReadQueues.Turn turn, Permit permit) {
             this.call = call;
             this.txn = txn;
-            this.slots = slots;
+            this.turn = turn;
             this.permit = permit;
         }
 
@@ -190,7 +183,8 @@ public final class TxnReads {
             if (response == null) {
                 permissions.accept(call, txn);
                 if (!view.holdForClient(store.clientViews())) {
-                    queues.awaitView(() -> begin(call, txn, slots, permit));
+                    permit.close();
+                    turn.awaitView(call, next -> new Slices(call, txn, turn, next).run());
                     return true;
                 }
                 TxnExecution.Reads reads = TxnExecution.reads(view, txn, headers::encode);
@@ -207,7 +201,7 @@ public final class TxnReads {
             if (response.sendWhole()) {
                 return false;
             }
-            PacedStream stream = new PacedStream(call, queues.readers).through(queues.queueFor(slots), slots, permit);
+            PacedStream stream = turn.stream(call, permit);
             if (call.sendInPieces(response.size(), stream)) {
                 view.awaitClient();
                 stream.begin(response);

@@ -76,11 +76,17 @@ public final class MaintenanceService {
     }
 
     private CallListener snapshot(Call call) {
-        return new PacedStream(call, downloads.readers(), (same, message, begin) -> {
+        return new PacedStream(call, downloads.readers(), (same, message, stream) -> {
                     Decoding.knownFields(SnapshotRequest.parser(), message);
-                    begin.accept(new SnapshotChunks(same, state.store(), times.backup()));
+                    stream.begin(new SnapshotChunks(same, state.store(), () -> requireAdmin(same), times.backup()));
                 })
                 .through(downloads, 1, null);
+    }
+
+    private void requireAdmin(Call call) {
+        if (authorizer.isEnabled()) {
+            authorizer.authentication().access(call).requireAdmin();
+        }
     }
 
     private static void moveLeader(Call call, ByteBuffer message, LeadershipTransfers moves) {

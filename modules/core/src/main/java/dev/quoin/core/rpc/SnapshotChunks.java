@@ -22,6 +22,7 @@ final class SnapshotChunks implements PacedStream.ChunkSource {
 
     private final Call call;
     private final Store store;
+    private final Runnable check;
     private final Runnable sentAll;
     private byte[] version = {};
     private @Nullable Backup backup;
@@ -30,9 +31,11 @@ final class SnapshotChunks implements PacedStream.ChunkSource {
     /**
      * Creates the stream.
      *
+     * @param check checks the permissions again, which may have changed while the download waited
      * @param sentAll runs after the last chunk has been sent
      */
-    SnapshotChunks(Call call, Store store, Runnable sentAll) {
+    SnapshotChunks(Call call, Store store, Runnable check, Runnable sentAll) {
+        this.check = check;
         this.call = call;
         this.sentAll = sentAll;
         this.store = store;
@@ -63,6 +66,7 @@ final class SnapshotChunks implements PacedStream.ChunkSource {
         if (known == null) {
             known = Backup.of(store);
             backup = known;
+            check.run();
             version = known.version().getBytes(StandardCharsets.US_ASCII);
         }
         return known;

@@ -122,6 +122,7 @@ public final class ClientViews {
         private final Runnable release;
         private int users;
         private boolean usedSincePoll = true;
+        private boolean isQueued;
         private long lastUse;
         private long unusedAtLastUse;
         private volatile boolean closed;
@@ -146,6 +147,10 @@ public final class ClientViews {
             usedSincePoll = true;
         }
 
+        synchronized void setQueued(boolean queued) {
+            isQueued = queued;
+        }
+
         boolean isOpen() {
             return !closed;
         }
@@ -157,7 +162,7 @@ public final class ClientViews {
         }
 
         private long stalledNanos(long now, long unused) {
-            if (usedSincePoll || users > 0) {
+            if (usedSincePoll || users > 0 || isQueued) {
                 usedSincePoll = false;
                 lastUse = now;
                 unusedAtLastUse = unused;

@@ -286,6 +286,13 @@ public class StoreView implements AutoCloseable {
         }
     }
 
+    /** Says whether a held view waits for its turn, during which it never counts as stalled. */
+    public final void setQueued(boolean queued) {
+        if (hold != null) {
+            hold.setQueued(queued);
+        }
+    }
+
     /** Opens backend cursors, either cached or uncached. */
     interface Cursors {
         /** Opens a cursor, like {@link ReadView#cursor}. */

@@ -114,7 +114,7 @@ class MeasuredRangeTest {
     }
 
     @Test
-    void largeReadsWaitWhileSmallOnesPass() throws InvalidProtocolBufferException {
+    void listsWaitWhileSmallReadsGetsAndSortsPass() throws InvalidProtocolBufferException {
         List<Client> stalled = stallAllSlots();
         Client large = query(everything().build(), false);
         Client gone = query(everything().build(), false);
@@ -122,6 +122,22 @@ class MeasuredRangeTest {
         assertThat(large.code).isNull();
         assertThat(query(everything().setLimit(3).build(), false).reply().getKvsCount())
                 .isEqualTo(3);
+        assertThat(query(everything().setSortTarget(SortTarget.MOD).build(), false)
+                        .reply()
+                        .getKvsCount())
+                .isEqualTo(KEYS);
+        StoreTxn txn = store.begin();
+        txn.put(new byte[] {'x'}, new byte[100_000], 0, 100_000, 0);
+        txn.endRequest();
+        store.commit(txn, 2);
+        assertThat(query(
+                                RangeRequest.newBuilder()
+                                        .setKey(ByteString.copyFromUtf8("x"))
+                                        .build(),
+                                true)
+                        .reply()
+                        .getKvsCount())
+                .isOne();
         stalled.forEach(this::resume);
         assertThat(large.reply().getKvsCount()).isEqualTo(KEYS);
         assertThat(gone.code).isEqualTo(StatusCode.CANCELLED);
@@ -171,11 +187,8 @@ class MeasuredRangeTest {
         while (!queues.isBusy()) {
             Client client = new Client(true);
             client.patience = 2;
-            serve(
-                    client,
-                    everything()
-                            .setSortTarget(stalled.isEmpty() ? SortTarget.MOD : SortTarget.KEY)
-                            .build());
+            serve(client, everything().build());
+
             stalled.add(client);
         }
         return stalled;
