@@ -5,6 +5,7 @@ import (
 	"cmp"
 	"fmt"
 	"math"
+	"sync"
 	"sync/atomic"
 	"time"
 
@@ -29,10 +30,11 @@ var coordinationScenarios = []scenario{
 // watch lets every client receive the same events, which are written before or after the watches begin.
 func watch(c *crowd, events, size int, fromHistory bool) {
 	create := &pb.WatchCreateRequest{Key: c.key(0), RangeEnd: c.key(events), PrevKv: true}
+	writer := &crowd{ctx: c.ctx, member: c.member}
 	write := func() {
 		for i := range events {
 			put := &pb.PutResponse{}
-			c.admin("Put", &pb.PutRequest{Key: c.key(i), Value: randomValue(i, size)}, put)
+			writer.admin("Put", &pb.PutRequest{Key: c.key(i), Value: randomValue(i, size)}, put)
 			create.StartRevision = cmp.Or(create.StartRevision, put.Header.GetRevision())
 		}
 	}
@@ -45,10 +47,14 @@ func watch(c *crowd, events, size int, fromHistory bool) {
 		encoded, err := streams[i]()
 		return cmp.Or(err, decodeEvents(own, encoded).err)
 	}
-	if !fromHistory {
+	var writing sync.WaitGroup
+	if fromHistory {
+		write()
+	} else {
 		c.burst("Watch", open)
+		// The clients must read during the writes, or they would count as stalled.
+		writing.Go(write)
 	}
-	write()
 	var decoded memo[eventBatch]
 	c.burst("Watch", func(i int, own *client) error {
 		if fromHistory {
@@ -67,6 +73,8 @@ func watch(c *crowd, events, size int, fromHistory bool) {
 		}
 		return expect(hasValues(kvs, events, 0, size), "wrong events")
 	})
+	writing.Wait()
+	c.err = cmp.Or(writer.err, c.err)
 }
 
 type eventBatch struct {
