@@ -39,6 +39,7 @@
     <module>modules/core</module>
     <module>modules/control</module>
     <module>modules/backup</module>
+    <module>modules/concurrency</module>
     <module>modules/node</module>
     <module>modules/compress</module>
     <module>modules/consensus-raft</module>
@@ -242,6 +243,11 @@
       <dependency>
         <groupId>dev.quoin</groupId>
         <artifactId>quoin-backup</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.quoin</groupId>
+        <artifactId>quoin-concurrency</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

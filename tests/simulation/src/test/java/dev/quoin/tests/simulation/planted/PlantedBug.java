@@ -43,6 +43,10 @@ final class PlantedBug {
         return in("control", "dev/quoin/control/" + file, fragment, replacement);
     }
 
+    PlantedBug inConcurrency(String file, String fragment, String replacement) {
+        return in("concurrency", "dev/quoin/concurrency/" + file, fragment, replacement);
+    }
+
     PlantedBug inNode(String file, String fragment, String replacement) {
         return in("node", "dev/quoin/node/" + file, fragment, replacement);
     }

@@ -222,11 +222,9 @@ class PlantedBugsTest {
     void lateCleanupDeletesKeyOfWinner() {
         find(
                 PlantedBug.of("a cancelled call deletes the key of its retry, which wins without it")
-                        .inCore(
-                                "concurrency/Contender",
-                                "Requests.modifiedAt(key, written)",
-                                "Requests.createdAt(key, created)")
-                        .inCore("concurrency/Contender", "range(Requests.get(key), this::confirm);", "win(entered);"),
+                        .inConcurrency(
+                                "Contender", "Requests.modifiedAt(key, written)", "Requests.createdAt(key, created)")
+                        .inConcurrency("Contender", "range(Requests.get(key), this::confirm);", "win(entered);"),
                 seed -> true,
                 "is not the oldest");
     }

@@ -1,4 +1,4 @@
-package dev.quoin.core.concurrency;
+package dev.quoin.concurrency;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.MessageLite;

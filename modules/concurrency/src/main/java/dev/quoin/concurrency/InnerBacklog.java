@@ -1,4 +1,4 @@
-package dev.quoin.core.concurrency;
+package dev.quoin.concurrency;
 
 import java.util.LinkedHashSet;
 import java.util.List;

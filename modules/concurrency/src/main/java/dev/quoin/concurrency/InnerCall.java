@@ -1,4 +1,4 @@
-package dev.quoin.core.concurrency;
+package dev.quoin.concurrency;
 
 import dev.quoin.api.auth.Identity;
 import dev.quoin.api.internal.InProcessCall;

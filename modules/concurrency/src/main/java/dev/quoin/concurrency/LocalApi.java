@@ -1,4 +1,4 @@
-package dev.quoin.core.concurrency;
+package dev.quoin.concurrency;
 
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.MessageLite;
