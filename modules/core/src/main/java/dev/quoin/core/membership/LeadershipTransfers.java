@@ -39,6 +39,10 @@ public final class LeadershipTransfers {
             done.accept(EtcdError.BAD_LEADER_TRANSFEREE);
             return;
         }
+        if (to == ownId) {
+            done.accept(null);
+            return;
+        }
         LOG.atInfo()
                 .addKeyValue("local-member-id", Long.toHexString(ownId))
                 .addKeyValue("transferee-member-id", Long.toHexString(to))

@@ -59,7 +59,9 @@ public final class ClientViews {
 
     private Hold admit(Hold hold, boolean isDownload) {
         synchronized (this) {
-            if (!isExhausted() && (!isDownload || downloads.size() < MAX_DOWNLOADS)) {
+            // Lists wait for views and would take every free one, so one download may use a reserved view.
+            boolean hasView = !isExhausted() || (isDownload && downloads.isEmpty());
+            if (hasView && (!isDownload || downloads.size() < MAX_DOWNLOADS)) {
                 holds.add(hold);
                 if (isDownload) {
                     downloads.add(hold);

@@ -124,6 +124,7 @@ public final class Compaction {
         private void removeDeletion(WriteTxn txn, LogRow row) {
             if (row.deletion() && row.revision() < upTo) {
                 remove(txn, row.key(), row.revision(), 0);
+                store.index().removeOrphans(txn, row.key(), row.revision());
             }
         }
 

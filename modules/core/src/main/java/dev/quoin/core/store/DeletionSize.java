@@ -27,6 +27,7 @@ public final class DeletionSize {
     private boolean leaseHasMore;
     private long bytes;
     private long keys;
+    private int keyCopies;
 
     private DeletionSize(List<KeyRange> ranges, long lease) {
         this.ranges = new ArrayDeque<>(ranges);
@@ -63,6 +64,7 @@ public final class DeletionSize {
 
     /** Measures some more keys, and returns true if none remain. */
     public boolean measureSlice(StoreView view) {
+        keyCopies = KEY_COPIES + (view.hasIndex() ? 1 : 0);
         long end = bytes + SLICE_BYTES;
         while (bytes < end && !isComplete()) {
             if (ranges.isEmpty()) {
@@ -106,7 +108,7 @@ public final class DeletionSize {
     }
 
     private void add(byte[] key, ByteBuffer record) {
-        bytes += KEY_OVERHEAD + (long) KEY_COPIES * key.length + record.limit();
+        bytes += KEY_OVERHEAD + (long) keyCopies * key.length + record.limit();
         keys++;
     }
 }

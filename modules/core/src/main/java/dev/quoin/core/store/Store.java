@@ -280,7 +280,7 @@ public final class Store {
      * @return false if that must wait, because the index could take much of the volume's free space
      */
     public boolean indexStep() {
-        if (backend.room() < 2 * size.bytes() / VersionIndex.MIN_SAVING + tuning.indexAboveBytes()) {
+        if (backend.room() < index.neededBytes(size.bytes())) {
             return false;
         }
         boolean surveys = index.isAbsent();
@@ -299,7 +299,9 @@ public final class Store {
             if (surveys) {
                 index.surveyed(size.bytes(), pays);
             } else if (!hasUnfinished) {
-                index.step(txn);
+                try (ReadView view = backend.openView()) {
+                    index.step(view, txn);
+                }
                 size.write(txn, revision, compactedDone);
                 index.mark(txn, revision, size.bytes(), compactedDone);
                 txn.commit(backend.appliedIndex());

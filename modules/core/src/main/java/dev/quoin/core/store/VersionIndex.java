@@ -31,7 +31,7 @@ final class VersionIndex {
     private static final int STEP_BYTES = 256 << 10;
 
     /** The index is built if the records are at least this many times as large as its rows. */
-    static final int MIN_SAVING = 6;
+    private static final int MIN_SAVING = 6;
 
     private static final int SAMPLED_BLOCKS = 64;
     private static final int SAMPLES_PER_BLOCK = 64;
@@ -140,9 +140,42 @@ final class VersionIndex {
         }
     }
 
+    /**
+     * Removes the versions before a compacted deletion, which would otherwise count as current. Compaction misses a
+     * version if one revision deleted it and put the key again, as a transaction from an etcd member can.
+     */
+    void removeOrphans(WriteTxn txn, byte[] key, long deletion) {
+        if (followsWrites() && key.length <= MAX_KEY_BYTES) {
+            try (Cursor rows = txn.cursor(
+                    Tables.META, HistoryKey.of(prefixed(key), deletion - 1), HistoryKey.of(prefixed(key), 0))) {
+                for (boolean on = rows.first(); on; on = rows.next()) {
+                    txn.delete(Tables.META, Keys.copy(rows.key()));
+                }
+            }
+        }
+    }
+
+    /** Returns true if a key in the history has neither a current version nor a deletion as its newest row. */
+    private static boolean hasOnlyOrphans(ReadView view, byte[] key) {
+        try (Cursor rows =
+                view.sweep(Tables.META, HistoryKey.lowerBound(prefixed(key)), HistoryKey.of(prefixed(key), 0))) {
+            if (rows.first()) {
+                return false;
+            }
+        }
+        try (Cursor rows = view.sweep(Tables.HISTORY, HistoryKey.lowerBound(key), null)) {
+            return rows.first() && rows.value().hasRemaining();
+        }
+    }
+
     /** Returns true if a store of this size needs a survey or a step. Thread-safe. */
     boolean hasWork(long storeBytes) {
         return isAbsent() ? storeBytes > surveyAboveBytes : state != State.COMPLETE;
+    }
+
+    /** Returns the free space that the remaining steps may need. */
+    long neededBytes(long storeBytes) {
+        return aboveBytes + (state == State.CLEARING ? 0 : 2 * storeBytes / MIN_SAVING);
     }
 
     boolean isAbsent() {
@@ -183,26 +216,26 @@ final class VersionIndex {
     }
 
     /** Clears or copies a few rows. After a failed step or commit, {@link #discard} must be called. */
-    void step(WriteTxn txn) {
+    void step(ReadView view, WriteTxn txn) {
         switch (state) {
-            case CLEARING -> step(txn, Tables.META, State.ABSENT);
-            case COPYING_HEAD -> step(txn, Tables.HEAD, State.COPYING_HISTORY);
-            case COPYING_HISTORY -> step(txn, Tables.HISTORY, State.COMPLETE);
+            case CLEARING -> step(view, txn, Tables.META, State.ABSENT);
+            case COPYING_HEAD -> step(view, txn, Tables.HEAD, State.COPYING_HISTORY);
+            case COPYING_HISTORY -> step(view, txn, Tables.HISTORY, State.COMPLETE);
             case ABSENT, COMPLETE -> {}
         }
     }
 
-    private void step(WriteTxn txn, Table table, State next) {
+    private void step(ReadView view, WriteTxn txn, Table table, State next) {
         State begun = state;
         StoreMeta.INDEXED.delete(txn);
-        try (Cursor rows = txn.sweep(table, position.length == 0 ? null : position, null)) {
+        try (Cursor rows = view.sweep(table, position.length == 0 ? null : position, null)) {
             boolean on = rows.first();
             for (int seen = 0, bytes = 0; on && seen < STEP_ROWS && bytes < STEP_BYTES; seen++, on = rows.next()) {
                 byte[] row = Keys.copy(rows.key());
                 ByteBuffer value = rows.value();
                 bytes += row.length + value.remaining();
                 position = Keys.after(row);
-                visit(txn, table, row, value);
+                visit(view, txn, table, row, value);
                 if (state != begun) {
                     return;
                 }
@@ -216,14 +249,20 @@ final class VersionIndex {
         }
     }
 
-    private void visit(WriteTxn txn, Table table, byte[] row, ByteBuffer value) {
+    private void visit(ReadView view, WriteTxn txn, Table table, byte[] row, ByteBuffer value) {
         if (table == Tables.META) {
             txn.delete(table, row);
         } else if (table == Tables.HEAD) {
             put(txn, row, fields.read(value).modRevision(), value);
-        } else if (value.hasRemaining() || txn.get(Tables.META, prefixed(row)) == null) {
+        } else {
+            byte[] key = HistoryKey.userKey(ByteBuffer.wrap(row));
             // A deletion must not replace a put that followed it in the same revision.
-            put(txn, HistoryKey.userKey(ByteBuffer.wrap(row)), HistoryKey.revision(ByteBuffer.wrap(row)), value);
+            if (key.length > MAX_KEY_BYTES
+                    || (value.hasRemaining()
+                            ? !hasOnlyOrphans(view, key)
+                            : txn.get(Tables.META, prefixed(row)) == null)) {
+                put(txn, key, HistoryKey.revision(ByteBuffer.wrap(row)), value);
+            }
         }
     }
 }

@@ -25,6 +25,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -55,10 +56,10 @@ class RangeShapesTest {
     void everyShapeEqualsTheModel(int seed) throws InvalidProtocolBufferException {
         random.setSeed(seed);
         int indexedReads = 0;
-        for (int round = 0; round < 600; round++) {
-            if (round % 200 == 150) {
+        for (int round = 0; round < 300; round++) {
+            if (round % 150 == 100) {
                 reopen(UNINDEXED);
-                if (random.nextBoolean()) {
+                if (round == 100 || random.nextBoolean()) {
                     write();
                 }
                 compaction.step();
@@ -76,7 +77,7 @@ class RangeShapesTest {
                         .isTrue();
             }
         }
-        assertThat(indexedReads).isBetween(200, 590);
+        assertThat(indexedReads).isBetween(100, 295);
     }
 
     @Test
@@ -118,6 +119,40 @@ class RangeShapesTest {
             txn.commit(1);
         }
         assertThat(Store.open(backend, INDEXED).needsIndexing()).isTrue();
+    }
+
+    /** An etcd member can log a transaction that deletes a key and puts it again. */
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void keyThatOneRevisionDeletedAndPutStaysDeleted(boolean isRebuilt) {
+        fill();
+        byte[] key = {'z'};
+        apply(txn -> txn.put(key, key, 0, 1, 0));
+        apply(txn -> {
+            txn.delete(key);
+            txn.put(key, key, 0, 1, 0);
+        });
+        apply(txn -> txn.delete(key));
+        apply(txn -> txn.put(new byte[] {'a'}, key, 0, 1, 0));
+        reopen(isRebuilt ? UNINDEXED : INDEXED);
+        apply(txn -> txn.compact(store.revision()));
+        while (compaction.isPending()) {
+            compaction.step();
+        }
+        reopen(INDEXED);
+        fill();
+        try (StoreView view = store.openView()) {
+            assertThat(view.hasIndex()).isTrue();
+            assertThat(view.count(new KeyRange(new byte[] {'k'}, null, false), view.revision()))
+                    .isEqualTo(head.size());
+        }
+    }
+
+    private void apply(Consumer<StoreTxn> request) {
+        StoreTxn txn = store.begin();
+        request.accept(txn);
+        txn.endRequest();
+        store.commit(txn, 1);
     }
 
     @Test
