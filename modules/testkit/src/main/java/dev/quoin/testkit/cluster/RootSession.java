@@ -12,6 +12,7 @@ final class RootSession extends Client {
 
     private Map<String, String> headers = Map.of();
     private boolean refused;
+    private int failedLogins;
 
     RootSession(World world) {
         super(world, ROOT);
@@ -37,6 +38,11 @@ final class RootSession extends Client {
     @Override
     void next() {
         ClusterMember member = refused ? member() : null;
+        if (member != null && failedLogins >= 2) {
+            // Random choices could keep hitting the one faulty member, and all other clients wait for this login.
+            ClusterMember inTurn = world.members.get(failedLogins % world.members.size());
+            member = inTurn.isReady() ? inTurn : member;
+        }
         if (member == null) {
             scheduleNext();
             return;
@@ -51,6 +57,7 @@ final class RootSession extends Client {
                                 "token", reply.as(AuthenticateResponse.parser()).getToken());
                     }
                     refused = !reply.isOk() && !reply.is(EtcdError.AUTH_NOT_ENABLED);
+                    failedLogins = refused ? failedLogins + 1 : 0;
                 });
     }
 }
