@@ -143,7 +143,7 @@ class WriteAdmissionTest {
 
         for (int round = 0; round < 2; round++) {
             fixture.log().holdBarriers();
-            List<RecordedCall> calls = largePuts(12);
+            List<RecordedCall> calls = largePuts(36);
             runFor(Duration.ofMillis(100));
             fixture.log().releaseBarriers();
             runFor(Duration.ofMillis(100));

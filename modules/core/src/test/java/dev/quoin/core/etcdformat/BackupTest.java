@@ -1,5 +1,6 @@
 package dev.quoin.core.etcdformat;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quoin.api.storage.Cursor;
@@ -85,7 +86,12 @@ class BackupTest {
             // Skip the tables that may differ. The restored store splits its key count blocks differently, and its log
             // rows may lack the links to compacted versions.
             if (table != Tables.COUNT && !(compacted && table == Tables.LOG)) {
-                assertThat(rows(after, table)).as("%s %s", seed, table.name()).isEqualTo(rows(before, table));
+                TreeMap<String, String> expected = rows(before, table);
+                if (table == Tables.META) {
+                    // A restored store has no space to reclaim.
+                    expected.remove(HexFormat.of().formatHex("peak".getBytes(UTF_8)));
+                }
+                assertThat(rows(after, table)).as("%s %s", seed, table.name()).isEqualTo(expected);
             }
         }
         assertThat(rows(after, Tables.LOG).keySet())
