@@ -47,6 +47,8 @@ final class RootSession extends Client {
             scheduleNext();
             return;
         }
+        // A login that times out gets no reply, so it counts as failed from the start.
+        failedLogins++;
         send(
                 member,
                 EtcdMethods.AUTHENTICATE,
@@ -57,7 +59,7 @@ final class RootSession extends Client {
                                 "token", reply.as(AuthenticateResponse.parser()).getToken());
                     }
                     refused = !reply.isOk() && !reply.is(EtcdError.AUTH_NOT_ENABLED);
-                    failedLogins = refused ? failedLogins + 1 : 0;
+                    failedLogins = refused ? failedLogins : 0;
                 });
     }
 }
