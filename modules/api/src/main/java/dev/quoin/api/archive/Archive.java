@@ -38,7 +38,7 @@ public interface Archive extends AutoCloseable {
     /**
      * Opens an object. If the transfer is interrupted, the stream throws instead of ending early.
      *
-     * @throws NoSuchFileException only if the service reports that the object does not exist
+     * @throws java.nio.file.NoSuchFileException only if the service reports that the object does not exist
      */
     InputStream read(String name) throws IOException;
 
