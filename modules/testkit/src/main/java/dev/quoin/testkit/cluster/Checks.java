@@ -189,6 +189,8 @@ final class Checks implements Violations {
 
     /** Observes the state machine of one member for the lifetime of one process. */
     final class Member implements ObservedMachine.Observer {
+        private long loggedIndex;
+        private long aheadIndex;
         private final ClusterMember member;
 
         Member(ClusterMember member) {
@@ -217,8 +219,22 @@ final class Checks implements Violations {
         }
 
         @Override
+        public void loaded(long index) {
+            if (predecessor != null && member.site().forcesNewCluster()) {
+                inherit(predecessor, index);
+            }
+        }
+
+        @Override
+        public void aheadOfLog(long durableIndex, long lastIndex) {
+            loggedIndex = durableIndex;
+            aheadIndex = lastIndex;
+        }
+
+        @Override
         public void applied(long index) {
-            member.highestApplied = Math.max(member.highestApplied, index);
+            member.highestApplied =
+                    Math.max(member.highestApplied, index <= aheadIndex ? Math.min(index, loggedIndex) : index);
             if (index % STATE_EVERY == 0 && member.isRunning() && !member.isCorrupt) {
                 try (ReadView state = member.running().openState()) {
                     states.state(member.name(), index, StateDigest.of(state, tables));

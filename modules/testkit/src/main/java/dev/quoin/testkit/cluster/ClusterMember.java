@@ -40,7 +40,7 @@ final class ClusterMember {
     /** The index of the state that the current process loaded last, at its start or from a snapshot. */
     long loadedIndex;
 
-    /** The highest index that any process of this member has applied. */
+    /** The highest index that any process of this member has applied, apart from those ahead of its log. */
     long highestApplied;
 
     /** True if the current process has installed a snapshot. */

@@ -12,6 +12,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 
 /**
  * Reports the calls on a member's state machine to an observer. Requests are reported before they are applied, and
@@ -32,10 +33,19 @@ final class ObservedMachine implements StateMachine {
         this.machine = machine;
         this.observer = observer;
         this.spoolsSnapshots = spoolsSnapshots;
+        observer.loaded(machine.appliedIndex());
     }
 
     /** Receives the events of a state machine. Its methods must not throw. */
     interface Observer {
+        /** Reports the index of the state with which the process starts. */
+        void loaded(long index);
+
+        /**
+         * Reports that the entries after {@code durableIndex}, up to {@code lastIndex}, are not in the local log yet.
+         */
+        void aheadOfLog(long durableIndex, long lastIndex);
+
         void applying(List<Entry> entries);
 
         void changed(long index, long term, MemberChange change, boolean accepted);
@@ -74,7 +84,18 @@ final class ObservedMachine implements StateMachine {
 
     @Override
     public Optional<AheadOfLog> aheadOfLog() {
-        return machine.aheadOfLog();
+        return machine.aheadOfLog().map(marks -> new AheadOfLog() {
+            @Override
+            public void announce(long durableIndex, long lastIndex) {
+                observer.aheadOfLog(durableIndex, lastIndex);
+                marks.announce(durableIndex, lastIndex);
+            }
+
+            @Override
+            public OptionalLong termIfAheadOf(long lastLogIndex) {
+                return marks.termIfAheadOf(lastLogIndex);
+            }
+        });
     }
 
     @Override

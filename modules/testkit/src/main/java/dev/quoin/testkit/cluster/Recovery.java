@@ -8,7 +8,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Destroys a cluster under load, and recovers it as an operator would. The new cluster must continue from exactly the
- * state of the snapshot, or from a log that includes all that the survivor had applied.
+ * state of the snapshot, or from a log that includes all that the survivor had applied. Entries that it applied ahead
+ * of a slow log were durable only on the other members.
  */
 final class Recovery {
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
