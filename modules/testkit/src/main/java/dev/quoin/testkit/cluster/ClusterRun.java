@@ -158,6 +158,8 @@ public final class ClusterRun {
             lostDisks.stop();
             new StaleListsScript(world, roster).run(lostDisks);
             settle();
+            new TornCatchUpScript(world, roster).run();
+            settle();
         }
     }
 

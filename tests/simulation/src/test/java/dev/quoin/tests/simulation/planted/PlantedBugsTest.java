@@ -149,7 +149,7 @@ class PlantedBugsTest {
         find(
                 PlantedBug.of("the log is truncated before the store has switched to a staged snapshot")
                         .inConsensus("runtime/RaftWork", "toLog.hold(true);", ""),
-                Scenario.LARGE_REQUESTS,
+                from(283, seed -> Scenario.of(seed) == Scenario.LARGE_REQUESTS),
                 "the store has applied entries only up to");
     }
 
@@ -190,7 +190,7 @@ class PlantedBugsTest {
         find(
                 PlantedBug.of("a torn write leaves the configuration two changes behind the log")
                         .inConsensus("runtime/RaftMember", "LoggedChanges.inferCommit(log);", ""),
-                Scenario.LARGE_REQUESTS,
+                Scenario.STALE_MEMBER_LISTS,
                 "an outdated majority");
     }
 
@@ -214,7 +214,7 @@ class PlantedBugsTest {
     void snapshotKeepsRevokedTokens() {
         find(
                 PlantedBug.of("a snapshot keeps revoked tokens").inNode("AuthParts", "tokens.disabled();", ""),
-                from(1148, PlantedBugsTest::hasSimpleTokens),
+                from(1778, PlantedBugsTest::hasSimpleTokens),
                 "accepted a revoked token");
     }
 
