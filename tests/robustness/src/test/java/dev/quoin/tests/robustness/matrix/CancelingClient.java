@@ -91,7 +91,9 @@ final class CancelingClient {
         }
     }
 
-    /** Sends all or part of an HTTP request, reads what has arrived or nothing, and closes or resets the connection. */
+    /**
+     * Sends all or part of an HTTP request, may read the bytes received so far, and closes or resets the connection.
+     */
     void abandon(String target, byte[] body) throws IOException {
         try (Socket socket = begin(target, body.length, "keep-alive")) {
             socket.getOutputStream().write(body, 0, random.nextInt(12) == 0 ? body.length / 2 : body.length);
