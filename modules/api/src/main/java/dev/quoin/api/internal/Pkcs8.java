@@ -5,9 +5,10 @@ import java.util.Arrays;
 import java.util.HexFormat;
 import org.jspecify.annotations.Nullable;
 
-/** Converts PKCS #1 and SEC 1 private keys to PKCS #8, the only format that the JDK reads. */
+/** Converts PKCS #1 and SEC 1 keys to the formats that the JDK reads: PKCS #8, or X.509 for public keys. */
 public final class Pkcs8 {
     private static final int SEQUENCE = 0x30;
+    private static final int BIT_STRING = 0x03;
     private static final int OCTET_STRING = 0x04;
     private static final int OBJECT_IDENTIFIER = 0x06;
     private static final int CURVE_FIELD = 0xa0;
@@ -28,6 +29,12 @@ public final class Pkcs8 {
     /** Converts a PKCS #1 key. */
     public static byte[] ofRsa(byte[] pkcs1) {
         return of(RSA, pkcs1);
+    }
+
+    /** Converts a PKCS #1 public key to an X.509 {@code SubjectPublicKeyInfo}. */
+    public static byte[] x509OfRsa(byte[] pkcs1) {
+        byte[] unusedBits = {0};
+        return der(SEQUENCE, RSA, der(BIT_STRING, unusedBits, pkcs1));
     }
 
     /** Converts a SEC 1 key, or returns null if the key does not name its curve. */

@@ -113,6 +113,7 @@ record SigningKeys(@Nullable JWSSigner signer, List<JWSVerifier> verifiers) {
     private static PublicKey publicKey(PemBlock block, KeyFactory factory) throws GeneralSecurityException {
         return switch (block.label()) {
             case "PUBLIC KEY" -> factory.generatePublic(new X509EncodedKeySpec(block.bytes()));
+            case "RSA PUBLIC KEY" -> factory.generatePublic(new X509EncodedKeySpec(Pkcs8.x509OfRsa(block.bytes())));
             case "CERTIFICATE" -> block.certificate().getPublicKey();
             default -> throw unexpected(block, "PUBLIC KEY");
         };

@@ -90,6 +90,18 @@ class JwtTokensTest {
     }
 
     @Test
+    void readsPkcs1PublicKey() throws Exception {
+        KeyPair pair = pair("RS256");
+        byte[] x509 = pair.getPublic().getEncoded();
+        // A 2048-bit X.509 key contains its PKCS #1 key from offset 24 on.
+        write("pub", pem("RSA PUBLIC KEY", Arrays.copyOfRange(x509, 24, x509.length)));
+        write("priv", privatePem(pair));
+        Tokens tokens = open("sign-method=RS256,pub-key=pub,priv-key=priv");
+        assertThat(tokens.validate(tokens.sign("u", 3, "id"), 9)).isEqualTo(Caller.of("u", 3));
+        assertThatThrownBy(() -> open("sign-method=ES256,pub-key=pub")).isInstanceOf(ConfigException.class);
+    }
+
+    @Test
     void reloadsChangedKeyFiles() throws Exception {
         KeyPair first = pair("ES256");
         write("priv", privatePem(first));
