@@ -20,6 +20,7 @@ import java.time.Duration;
 import java.util.Date;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 
 /** Verifies tokens against the issuer's keys. Thread-safe. Never throws. */
@@ -101,7 +102,7 @@ public final class TokenVerifier {
                 && until != null
                 && until.getTime() + SKEW_MILLIS > now
                 && (from == null || from.getTime() - SKEW_MILLIS <= now);
-        if (!fits || name == null || name.isEmpty() || isUnverified(claims)) {
+        if (!fits || name == null || name.isEmpty() || isUnverified(claims) || isLogout(claims)) {
             return Identity.anonymous();
         }
         Identity identity = new Identity(name, Identity.TOKEN);
@@ -117,5 +118,11 @@ public final class TokenVerifier {
     private boolean isUnverified(JWTClaimsSet claims) {
         Object verified = claims.getClaim(rules.usernameClaim() + "_verified");
         return verified != null && !verified.toString().equals("true");
+    }
+
+    /** Returns true for an OpenID Connect back-channel logout token, which has all the claims of an ID token. */
+    private static boolean isLogout(JWTClaimsSet claims) {
+        return claims.getClaim("events") instanceof Map<?, ?> events
+                && events.containsKey("http://schemas.openid.net/event/backchannel-logout");
     }
 }

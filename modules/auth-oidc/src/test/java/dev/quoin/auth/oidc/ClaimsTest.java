@@ -1,0 +1,47 @@
+package dev.quoin.auth.oidc;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.quoin.api.auth.AuthContext;
+import dev.quoin.api.auth.Authenticator;
+import dev.quoin.api.auth.Credentials;
+import dev.quoin.api.auth.Identity;
+import dev.quoin.testkit.host.SimHost;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Tests how the claims of a correctly signed token determine the user. */
+final class ClaimsTest {
+    private final Issuer issuer = new Issuer("k1");
+    private final Map<String, String> configuration = new HashMap<>();
+
+    @TempDir
+    Path directory;
+
+    private Identity identify(String token) throws IOException {
+        Path keys = Files.writeString(directory.resolve("keys"), issuer.keys());
+        configuration.putAll(Map.of("issuer", Issuer.NAME, "audience", Issuer.AUDIENCE, "keys", keys.toString()));
+        SimHost host = SimHost.alone(1);
+        host.skewWallClock(System.currentTimeMillis() - host.clock().wallMillis());
+        OidcAuthProvider provider = new OidcAuthProvider();
+        AuthContext context = new AuthContext(host, directory, List.of(), List.of());
+        try (Authenticator opened = provider.open(provider.configSpec().read(configuration), context)) {
+            return opened.identify(new Credentials(Authenticator.Listener.CLIENT, List.of(), token));
+        }
+    }
+
+    @Test
+    void refusesLogoutToken() throws IOException {
+        Map<String, Object> logout = Map.of("http://schemas.openid.net/event/backchannel-logout", Map.of());
+        String refused = issuer.token(claims -> claims.claim("events", logout));
+        assertThat(identify(refused).isKnown()).isFalse();
+        String accepted = issuer.token(claims -> claims.claim("events", "unrelated"));
+        assertThat(identify(accepted).isKnown()).isTrue();
+    }
+}
