@@ -41,14 +41,18 @@ public final class OidcAuthProvider implements AuthProvider {
                         "",
                         "The issuer's public keys as a JSON Web Key Set: a path, or an https URL.")
                 .key("username-claim", ConfigType.TEXT, "sub", "Claim that holds the user name.")
+                .key("username-prefix", ConfigType.TEXT, "", "Prefix for user names, so that no token can name root.")
                 .key("keys-interval", ConfigType.DURATION, "1m", "Interval between refreshes of the public keys.")
                 .build();
     }
 
     @Override
     public Authenticator open(ConfigValues config, AuthContext context) {
-        TokenRules rules =
-                new TokenRules(given(config, "issuer"), given(config, "audience"), given(config, "username-claim"));
+        TokenRules rules = new TokenRules(
+                given(config, "issuer"),
+                given(config, "audience"),
+                given(config, "username-claim"),
+                config.text("username-prefix"));
         Duration interval = config.duration("keys-interval");
         if (interval.compareTo(MIN_INTERVAL) < 0) {
             throw new ConfigException("--oidc-keys-interval must be at least 1s");

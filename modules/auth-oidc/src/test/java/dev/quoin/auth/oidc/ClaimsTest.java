@@ -44,4 +44,11 @@ final class ClaimsTest {
         String accepted = issuer.token(claims -> claims.claim("events", "unrelated"));
         assertThat(identify(accepted).isKnown()).isTrue();
     }
+
+    @Test
+    void prefixSeparatesIssuerNamesFromLocalUsers() throws IOException {
+        configuration.put("username-prefix", "oidc-");
+        assertThat(identify(issuer.token("root"))).isEqualTo(new Identity("oidc-root", Identity.TOKEN));
+        assertThat(identify(issuer.token("")).isKnown()).isFalse();
+    }
 }

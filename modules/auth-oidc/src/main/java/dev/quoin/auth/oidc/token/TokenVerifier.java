@@ -105,7 +105,7 @@ public final class TokenVerifier {
         if (!fits || name == null || name.isEmpty() || isUnverified(claims) || isLogout(claims)) {
             return Identity.anonymous();
         }
-        Identity identity = new Identity(name, Identity.TOKEN);
+        Identity identity = new Identity(rules.usernamePrefix() + name, Identity.TOKEN);
         recent.keep(token, identity, version.number(), until.getTime() + SKEW_MILLIS);
         return identity;
     }
