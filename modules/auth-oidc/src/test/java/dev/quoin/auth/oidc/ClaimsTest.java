@@ -2,10 +2,15 @@ package dev.quoin.auth.oidc;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import ch.qos.logback.classic.Level;
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.read.ListAppender;
 import dev.quoin.api.auth.AuthContext;
 import dev.quoin.api.auth.Authenticator;
 import dev.quoin.api.auth.Credentials;
 import dev.quoin.api.auth.Identity;
+import dev.quoin.auth.oidc.token.TokenVerifier;
 import dev.quoin.testkit.host.SimHost;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -15,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.slf4j.LoggerFactory;
 
 /** Tests how the claims of a correctly signed token determine the user. */
 final class ClaimsTest {
@@ -50,5 +56,28 @@ final class ClaimsTest {
         configuration.put("username-prefix", "oidc-");
         assertThat(identify(issuer.token("root"))).isEqualTo(new Identity("oidc-root", Identity.TOKEN));
         assertThat(identify(issuer.token("")).isKnown()).isFalse();
+    }
+
+    @Test
+    void logsReasonForRefusalWithoutToken() throws IOException {
+        Logger logger = (Logger) LoggerFactory.getLogger(TokenVerifier.class);
+        ListAppender<ILoggingEvent> logged = new ListAppender<>();
+        logged.start();
+        logger.addAppender(logged);
+        logger.setLevel(Level.DEBUG);
+        try {
+            identify(issuer.token(claims -> claims.audience("other")));
+            identify(new Issuer("k2").token("alice"));
+            identify("secret");
+        } finally {
+            logger.setLevel(null);
+            logger.detachAppender(logged);
+        }
+        assertThat(logged.list)
+                .extracting(ILoggingEvent::getFormattedMessage)
+                .containsExactly(
+                        "refused an OpenID token: aud does not contain --oidc-audience",
+                        "refused an OpenID token: no RSA or ECDSA key of the issuer verifies it",
+                        "refused an OpenID token: it is malformed");
     }
 }

@@ -22,9 +22,12 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Verifies tokens against the issuer's keys. Thread-safe. Never throws. */
 public final class TokenVerifier {
+    private static final Logger LOG = LoggerFactory.getLogger(TokenVerifier.class);
 
     /** The maximum token length. It is larger than the header size limit of most servers. */
     private static final int MAX_LENGTH = 16 << 10;
@@ -62,17 +65,23 @@ public final class TokenVerifier {
             return known;
         }
         if (token.length() > MAX_LENGTH) {
-            return Identity.anonymous();
+            return refuse("it is too long");
         }
         try {
             SignedJWT parsed = SignedJWT.parse(token);
             return isSigned(parsed, version)
                     ? checkClaims(token, parsed.getJWTClaimsSet(), version, now)
-                    : Identity.anonymous();
+                    : refuse("no RSA or ECDSA key of the issuer verifies it");
         } catch (ParseException | JOSEException | RuntimeException e) {
             // The token is untrusted input, so any failure means that it is invalid.
-            return Identity.anonymous();
+            return refuse("it is malformed");
         }
+    }
+
+    /** Logs a reason, which must not quote the token, and returns the anonymous identity. */
+    private static Identity refuse(String reason) {
+        LOG.debug("refused an OpenID token: {}", reason);
+        return Identity.anonymous();
     }
 
     private boolean isSigned(SignedJWT token, PublicKeys.Version version) throws JOSEException {
@@ -97,13 +106,23 @@ public final class TokenVerifier {
         Date until = claims.getExpirationTime();
         Date from = claims.getNotBeforeTime();
         String name = claims.getStringClaim(rules.usernameClaim());
-        boolean fits = rules.issuer().equals(claims.getIssuer())
-                && claims.getAudience().contains(rules.audience())
-                && until != null
-                && until.getTime() + SKEW_MILLIS > now
-                && (from == null || from.getTime() - SKEW_MILLIS <= now);
-        if (!fits || name == null || name.isEmpty() || isUnverified(claims) || isLogout(claims)) {
-            return Identity.anonymous();
+        if (!rules.issuer().equals(claims.getIssuer())) {
+            return refuse("iss differs from --oidc-issuer");
+        }
+        if (!claims.getAudience().contains(rules.audience())) {
+            return refuse("aud does not contain --oidc-audience");
+        }
+        if (until == null || until.getTime() + SKEW_MILLIS <= now) {
+            return refuse("exp is missing or in the past");
+        }
+        if (from != null && from.getTime() - SKEW_MILLIS > now) {
+            return refuse("nbf is in the future");
+        }
+        if (name == null || name.isEmpty() || isUnverified(claims)) {
+            return refuse("the claim in --oidc-username-claim is missing, empty or unverified");
+        }
+        if (isLogout(claims)) {
+            return refuse("it is a logout token");
         }
         Identity identity = new Identity(rules.usernamePrefix() + name, Identity.TOKEN);
         recent.keep(token, identity, version.number(), until.getTime() + SKEW_MILLIS);
