@@ -170,4 +170,16 @@ final class KeyRotationTest {
         host.simulation().runFor(Duration.ofSeconds(70));
         assertThat(knows(fresh.token("alice"))).isTrue();
     }
+
+    @Test
+    void unsupportedKeyDoesNotPreventRotation() {
+        Issuer old = new Issuer("old");
+        Issuer fresh = new Issuer("fresh");
+        open(old);
+        String unsupported = "{\"kty\":\"EC\",\"crv\":\"BP-256\",\"x\":\"AQ\",\"y\":\"AQ\"}";
+        published = "{\"keys\":[" + unsupported + "," + fresh.key().toPublicJWK() + "]}";
+        host.simulation().runFor(Duration.ofSeconds(70));
+        assertThat(knows(old.token("alice"))).isFalse();
+        assertThat(knows(fresh.token("alice"))).isTrue();
+    }
 }

@@ -1,12 +1,17 @@
 package dev.quoin.auth.oidc.keys;
 
+import com.nimbusds.jose.jwk.JWK;
 import com.nimbusds.jose.jwk.JWKSet;
+import com.nimbusds.jose.util.JSONObjectUtils;
 import java.net.URI;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.text.ParseException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import org.slf4j.LoggerFactory;
 
 /** Fetches a JSON Web Key Set from a file or URL. Fetching blocks. */
 public interface KeyFetcher {
@@ -69,10 +74,26 @@ public interface KeyFetcher {
      */
     default JWKSet fetch() throws KeysException {
         try {
-            return JWKSet.parse(text()).toPublicJWKSet();
+            List<Object> entries = JSONObjectUtils.getJSONArray(JSONObjectUtils.parse(text()), "keys");
+            if (entries == null || !entries.stream().allMatch(entry -> entry instanceof Map)) {
+                throw new ParseException("keys must be an array of objects", 0);
+            }
+            List<JWK> keys = new ArrayList<>();
+            entries.forEach(entry -> keys.addAll(parseIfSupported(entry)));
+            return new JWKSet(keys).toPublicJWKSet();
         } catch (ParseException | RuntimeException e) {
             // The parser throws NullPointerException for some JSON nulls.
             throw new KeysException(location(), "not a JSON Web Key Set: " + e.getMessage());
+        }
+    }
+
+    /** Skips an unusable key (RFC 7517, section 5). Refusing the whole set would keep withdrawn keys valid. */
+    private static List<JWK> parseIfSupported(Object entry) {
+        try {
+            return JWKSet.parse(Map.of("keys", List.of(entry))).getKeys();
+        } catch (ParseException | RuntimeException e) {
+            LoggerFactory.getLogger(KeyFetcher.class).debug("skipped a key of the OpenID issuer: {}", e.getMessage());
+            return List.of();
         }
     }
 }
