@@ -11,7 +11,12 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
+import java.util.Collections;
+import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -140,6 +145,18 @@ class V2KeysTest {
                 .get("key")
                 .getAsString();
         assertThat(first).startsWith("/queue/").isLessThan(second);
+    }
+
+    @Test
+    void concurrentPostsAllSucceed() throws Exception {
+        Callable<JsonObject> post = () -> send("POST", "/contended", "value=1");
+        try (ExecutorService clients = Executors.newFixedThreadPool(4)) {
+            for (Future<JsonObject> response : clients.invokeAll(Collections.nCopies(80, post))) {
+                assertThat(response.get().toString()).doesNotContain("errorCode");
+            }
+        }
+        JsonObject queue = send("GET", "/contended", "").getAsJsonObject("node");
+        assertThat(queue.getAsJsonArray("nodes")).hasSize(80);
     }
 
     @Test

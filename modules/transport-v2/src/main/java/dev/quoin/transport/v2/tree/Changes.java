@@ -66,6 +66,10 @@ public final class Changes {
             long seen = tree.snapshot(api, writeRequest.path(), true).revision();
             WriteRequest named = writeRequest.at(directory + "/" + String.format(Locale.ROOT, "%020d", seen + 1));
             PathSnapshot snapshot = tree.snapshot(api, named.path(), true);
+            if (snapshot.self() != null && snapshot.revision() > seen) {
+                // A concurrent request took this name.
+                continue;
+            }
             Write write = Write.create(snapshot, named, "create");
             // Fail if a node was created in the meantime, because its name may sort later.
             write.require(Compare.newBuilder()
