@@ -24,7 +24,6 @@ final class V2Pages implements Pages {
     private static final String KEYS = "/v2/keys";
     private static final String MEMBERS = "/v2/members";
     private static final String STATS = "/v2/stats/";
-    private static final String INVALID_TOKEN = "etcdserver: invalid auth token";
 
     private final Semaphore slots = new Semaphore(MAX_REQUESTS);
     private final AssemblyBudget budget;
@@ -111,9 +110,6 @@ final class V2Pages implements Pages {
             } catch (V2Error e) {
                 return V2Responses.error(e);
             } catch (ApiException e) {
-                if (e.text().equals(INVALID_TOKEN)) {
-                    logIns.forget(request);
-                }
                 return failed(e);
             } catch (RuntimeException e) {
                 return V2Responses.refusal(500, "Internal Server Error: " + e);

@@ -9,6 +9,7 @@ import dev.quoin.api.transport.ApiMethod;
 import dev.quoin.api.transport.CallListener;
 import dev.quoin.api.transport.PageRequest;
 import dev.quoin.api.transport.StatusCode;
+import dev.quoin.protocol.error.EtcdError;
 import dev.quoin.protocol.method.EtcdMethods;
 import dev.quoin.protocol.rpc.WatchCreateRequest;
 import dev.quoin.protocol.rpc.WatchRequest;
@@ -18,6 +19,7 @@ import java.nio.ByteBuffer;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Calls the v3 API on behalf of one client. The methods block, so they must not be called on an event loop. */
@@ -31,7 +33,10 @@ public final class Api {
     private final ApiHandler handler;
     private final PageRequest client;
     private final AssemblyBudget.Reservation memory;
-    private final @Nullable String token;
+    private @Nullable String token;
+
+    /** Logs in again, or is null if the client sent no password. */
+    private @Nullable Supplier<@Nullable String> logIn;
 
     /**
      * Creates the API for one request.
@@ -44,6 +49,26 @@ public final class Api {
         this.client = client;
         this.memory = memory;
         this.token = token;
+    }
+
+    void renewTokenWith(Supplier<@Nullable String> logIn) {
+        this.logIn = logIn;
+    }
+
+    /**
+     * Replaces a token that was refused, and throws any other failure. Only the refused call may be repeated, because
+     * earlier calls for the same v2 request may have changed keys.
+     */
+    private void renewToken(ApiException failure) {
+        if (logIn == null || !isStaleToken(failure.text())) {
+            throw failure;
+        }
+        token = logIn.get();
+    }
+
+    private static boolean isStaleToken(String error) {
+        return error.endsWith(EtcdError.INVALID_AUTH_TOKEN.text())
+                || error.endsWith(EtcdError.AUTH_OLD_REVISION.text());
     }
 
     /** Returns the error for a request that does not fit in the memory budget. */
@@ -68,6 +93,15 @@ public final class Api {
      * @throws ApiException if the call fails
      */
     public <R extends Message> R call(EtcdMethods method, Message request, Class<R> type) {
+        try {
+            return callOnce(method, request, type);
+        } catch (ApiException e) {
+            renewToken(e);
+            return callOnce(method, request, type);
+        }
+    }
+
+    private <R extends Message> R callOnce(EtcdMethods method, Message request, Class<R> type) {
         LocalCall call = new LocalCall(method.path(), client, memory, token);
         ApiMethod.Unary served = (ApiMethod.Unary) served(method);
         ByteBuffer bytes = ByteBuffer.wrap(request.toByteArray());
@@ -92,6 +126,20 @@ public final class Api {
      * @param enough receives each response, and returns true to end the watch
      */
     public void watch(WatchCreateRequest create, long millis, Predicate<WatchResponse> enough) {
+        try {
+            watchOnce(create, millis, response -> {
+                if (response.getCreated() && isStaleToken(response.getCancelReason())) {
+                    throw new ApiException(StatusCode.UNAUTHENTICATED, response.getCancelReason());
+                }
+                return enough.test(response);
+            });
+        } catch (ApiException e) {
+            renewToken(e);
+            watchOnce(create, millis, enough);
+        }
+    }
+
+    private void watchOnce(WatchCreateRequest create, long millis, Predicate<WatchResponse> enough) {
         LocalCall call = new LocalCall(EtcdMethods.WATCH.path(), client, memory, token);
         client.client().whenGone().accept(call::cancel);
         ApiMethod.Streaming served = (ApiMethod.Streaming) served(EtcdMethods.WATCH);

@@ -45,15 +45,12 @@ public final class LogIns {
         }
         String known = tokens.get(authorization);
         String token = known == null ? logIn(request, authorization, memory) : known;
-        return new Api(handler, request, memory, token);
-    }
-
-    /** Discards a refused token, so that the next request logs in again. */
-    public void forget(PageRequest request) {
-        String authorization = request.headers().apply("authorization");
-        if (authorization != null) {
+        Api api = new Api(handler, request, memory, token);
+        api.renewTokenWith(() -> {
             tokens.remove(authorization);
-        }
+            return logIn(request, authorization, memory);
+        });
+        return api;
     }
 
     private @Nullable String logIn(PageRequest request, String authorization, AssemblyBudget.Reservation memory) {
