@@ -112,6 +112,9 @@ final class LmdbStore implements BaseStore {
             int readers = config.readers() + StorageBackend.RESERVED_VIEWS + ReadSlots.KEPT;
             // Map some space beyond the limit, because LMDB needs new pages even for deletions.
             long mapped = config.maxSize() + 2 * Volume.kept(config.maxSize());
+            if (found == null) {
+                DataFile.create(directory, mapped);
+            }
             environment = Environment.open(lmdb, directory, mapped, tables.size() + 2, readers);
             syncFiles(directory);
             return new LmdbStore(directory, lock, sums, environment, found, tables, config);

@@ -7,6 +7,9 @@ import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.FileAttribute;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,6 +22,24 @@ import org.jspecify.annotations.Nullable;
  */
 public record DataFile(Meta newest, @Nullable Meta before) {
     public static final String NAME = "data.mdb";
+
+    /**
+     * Creates an empty data file. LMDB would give a new file the system's page size, but adopts the page size of an
+     * existing file.
+     */
+    public static void create(Path directory, long mapSize) {
+        Path file = directory.resolve(NAME);
+        Set<StandardOpenOption> options = Set.of(StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE);
+        FileAttribute<?> mode = PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-r--r--"));
+        try (FileChannel channel = FileChannel.open(file, options, mode)) {
+            ByteBuffer pages = ByteBuffer.wrap(Meta.emptyFile(mapSize));
+            while (pages.hasRemaining()) {
+                channel.write(pages, pages.position());
+            }
+        } catch (IOException e) {
+            throw StorageErrors.of(file, e);
+        }
+    }
 
     /** Checks that the newest state is either the state that the checksums describe or one transaction ahead of it. */
     public static DataFile check(Path directory, PageChecksums sums) {

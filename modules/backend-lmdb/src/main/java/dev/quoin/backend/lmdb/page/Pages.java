@@ -33,7 +33,7 @@ public final class Pages {
 
     private static final int BRANCH = 1;
     private static final int OVERFLOW = 4;
-    private static final int FLAGS_AT = 10;
+    static final int FLAGS_AT = 10;
     private static final int LOWER_AT = 12;
     private static final int NODE_HEADER = 8;
     private static final int BIG_DATA = 1;
