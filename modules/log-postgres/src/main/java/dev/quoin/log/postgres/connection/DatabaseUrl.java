@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.quoin.api.config.ConfigException;
 import java.net.URLDecoder;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -81,7 +82,8 @@ public record DatabaseUrl(List<String> hosts, String name, List<String> paramete
         if (url.hosts.stream().anyMatch(host -> Driver.parseURL(url.jdbcUrl(host), new Properties()) == null)) {
             throw malformed();
         }
-        return url;
+        Path defaults = Path.of(System.getProperty("user.home"), ".postgresql");
+        return jdbc ? url : new DatabaseUrl(url.hosts, url.name, LibpqTls.translate(parameters, defaults));
     }
 
     private static List<String> hosts(String text) {
@@ -112,6 +114,7 @@ public record DatabaseUrl(List<String> hosts, String name, List<String> paramete
             if (jdbc) {
                 parameters.add(pair);
             } else if (LIBPQ_PARAMETERS.containsKey(name)) {
+
                 parameters.add(LIBPQ_PARAMETERS.get(name) + pair.substring(name.length()));
             } else if (!pair.isEmpty() && !PRIMARY_ONLY.contains(pair)) {
                 throw new ConfigException("--postgres-url has the unsupported parameter " + name

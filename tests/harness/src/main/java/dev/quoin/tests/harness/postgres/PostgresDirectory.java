@@ -7,6 +7,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -65,6 +66,17 @@ final class PostgresDirectory {
                         "--no-sync")
                 .with("LC_ALL", "C"));
         append("pg_hba.conf", "host all,replication all samenet scram-sha-256\n");
+    }
+
+    /** Writes a file in the data directory that only the server's user can read. */
+    void writePrivate(String name, String text) {
+        try {
+            Path file = Files.writeString(data.resolve(name), text);
+            Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-------"));
+            chown(file);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     /** Copies a running server's data to create a standby. */

@@ -112,6 +112,16 @@ public final class PostgresServer implements AutoCloseable {
         directory.control("reload");
     }
 
+    /** Restarts the server with a certificate and its key, both in PEM format. */
+    public void restartWithTls(String certificate, String key) {
+        directory.control("stop");
+        kill();
+        directory.writePrivate("server.crt", certificate);
+        directory.writePrivate("server.key", key);
+        directory.configure(Map.of("ssl", "on"));
+        start();
+    }
+
     /** Starts the server and waits until it accepts connections. */
     public void start() {
         BackgroundCommand started = directory.server(wrapper);

@@ -1,0 +1,101 @@
+package dev.quoin.log.postgres;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import dev.quoin.api.config.ConfigException;
+import dev.quoin.testkit.auth.Authority;
+import dev.quoin.testkit.auth.IssuedCertificate;
+import dev.quoin.tests.harness.Command;
+import dev.quoin.tests.harness.CommandResult;
+import dev.quoin.tests.harness.postgres.PostgresPrograms;
+import dev.quoin.tests.harness.postgres.PostgresServer;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Compares the effect of a URL's TLS parameters with their effect on psql. */
+@Tag("full")
+class TlsTest {
+    @TempDir
+    static Path directory;
+
+    private static PostgresServer server;
+
+    @BeforeAll
+    static void start() throws IOException {
+        assumeTrue(PostgresPrograms.find().isPresent(), PostgresPrograms.missing());
+        Authority right = Authority.named("right");
+        Files.writeString(directory.resolve("right"), right.pem());
+        Files.writeString(directory.resolve("wrong"), Authority.named("wrong").pem());
+        IssuedCertificate issued = right.certificate("db").hosts("db.example").issue();
+        server = PostgresServer.primary(PostgresPrograms.find().orElseThrow(), Map.of());
+        server.restartWithTls(issued.pem(), issued.keyPem());
+    }
+
+    @AfterAll
+    static void stop() {
+        if (server != null) {
+            server.close();
+        }
+    }
+
+    private static String url(String query) {
+        return "postgresql://quoin@" + server.endpoint() + "/postgres?" + query.replace("DIR", directory.toString());
+    }
+
+    private static Client client(String query) {
+        Map<String, String> config = new HashMap<>(Client.config(directory, server.endpoint()));
+        config.put("url", url(query));
+        config.put("timeout", "60s");
+        return new Client(1, config);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "sslmode=require, true",
+        "sslmode=require&sslrootcert=DIR/missing, true",
+        "sslmode=require&sslrootcert=DIR/right, true",
+        "sslmode=require&sslrootcert=DIR/wrong, false",
+        "sslmode=disable&sslmode=requir%65&sslrootcert=DIR/wrong, false",
+        "sslmode=disable&sslrootcert=DIR/wrong, true",
+        "sslmode=disable&channel_binding=require, false",
+        "sslmode=verify-ca&sslrootcert=DIR/right, true",
+        "sslmode=verify-ca&sslrootcert=DIR/wrong, false",
+        "sslmode=verify-full&sslrootcert=DIR/right, false"
+    })
+    void connectsOnlyIfPsqlDoes(String query, boolean connects) {
+        Path psql = PostgresPrograms.find().orElseThrow().bin().resolve("psql");
+        CommandResult result = new Command(List.of(psql.toString(), "-Xwc", "SELECT 1", url(query)))
+                .with("PGPASSWORD", PostgresServer.PASSWORD)
+                .run("", Duration.ofSeconds(60));
+        assertThat(result.exitCode() == 0).as(result.errors()).isEqualTo(connects);
+        try (Client client = client(query)) {
+            long position = client.append(0, "a").exceptionally(refused -> 0L).join();
+            assertThat(position > 0).isEqualTo(connects);
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "sslrootcert=system, name the CA file",
+        "sslmode=require&sslrootcert=system, name the CA file",
+        "sslmode=%zz, not of the form"
+    })
+    void refusesParametersWithoutEquivalent(String query, String message) {
+        assertThatThrownBy(() -> client(query).close())
+                .isInstanceOf(ConfigException.class)
+                .hasMessageContaining(message);
+    }
+}
