@@ -124,7 +124,13 @@ class FullDiskIT {
             Throwable refusal = ledger.putUntilRefused(client, PUTS);
             assertThat(refusal).hasMessageContaining("etcdserver: mvcc: database space exceeded");
             node.log().awaitLine(line -> line.contains("raising the NOSPACE alarm"), TIMEOUT, "the reason");
-            node.log().awaitLine(line -> line.contains("bytes are free, and the reserve"), TIMEOUT, "the sizes");
+            // One flush of LMDB can exceed the whole reserve. Then the log has its error instead of the free space.
+            node.log()
+                    .awaitLine(
+                            line -> line.contains("bytes are free, and the reserve")
+                                    || line.contains("(raise --lmdb-max-size)"),
+                            TIMEOUT,
+                            "the limit");
             ledger.check(client);
             System.out.println("full with " + ledger.size() + " keys of " + VALUE_BYTES + " bytes");
             terminate(node);
