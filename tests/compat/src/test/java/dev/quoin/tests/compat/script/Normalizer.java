@@ -73,6 +73,8 @@ final class Normalizer {
             String normal = line;
             for (Map.Entry<String, String> name : names.entrySet()) {
                 normal = normal.replace(name.getKey(), name.getValue());
+                // Some commands pad an ID to 16 digits with spaces.
+                normal = normal.replaceAll(" +(?=" + Pattern.quote(name.getValue()) + ")", " ");
             }
             for (Map.Entry<Pattern, String> rule : RULES.entrySet()) {
                 normal = rule.getKey().matcher(normal).replaceAll(rule.getValue());
