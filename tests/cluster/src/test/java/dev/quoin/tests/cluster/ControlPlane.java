@@ -29,6 +29,7 @@ final class ControlPlane implements AutoCloseable {
 
     private ControlPlane(Members members) {
         this.members = members;
+        workers.mayIdle(true);
     }
 
     static ControlPlane on(Members members, long seed) {
@@ -73,6 +74,7 @@ final class ControlPlane implements AutoCloseable {
     void awaitRequests(int more) {
         long enough = gaps.count() + more;
         Eventually.until(more + " more requests; " + gaps.summary(), () -> {
+            workers.hurry();
             check();
             return gaps.count() >= enough;
         });

@@ -44,6 +44,7 @@ final class Load implements AutoCloseable {
     private Load(Members members, long before) {
         this.members = members;
         this.history = new History(before);
+        workers.mayIdle(true);
     }
 
     static Load on(Members members) {
@@ -74,6 +75,12 @@ final class Load implements AutoCloseable {
             throw e;
         }
         return load;
+    }
+
+    /** Keeps the load at full speed, even with {@code -Dquoin.cluster.idle}. */
+    Load withoutIdling() {
+        workers.mayIdle(false);
+        return this;
     }
 
     private Client client(int first) {
@@ -180,6 +187,7 @@ final class Load implements AutoCloseable {
     void awaitPuts(int more) {
         int before = history.acknowledgedCount();
         Eventually.until(more + " more puts; " + puts.summary(), () -> {
+            workers.hurry();
             workers.check();
             return history.acknowledgedCount() >= before + more;
         });

@@ -18,6 +18,9 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** Restores a snapshot on only some members, and starts the others with empty data directories. */
 class PartialRestoreIT {
     @TempDir
+    static Path snapshots;
+
+    @TempDir
     Path directory;
 
     @ParameterizedTest
@@ -257,7 +260,10 @@ class PartialRestoreIT {
     }
 
     private String snapshot(String key) {
-        String file = directory.resolve(key + ".db").toString();
+        String file = snapshots.resolve(key + ".db").toString();
+        if (Files.exists(Path.of(file))) {
+            return file;
+        }
         try (Node node = NodeSpec.of(ServerProgram.underTest(), directory.resolve("source-" + key))
                         .start();
                 MemberClient client = new MemberClient(node.ports(), Eventually.TIMEOUT)) {

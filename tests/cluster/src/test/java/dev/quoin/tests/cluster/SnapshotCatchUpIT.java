@@ -55,7 +55,7 @@ class SnapshotCatchUpIT {
     void catchesUpUnderWriteLoad() {
         try (Members members = members()) {
             long filled = fill(members, MEGABYTES);
-            try (Load load = Load.on(members, filled)) {
+            try (Load load = Load.on(members, filled).withoutIdling()) {
                 Member leader = members.leader();
                 Member slow = fallBehind(members, load);
                 ProcessMemory sender = new ProcessMemory(leader.node());
@@ -88,7 +88,7 @@ class SnapshotCatchUpIT {
     void startsOverWhenTheReceiverOrTheSenderIsKilledInMidSnapshot() {
         try (Members members = members()) {
             long filled = fill(members, KILL_MEGABYTES);
-            try (Load load = Load.on(members, filled)) {
+            try (Load load = Load.on(members, filled).withoutIdling()) {
                 Member slow = fallBehind(members, load);
                 beginAndStop(slow);
                 slow.kill();

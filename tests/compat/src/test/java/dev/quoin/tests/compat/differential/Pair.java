@@ -75,6 +75,7 @@ final class Pair implements AutoCloseable {
 
     private static NodeSpec spec(ServerProgram program, Path dataDir, Ports advertised) {
         return NodeSpec.of(program, dataDir)
+                .flag("--bcrypt-cost", "4")
                 .flag("--advertise-client-urls", advertised.clientUrl())
                 .flag("--initial-advertise-peer-urls", advertised.peerUrl())
                 .flag("--initial-cluster", "node=" + advertised.peerUrl());

@@ -20,6 +20,7 @@ import io.grpc.StatusRuntimeException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.locks.LockSupport;
 
 /** One of the two servers, with the connections to it. */
 final class Side implements AutoCloseable {
@@ -131,6 +132,7 @@ final class Side implements AutoCloseable {
         long deadline = System.nanoTime() + TIMEOUT.toNanos();
         LeaseTimeToLiveResponse left = LeaseTimeToLiveResponse.newBuilder().build();
         while (left.getTTL() >= 0 && System.nanoTime() < deadline) {
+            LockSupport.parkNanos(Duration.ofMillis(20).toNanos());
             left = client.call(EtcdMethods.LEASE_TIME_TO_LIVE, ask, LeaseTimeToLiveResponse.class);
         }
         return granted + text(ask, left);

@@ -22,12 +22,14 @@ import dev.quoin.tests.harness.ServerProgram;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -178,6 +180,7 @@ class StartupImportIT {
             CompletableFuture<Message> response = client.callAsync(EtcdMethods.KV_PUT, put);
             written.addAndGet(
                     response.handle((done, failure) -> failure == null ? 1 : 0).join());
+            LockSupport.parkNanos(Duration.ofMillis(10).toNanos());
         }
     }
 

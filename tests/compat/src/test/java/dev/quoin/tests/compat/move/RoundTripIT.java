@@ -22,6 +22,7 @@ import io.grpc.StatusRuntimeException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.locks.LockSupport;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -161,6 +162,7 @@ class RoundTripIT {
             long end = System.nanoTime() + TIMEOUT.toNanos();
             while (!clusterVersion(node.ports()).equals("3.7.0")) {
                 assertThat(System.nanoTime()).as("the version rises").isLessThan(end);
+                LockSupport.parkNanos(Duration.ofMillis(50).toNanos());
             }
             node.terminate();
         }

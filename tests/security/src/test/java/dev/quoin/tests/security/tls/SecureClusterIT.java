@@ -22,6 +22,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -232,6 +233,7 @@ class SecureClusterIT {
         boolean told = false;
         while (!told && System.nanoTime() < deadline) {
             refusedAttempt.run();
+            LockSupport.parkNanos(Duration.ofMillis(50).toNanos());
             told = members.node(0).log().soFar().stream()
                     .anyMatch(line -> line.contains(message) && line.contains(quoted));
         }

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.locks.LockSupport;
 
 /** Clients that each put to one member. Half of them reuse a connection, and half reconnect for every put. */
 final class SecureWriters implements AutoCloseable {
@@ -44,6 +45,7 @@ final class SecureWriters implements AutoCloseable {
                         members.node(number % members.all().size()).ports(), TIMEOUT, tls)) {
                     do {
                         put(client, number);
+                        LockSupport.parkNanos(Duration.ofMillis(50).toNanos());
                     } while (keeps && !over);
                 }
             }
