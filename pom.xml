@@ -73,10 +73,10 @@
     <module>tests/harness</module>
     <!-- The longest tests come first, so that a parallel build does not end with one of them alone. -->
     <module>tests/cluster</module>
+    <module>tests/robustness</module>
     <module>tests/deployment</module>
     <module>tests/compat</module>
     <module>distribution/packages</module>
-    <module>tests/robustness</module>
     <module>tests/distribution</module>
     <module>tests/console</module>
     <module>tests/security</module>
@@ -208,8 +208,9 @@
     <quoin.warnings.fail>true</quoin.warnings.fail>
     <!-- mvnw sets this to the JVM option for huge pages if the kernel offers them. -->
     <quoin.test.pages/>
-    <!-- Without C2, generating an RSA key of the default size takes up to 15 s. -->
-    <argLine>-Xmx1g -XX:+UseSerialGC ${quoin.test.pages} -Djdk.security.defaultKeySize=RSA:2048 ${quoin.test.compiler} ${quoin.jvm.args}</argLine>
+    <!-- Without C2, generating an RSA key of the default size takes up to 15 s. Bytecode verification slows every start;
+         the members in tests/distribution and distribution/packages still run with it. -->
+    <argLine>-Xmx1g -XX:+UseSerialGC ${quoin.test.pages} -Djdk.security.defaultKeySize=RSA:2048 -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote ${quoin.test.compiler} ${quoin.jvm.args}</argLine>
   </properties>
 
   <dependencyManagement>

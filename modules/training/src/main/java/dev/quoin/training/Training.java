@@ -14,8 +14,11 @@ import java.util.List;
  * @param transports the names of the selected client transports
  */
 record Training(Workspace work, List<String> flags, String transports) {
-    /** Enough rounds for the JVM to compile the hot paths and record their profiles. */
-    private static final int ROUNDS = 400;
+    /**
+     * Enough rounds for the JVM to compile the hot paths and record their profiles. Tests may set fewer, which is
+     * enough to load the classes.
+     */
+    private static final int ROUNDS = Integer.parseInt(System.getenv().getOrDefault("_QUOIN_TRAINING_ROUNDS", "400"));
 
     /**
      * The maximum time to wait for an idle node to release memory. A node normally releases memory 4 to 6 seconds after

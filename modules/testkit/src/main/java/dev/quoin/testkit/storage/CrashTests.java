@@ -41,13 +41,16 @@ public interface CrashTests extends StorageFixture {
         }
     }
 
-    /** Kills the process during commits and syncs, several times on the same store. */
+    /**
+     * Kills the process during commits and syncs, several times on the same store. {@code -Dquoin.kit.kills} sets how
+     * often.
+     */
     @Test
     @Tag("full")
     default void killAtAnyMoment() throws Exception {
         long seed = 12;
         Random random = new Random(seed);
-        for (int round = 0; round < 6; round++) {
+        for (int round = 0; round < Integer.getInteger("quoin.kit.kills", 6); round++) {
             long synced;
             long committed;
             try (ChildJvm child = startChild(seed)) {

@@ -30,8 +30,8 @@ import org.junit.jupiter.api.io.TempDir;
 class RequestMatrixIT {
     private static final String CELLS = System.getProperty("quoin.matrix.cells", "");
     private static final List<String> STORES = List.of("rocksdb", "lmdb", "mapdb", SmallMember.ENCRYPTED);
-    /** The sample has one shape for each store, and one in this many of that shape's cells. */
-    private static final int STRIDE = 23;
+    /** The sample has one shape for each store, and one in this many of that shape's cells. Must be a prime above 3. */
+    private static final int STRIDE = Integer.getInteger("quoin.matrix.stride", 23);
 
     private static final int BAD_CLIENTS = 3;
     private static final long TIMEOUT_SECONDS = 60;

@@ -56,7 +56,7 @@ class CrowdsIT {
                 "--case=" + (probe.isPresent() ? "." : "^default"),
                 "--skip=" + OMITTED,
                 "--seed=" + Long.getLong("quoin.crowds.seed", 2),
-                "--sample=24",
+                "--sample=" + Integer.getInteger("quoin.crowds.sample", 24),
                 "--stop-after=40s",
                 "--deadline=5m",
                 "--work-dir=" + directory);
