@@ -86,6 +86,14 @@ public final class CheckpointStore {
         save(checkpoint.durable(index, position, sum));
     }
 
+    /**
+     * Records the last applied entry of a state that is not durable yet. The checkpoint keeps its claims, so it is also
+     * valid for an earlier state.
+     */
+    public void applied(long index, long position, int sum) throws IOException {
+        save(new Checkpoint(checkpoint.numbering(), checkpoint.claims(), index, position, sum, checkpoint.keyed()));
+    }
+
     /** Prepares for installing a snapshot by saving a checkpoint that is valid for both the old and the new state. */
     public void replacing(Checkpoint other) throws IOException {
         Checkpoint both = new Checkpoint(

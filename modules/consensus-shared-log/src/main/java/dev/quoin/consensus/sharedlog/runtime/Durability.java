@@ -3,6 +3,7 @@ package dev.quoin.consensus.sharedlog.runtime;
 import dev.quoin.consensus.sharedlog.order.CheckpointStore;
 import dev.quoin.consensus.sharedlog.order.History;
 import dev.quoin.consensus.sharedlog.order.Progress;
+import dev.quoin.consensus.sharedlog.place.Numbering;
 import java.io.IOException;
 
 /**
@@ -69,5 +70,19 @@ final class Durability {
         reported = position;
         reportedIndex = index;
         return position;
+    }
+
+    /**
+     * Saves the checksum of the last applied entry. The state machine makes that entry durable after the engine has
+     * closed, and without the checksum, the next start could not notice that the log has lost it.
+     */
+    void close(Progress progress) throws IOException {
+        Numbering numbering = progress.numbering();
+        long index = progress.applied();
+        if (numbering.isKnown()
+                && index > Math.max(numbering.lastFounder(), checkpoint.now().index())) {
+            long position = numbering.positionOf(index);
+            checkpoint.applied(index, position, history.at(position));
+        }
     }
 }

@@ -19,9 +19,12 @@ import java.util.Deque;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.LongConsumer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Applies records on the apply thread, and reads the next batch while the current one is applied. */
 final class LogFeeder implements OrderListener, LogInput.Reader {
+    private static final Logger LOG = LoggerFactory.getLogger(LogFeeder.class);
     private static final int INBOX = 1024;
     private static final int MAX_READ_AHEAD = 2;
 
@@ -245,5 +248,10 @@ final class LogFeeder implements OrderListener, LogInput.Reader {
 
     void close() {
         agent.close();
+        try {
+            durability.close(progress);
+        } catch (IOException e) {
+            LOG.warn("cannot save the shared log checkpoint: {}", e.getMessage());
+        }
     }
 }

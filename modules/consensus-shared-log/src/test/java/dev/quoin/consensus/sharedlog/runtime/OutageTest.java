@@ -84,6 +84,41 @@ class OutageTest {
         }
     }
 
+    /** A store is synced after its engine has closed, so the engine is not told what became durable. */
+    @Test
+    void memberThatAppliedLostRecordsRefusesAfterEveryRestart() {
+        SimMember leader = started();
+        List<SimMember> others =
+                cluster.members().stream().filter(member -> member != leader).toList();
+        others.forEach(SimMember::kill);
+        long kept = log.content().end();
+        cluster.proposeAndAwait(leader, "lost");
+        leader.machine().persist();
+        leader.stop();
+        log.content().loseBehind(kept);
+        others.getFirst().start();
+        cluster.proposeAndAwait(cluster.awaitLeader(), "d", "e", "f", "g");
+        for (int restart = 0; restart < 2; restart++) {
+            leader.start();
+            simulation.runFor(Duration.ofSeconds(10));
+            assertThat(SimCluster.commandsOf(leader)).containsExactly("a", "b", "c", "lost");
+            assertThat(leader.node().trouble()).contains("it has lost records");
+            leader.stop();
+        }
+    }
+
+    @Test
+    void resumesFromStateThatMissedItsLastSync() {
+        SimMember leader = started();
+        leader.node().compact(leader.machine().persist());
+        cluster.proposeAndAwait(leader, "d");
+        leader.stop();
+        leader.start();
+        cluster.proposeAndAwait(cluster.awaitLeader(), "e");
+        cluster.awaitAgreement();
+        assertThat(SimCluster.commandsOf(leader)).containsExactly("a", "b", "c", "d", "e");
+    }
+
     @Test
     void rejectsLogOfAnotherCluster() throws IOException {
         SimMember leader = started();
