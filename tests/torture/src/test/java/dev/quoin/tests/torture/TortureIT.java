@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.quoin.tests.harness.CommandResult;
 import dev.quoin.tests.harness.Peer;
+import dev.quoin.tests.harness.Sampled;
 import dev.quoin.tests.torture.machine.Network;
 import dev.quoin.tests.torture.machine.Sandbox;
 import dev.quoin.tests.torture.machine.SkippedFsync;
@@ -15,6 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs short forms of {@code quoin torture}. */
+@Sampled
 class TortureIT {
     @TempDir
     Path directory;

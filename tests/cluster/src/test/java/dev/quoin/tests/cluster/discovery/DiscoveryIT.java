@@ -13,6 +13,7 @@ import dev.quoin.tests.harness.Node;
 import dev.quoin.tests.harness.NodeSpec;
 import dev.quoin.tests.harness.Peer;
 import dev.quoin.tests.harness.Ports;
+import dev.quoin.tests.harness.Sampled;
 import dev.quoin.tests.harness.ServerProgram;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -24,6 +25,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests bootstrapping through another cluster with {@code --discovery-token} and {@code --discovery-endpoints}. */
+@Sampled
 class DiscoveryIT {
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
