@@ -19,14 +19,17 @@ final class Attacker {
 
     /**
      * Returns the command line of a process that runs the attacks concurrently. Real attackers do not use the server's
-     * CPUs. To approximate that, the process runs at the lowest priority.
+     * CPUs. To approximate that, the process runs at the lowest priority if latency is measured.
      */
     static List<String> command(List<Attack> attacks, List<Target> targets) {
         List<String> words = new ArrayList<>();
         if (!CORE.isEmpty()) {
             words.addAll(List.of("taskset", "-c", CORE));
         }
-        words.addAll(List.of("nice", "-n", "19"));
+        // At that priority, the process can take minutes to start beside other tests.
+        if (Integer.getInteger("quoin.abuse.seconds", 0) > 0) {
+            words.addAll(List.of("nice", "-n", "19"));
+        }
         words.add(System.getProperty("java.home") + "/bin/java");
         words.addAll(List.of("-Xmx512m", "-cp", System.getProperty("java.class.path"), Attacker.class.getName()));
         for (Target target : targets) {
