@@ -86,12 +86,9 @@ public final class CheckpointStore {
         save(checkpoint.durable(index, position, sum));
     }
 
-    /**
-     * Records the last applied entry of a state that is not durable yet. The checkpoint keeps its claims, so it is also
-     * valid for an earlier state.
-     */
-    public void applied(long index, long position, int sum) throws IOException {
-        save(new Checkpoint(checkpoint.numbering(), checkpoint.claims(), index, position, sum, checkpoint.keyed()));
+    /** Records the last applied entry at shutdown, when the state is not durable yet. */
+    public void stopping(long index, long position, int sum) throws IOException {
+        file.saveAtShutdown(checkpoint.durable(index, position, sum));
     }
 
     /** Prepares for installing a snapshot by saving a checkpoint that is valid for both the old and the new state. */

@@ -54,7 +54,16 @@ final class AtomicFile {
         }
     }
 
-    private void replace(ByteBuffer bytes) throws IOException {
+    /** Deletes the file, if it exists. */
+    void delete() throws IOException {
+        if (disk.exists(path)) {
+            disk.delete(path);
+            disk.syncDirectory(directory);
+        }
+    }
+
+    /** Durably replaces the content, and fails if the volume is full. */
+    void replace(ByteBuffer bytes) throws IOException {
         Path next = path.resolveSibling(path.getFileName() + ".tmp");
         disk.delete(next);
         try (DiskFile file = disk.open(next)) {

@@ -82,7 +82,7 @@ final class Durability {
         if (numbering.isKnown()
                 && index > Math.max(numbering.lastFounder(), checkpoint.now().index())) {
             long position = numbering.positionOf(index);
-            checkpoint.applied(index, position, history.at(position));
+            checkpoint.stopping(index, position, history.at(position));
         }
     }
 }

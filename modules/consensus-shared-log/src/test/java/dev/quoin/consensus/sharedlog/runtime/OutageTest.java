@@ -110,10 +110,14 @@ class OutageTest {
     @Test
     void resumesFromStateThatMissedItsLastSync() {
         SimMember leader = started();
-        leader.node().compact(leader.machine().persist());
+        cluster.members()
+                .forEach(member -> member.node().compact(member.machine().persist()));
+        // Heartbeats trim the log beyond the last durable entry.
+        simulation.runFor(Duration.ofMinutes(10));
         cluster.proposeAndAwait(leader, "d");
-        leader.stop();
-        leader.start();
+        cluster.awaitAgreement();
+        cluster.members().forEach(SimMember::stop);
+        cluster.startAll();
         cluster.proposeAndAwait(cluster.awaitLeader(), "e");
         cluster.awaitAgreement();
         assertThat(SimCluster.commandsOf(leader)).containsExactly("a", "b", "c", "d", "e");
