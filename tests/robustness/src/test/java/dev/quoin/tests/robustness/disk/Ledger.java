@@ -16,7 +16,10 @@ import dev.quoin.tests.harness.ApiClient;
 import java.util.HashSet;
 import java.util.Set;
 import java.util.SplittableRandom;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
@@ -74,9 +77,16 @@ final class Ledger {
         return failure.get();
     }
 
-    /** Deletes {@code count} keys, one at a time. */
+    /** Deletes {@code count} keys, each with its own request. */
     void delete(ApiClient client, int count) {
-        present.stream().sorted().limit(count).toList().forEach(number -> deleteOne(client, number));
+        try (ExecutorService threads = Executors.newFixedThreadPool(IN_FLIGHT)) {
+            present.stream()
+                    .sorted()
+                    .limit(count)
+                    .map(number -> CompletableFuture.runAsync(() -> deleteOne(client, number), threads))
+                    .toList()
+                    .forEach(CompletableFuture::join);
+        }
     }
 
     private void deleteOne(ApiClient client, int number) {
