@@ -3,6 +3,7 @@ package dev.quoin.tests.deployment;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quoin.tests.harness.CommandResult;
+import dev.quoin.tests.harness.Sampled;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -18,6 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Starts three members with the arguments from the files in {@code deploy/}, using the container image's file layout.
  * Only addresses, ports and directories are adapted to this machine.
  */
+@Sampled
 class DeploymentIT {
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
     private static final int METRICS = 2381;

@@ -114,7 +114,6 @@ public record DatabaseUrl(List<String> hosts, String name, List<String> paramete
             if (jdbc) {
                 parameters.add(pair);
             } else if (LIBPQ_PARAMETERS.containsKey(name)) {
-
                 parameters.add(LIBPQ_PARAMETERS.get(name) + pair.substring(name.length()));
             } else if (!pair.isEmpty() && !PRIMARY_ONLY.contains(pair)) {
                 throw new ConfigException("--postgres-url has the unsupported parameter " + name
