@@ -12,6 +12,7 @@ module dev.quoin.api {
     exports dev.quoin.api.log;
     exports dev.quoin.api.peer;
     exports dev.quoin.api.storage;
+    exports dev.quoin.api.support;
     exports dev.quoin.api.trace;
     exports dev.quoin.api.transport;
 }

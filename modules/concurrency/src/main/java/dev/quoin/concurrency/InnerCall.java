@@ -1,7 +1,7 @@
 package dev.quoin.concurrency;
 
 import dev.quoin.api.auth.Identity;
-import dev.quoin.api.internal.InProcessCall;
+import dev.quoin.api.support.InProcessCall;
 import dev.quoin.api.transport.Call;
 import dev.quoin.api.transport.StatusCode;
 import dev.quoin.core.relay.Relay;

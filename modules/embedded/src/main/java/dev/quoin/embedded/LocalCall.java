@@ -1,7 +1,7 @@
 package dev.quoin.embedded;
 
 import dev.quoin.api.auth.Identity;
-import dev.quoin.api.internal.InProcessCall;
+import dev.quoin.api.support.InProcessCall;
 import dev.quoin.api.transport.StatusCode;
 import java.nio.ByteBuffer;
 import java.util.concurrent.CompletableFuture;

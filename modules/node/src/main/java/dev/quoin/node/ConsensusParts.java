@@ -5,7 +5,7 @@ import dev.quoin.api.consensus.Priority;
 import dev.quoin.api.consensus.StateMachine;
 import dev.quoin.api.host.Agent;
 import dev.quoin.api.host.Host;
-import dev.quoin.api.internal.HeapSize;
+import dev.quoin.api.support.HeapSize;
 import dev.quoin.backup.upload.BackupOptions;
 import dev.quoin.backup.upload.BackupSource;
 import dev.quoin.backup.upload.CommandBuffer;

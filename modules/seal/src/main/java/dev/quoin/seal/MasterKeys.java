@@ -1,7 +1,7 @@
 package dev.quoin.seal;
 
 import dev.quoin.api.config.ConfigException;
-import dev.quoin.api.internal.ByteOrderMark;
+import dev.quoin.api.support.ByteOrderMark;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;

@@ -2,7 +2,7 @@ package dev.quoin.archive.directory;
 
 import dev.quoin.api.archive.Archive;
 import dev.quoin.api.archive.Upload;
-import dev.quoin.api.internal.Fsync;
+import dev.quoin.api.support.Fsync;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;

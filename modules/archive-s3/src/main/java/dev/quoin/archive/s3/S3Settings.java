@@ -2,8 +2,8 @@ package dev.quoin.archive.s3;
 
 import dev.quoin.api.config.ConfigException;
 import dev.quoin.api.config.ConfigValues;
-import dev.quoin.api.internal.ByteOrderMark;
-import dev.quoin.api.internal.HostNameTrust;
+import dev.quoin.api.support.ByteOrderMark;
+import dev.quoin.api.support.HostNameTrust;
 import dev.quoin.api.transport.UrlAuthority;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;

@@ -1,10 +1,10 @@
 package dev.quoin.backend.lmdb;
 
-import dev.quoin.api.internal.Fsync;
-import dev.quoin.api.internal.SpaceReserve;
 import dev.quoin.api.storage.StorageBackend;
 import dev.quoin.api.storage.StorageException;
 import dev.quoin.api.storage.Table;
+import dev.quoin.api.support.Fsync;
+import dev.quoin.api.support.SpaceReserve;
 import dev.quoin.backend.lmdb.lib.Environment;
 import dev.quoin.backend.lmdb.lib.Lmdb;
 import dev.quoin.backend.lmdb.lib.ReadSlots;

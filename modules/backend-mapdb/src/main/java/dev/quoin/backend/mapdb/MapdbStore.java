@@ -1,8 +1,8 @@
 package dev.quoin.backend.mapdb;
 
-import dev.quoin.api.internal.Fsync;
-import dev.quoin.api.internal.SpaceReserve;
 import dev.quoin.api.storage.Table;
+import dev.quoin.api.support.Fsync;
+import dev.quoin.api.support.SpaceReserve;
 import dev.quoin.backend.support.DirectoryLock;
 import dev.quoin.backend.support.StorageErrors;
 import dev.quoin.backend.support.Volume;

@@ -1,6 +1,6 @@
 package dev.quoin.backend.mapdb;
 
-import dev.quoin.api.internal.Fsync;
+import dev.quoin.api.support.Fsync;
 import dev.quoin.backend.support.StorageErrors;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -1,8 +1,8 @@
 package dev.quoin.backend.rocksdb;
 
-import dev.quoin.api.internal.SpaceReserve;
 import dev.quoin.api.storage.StorageException;
 import dev.quoin.api.storage.StorageException.Kind;
+import dev.quoin.api.support.SpaceReserve;
 import dev.quoin.backend.support.Volume;
 import java.nio.file.Path;
 import org.rocksdb.DBOptions;

@@ -1,7 +1,7 @@
 package dev.quoin.backend.rocksdb;
 
-import dev.quoin.api.internal.Fsync;
 import dev.quoin.api.storage.StorageException;
+import dev.quoin.api.support.Fsync;
 import dev.quoin.backend.support.AlternatingMark;
 import dev.quoin.backend.support.AlternatingMark.Mark;
 import dev.quoin.backend.support.StorageErrors;

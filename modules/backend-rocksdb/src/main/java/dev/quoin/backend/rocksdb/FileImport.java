@@ -1,8 +1,8 @@
 package dev.quoin.backend.rocksdb;
 
-import dev.quoin.api.internal.Fsync;
 import dev.quoin.api.storage.FileTransfer;
 import dev.quoin.api.storage.StorageBackendContext;
+import dev.quoin.api.support.Fsync;
 import dev.quoin.backend.support.StorageErrors;
 import java.io.IOException;
 import java.io.InterruptedIOException;

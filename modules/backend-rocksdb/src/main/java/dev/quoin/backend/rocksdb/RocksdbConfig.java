@@ -7,7 +7,7 @@ import dev.quoin.api.config.ConfigType;
 import dev.quoin.api.config.ConfigValues;
 import dev.quoin.api.config.MemoryPart;
 import dev.quoin.api.config.MemoryShare;
-import dev.quoin.api.internal.Descriptors;
+import dev.quoin.api.support.Descriptors;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;

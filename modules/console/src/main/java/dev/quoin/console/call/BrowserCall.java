@@ -1,7 +1,7 @@
 package dev.quoin.console.call;
 
 import dev.quoin.api.auth.Identity;
-import dev.quoin.api.internal.InProcessCall;
+import dev.quoin.api.support.InProcessCall;
 import dev.quoin.api.transport.PageRequest;
 import dev.quoin.console.web.Guard;
 import java.nio.ByteBuffer;

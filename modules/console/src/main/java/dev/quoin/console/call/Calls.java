@@ -1,8 +1,8 @@
 package dev.quoin.console.call;
 
-import dev.quoin.api.internal.AssemblyBudget;
-import dev.quoin.api.internal.HeapAccounts;
-import dev.quoin.api.internal.ResponseMemory;
+import dev.quoin.api.support.AssemblyBudget;
+import dev.quoin.api.support.HeapAccounts;
+import dev.quoin.api.support.ResponseMemory;
 import dev.quoin.api.transport.ApiHandler;
 import dev.quoin.api.transport.ApiMethod;
 import dev.quoin.api.transport.ClientTransportContext;

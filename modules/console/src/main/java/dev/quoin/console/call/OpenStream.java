@@ -1,6 +1,6 @@
 package dev.quoin.console.call;
 
-import dev.quoin.api.internal.ResponseMemory;
+import dev.quoin.api.support.ResponseMemory;
 import dev.quoin.api.transport.CallListener;
 import dev.quoin.api.transport.Page;
 import dev.quoin.api.transport.PageRequest;

@@ -1,6 +1,6 @@
 package dev.quoin.console.call;
 
-import dev.quoin.api.internal.AssemblyBudget;
+import dev.quoin.api.support.AssemblyBudget;
 import dev.quoin.api.transport.ApiMethod;
 import dev.quoin.api.transport.Page;
 import dev.quoin.api.transport.PageHandler;

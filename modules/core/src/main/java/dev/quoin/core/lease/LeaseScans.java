@@ -1,10 +1,10 @@
 package dev.quoin.core.lease;
 
-import dev.quoin.api.internal.ResourceQueue.Permit;
 import dev.quoin.api.peer.ClusterException;
 import dev.quoin.api.peer.ClusterException.Reason;
 import dev.quoin.api.peer.Completion;
 import dev.quoin.api.storage.StorageException;
+import dev.quoin.api.support.ResourceQueue.Permit;
 import dev.quoin.api.transport.Call;
 import dev.quoin.api.transport.StatusCode;
 import dev.quoin.core.kv.RangeRead;

@@ -1,8 +1,8 @@
 package dev.quoin.core.memory;
 
 import dev.quoin.api.host.Meters;
-import dev.quoin.api.internal.HeapAccounts;
-import dev.quoin.api.internal.HeapSize;
+import dev.quoin.api.support.HeapAccounts;
+import dev.quoin.api.support.HeapSize;
 import dev.quoin.core.response.RequestException;
 import dev.quoin.protocol.error.EtcdError;
 import java.util.List;

@@ -1,6 +1,6 @@
 package dev.quoin.core.propose;
 
-import dev.quoin.api.internal.HeapAccounts;
+import dev.quoin.api.support.HeapAccounts;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;

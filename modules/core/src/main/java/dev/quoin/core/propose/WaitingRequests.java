@@ -1,6 +1,6 @@
 package dev.quoin.core.propose;
 
-import dev.quoin.api.internal.HeapAccounts;
+import dev.quoin.api.support.HeapAccounts;
 import dev.quoin.api.transport.HeldRequest;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;

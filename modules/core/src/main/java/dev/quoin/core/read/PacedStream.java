@@ -1,6 +1,6 @@
 package dev.quoin.core.read;
 
-import dev.quoin.api.internal.ResourceQueue.Permit;
+import dev.quoin.api.support.ResourceQueue.Permit;
 import dev.quoin.api.transport.Call;
 import dev.quoin.api.transport.CallListener;
 import dev.quoin.api.transport.StatusCode;

@@ -1,7 +1,7 @@
 package dev.quoin.core.read;
 
-import dev.quoin.api.internal.ResourceQueue;
-import dev.quoin.api.internal.ResourceQueue.Permit;
+import dev.quoin.api.support.ResourceQueue;
+import dev.quoin.api.support.ResourceQueue.Permit;
 import dev.quoin.api.transport.Call;
 import dev.quoin.core.response.CallResponses;
 import dev.quoin.protocol.error.EtcdError;

@@ -1,8 +1,8 @@
 package dev.quoin.core.read;
 
-import dev.quoin.api.internal.HeapAccounts;
-import dev.quoin.api.internal.ResourceQueue;
-import dev.quoin.api.internal.ResourceQueue.Permit;
+import dev.quoin.api.support.HeapAccounts;
+import dev.quoin.api.support.ResourceQueue;
+import dev.quoin.api.support.ResourceQueue.Permit;
 import dev.quoin.api.transport.Call;
 import dev.quoin.core.response.HeapBudget;
 import dev.quoin.core.store.ClientViews;

@@ -1,7 +1,7 @@
 package dev.quoin.core.read;
 
 import dev.quoin.api.host.Clock;
-import dev.quoin.api.internal.ResourceQueue.Permit;
+import dev.quoin.api.support.ResourceQueue.Permit;
 import dev.quoin.api.transport.Call;
 import dev.quoin.core.kv.Leases;
 import dev.quoin.core.kv.RangeQuery;

@@ -1,6 +1,6 @@
 package dev.quoin.core.recording;
 
-import dev.quoin.api.internal.HeapSize;
+import dev.quoin.api.support.HeapSize;
 import dev.quoin.api.transport.Call;
 import dev.quoin.api.transport.StatusCode;
 import dev.quoin.protocol.record.RecordResponse;

@@ -1,9 +1,9 @@
 package dev.quoin.core.response;
 
 import dev.quoin.api.host.Clock;
-import dev.quoin.api.internal.HeapAccounts;
-import dev.quoin.api.internal.ResourceQueue;
-import dev.quoin.api.internal.ResourceQueue.Permit;
+import dev.quoin.api.support.HeapAccounts;
+import dev.quoin.api.support.ResourceQueue;
+import dev.quoin.api.support.ResourceQueue.Permit;
 import dev.quoin.api.transport.Call;
 import dev.quoin.protocol.error.EtcdError;
 import java.util.function.Consumer;

@@ -1,6 +1,6 @@
 package dev.quoin.core.response;
 
-import dev.quoin.api.internal.HeapAccounts;
+import dev.quoin.api.support.HeapAccounts;
 import dev.quoin.protocol.error.EtcdError;
 import java.util.concurrent.atomic.AtomicLong;
 

@@ -1,7 +1,7 @@
 package dev.quoin.core.snapshot;
 
-import dev.quoin.api.internal.HeapSize;
 import dev.quoin.api.storage.Table;
+import dev.quoin.api.support.HeapSize;
 import dev.quoin.core.store.Tables;
 import java.io.IOException;
 import java.nio.ByteBuffer;

@@ -1,8 +1,8 @@
 package dev.quoin.core.watch;
 
 import dev.quoin.api.host.Agent;
-import dev.quoin.api.internal.HeapAccounts;
-import dev.quoin.api.internal.ResponseMemory;
+import dev.quoin.api.support.HeapAccounts;
+import dev.quoin.api.support.ResponseMemory;
 import dev.quoin.api.transport.Call;
 import dev.quoin.api.transport.StatusCode;
 import dev.quoin.core.store.Store;

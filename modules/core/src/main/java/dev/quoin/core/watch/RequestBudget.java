@@ -1,6 +1,6 @@
 package dev.quoin.core.watch;
 
-import dev.quoin.api.internal.HeapAccounts;
+import dev.quoin.api.support.HeapAccounts;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**

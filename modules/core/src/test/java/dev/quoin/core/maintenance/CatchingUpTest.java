@@ -3,9 +3,9 @@ package dev.quoin.core.maintenance;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quoin.api.host.Agent;
-import dev.quoin.api.internal.HeapAccounts;
 import dev.quoin.api.peer.ClusterException;
 import dev.quoin.api.peer.ClusterException.Reason;
+import dev.quoin.api.support.HeapAccounts;
 import dev.quoin.core.read.ConfirmedReads;
 import dev.quoin.core.read.LinearizableReads;
 import dev.quoin.testkit.host.SimHost;

@@ -3,7 +3,7 @@ package dev.quoin.core.memory;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quoin.api.host.Meters;
-import dev.quoin.api.internal.HeapAccounts;
+import dev.quoin.api.support.HeapAccounts;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 

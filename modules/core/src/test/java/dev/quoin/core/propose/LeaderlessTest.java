@@ -2,7 +2,7 @@ package dev.quoin.core.propose;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quoin.api.internal.HeapAccounts;
+import dev.quoin.api.support.HeapAccounts;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
-import dev.quoin.api.internal.HeapAccounts;
 import dev.quoin.api.storage.StorageBackendContext;
+import dev.quoin.api.support.HeapAccounts;
 import dev.quoin.api.transport.StatusCode;
 import dev.quoin.core.kv.KvCounts;
 import dev.quoin.core.kv.RangeQuery;

@@ -2,7 +2,7 @@ package dev.quoin.core.rpc;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quoin.api.internal.HeapAccounts;
+import dev.quoin.api.support.HeapAccounts;
 import dev.quoin.api.transport.Call;
 import dev.quoin.api.transport.StatusCode;
 import dev.quoin.core.fixture.RecordedCall;

@@ -3,7 +3,7 @@ package dev.quoin.core.watch;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quoin.api.host.Meters;
-import dev.quoin.api.internal.HeapAccounts;
+import dev.quoin.api.support.HeapAccounts;
 import dev.quoin.core.store.Event;
 import dev.quoin.core.store.RevisionEvents;
 import java.util.List;

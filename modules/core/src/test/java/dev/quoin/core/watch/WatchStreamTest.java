@@ -2,7 +2,7 @@ package dev.quoin.core.watch;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quoin.api.internal.HeapAccounts;
+import dev.quoin.api.support.HeapAccounts;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;

@@ -1,7 +1,7 @@
 package dev.quoin.ctl.client;
 
-import dev.quoin.api.internal.PemBlock;
 import dev.quoin.api.internal.Pkcs8;
+import dev.quoin.api.support.PemBlock;
 import dev.quoin.ctl.text.NativeText;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;

@@ -1,6 +1,6 @@
 package dev.quoin.ctl.client;
 
-import dev.quoin.api.internal.HostNameTrust;
+import dev.quoin.api.support.HostNameTrust;
 import dev.quoin.ctl.text.Reason;
 import io.grpc.netty.GrpcSslContexts;
 import io.netty.handler.ssl.SslContext;

@@ -1,6 +1,6 @@
 package dev.quoin.log.folder;
 
-import dev.quoin.api.internal.Fsync;
+import dev.quoin.api.support.Fsync;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;

@@ -1,6 +1,6 @@
 package dev.quoin.net.listen;
 
-import dev.quoin.api.internal.Descriptors;
+import dev.quoin.api.support.Descriptors;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;

@@ -1,7 +1,7 @@
 package dev.quoin.net.listen;
 
-import dev.quoin.api.internal.Descriptors;
-import dev.quoin.api.internal.HeapAccounts;
+import dev.quoin.api.support.Descriptors;
+import dev.quoin.api.support.HeapAccounts;
 import io.netty.channel.Channel;
 import java.util.LinkedHashSet;
 import java.util.SequencedSet;

@@ -1,6 +1,6 @@
 package dev.quoin.net.listen;
 
-import dev.quoin.api.internal.Descriptors;
+import dev.quoin.api.support.Descriptors;
 import dev.quoin.api.transport.ListenUrl;
 import dev.quoin.api.transport.TransportException;
 import dev.quoin.net.loop.EventLoops;

@@ -1,6 +1,6 @@
 package dev.quoin.net.protocol;
 
-import dev.quoin.api.internal.HeapAccounts;
+import dev.quoin.api.support.HeapAccounts;
 import java.util.concurrent.atomic.AtomicLong;
 
 /** The memory budget for all incomplete requests of a port. Thread-safe. */

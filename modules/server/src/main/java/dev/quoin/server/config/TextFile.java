@@ -3,7 +3,7 @@ package dev.quoin.server.config;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.quoin.api.config.ConfigException;
-import dev.quoin.api.internal.ByteOrderMark;
+import dev.quoin.api.support.ByteOrderMark;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.CharBuffer;

@@ -3,7 +3,7 @@ package dev.quoin.server.data;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.quoin.api.config.ConfigException;
-import dev.quoin.api.internal.Fsync;
+import dev.quoin.api.support.Fsync;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;

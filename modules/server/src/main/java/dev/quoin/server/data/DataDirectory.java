@@ -1,8 +1,8 @@
 package dev.quoin.server.data;
 
 import dev.quoin.api.config.ConfigException;
-import dev.quoin.api.internal.Fsync;
 import dev.quoin.api.storage.StorageException;
+import dev.quoin.api.support.Fsync;
 import dev.quoin.backend.support.DirectoryLock;
 import java.io.IOException;
 import java.nio.ByteBuffer;

@@ -1,7 +1,7 @@
 package dev.quoin.server.data;
 
 import dev.quoin.api.config.ConfigException;
-import dev.quoin.api.internal.Fsync;
+import dev.quoin.api.support.Fsync;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.FileAlreadyExistsException;

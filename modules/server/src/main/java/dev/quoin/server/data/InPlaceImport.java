@@ -3,7 +3,7 @@ package dev.quoin.server.data;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import dev.quoin.api.config.ConfigException;
-import dev.quoin.api.internal.Fsync;
+import dev.quoin.api.support.Fsync;
 import dev.quoin.backend.support.DirectoryLock;
 import dev.quoin.core.etcdformat.WalLocks;
 import java.io.IOException;

@@ -1,8 +1,8 @@
 package dev.quoin.server.data;
 
 import dev.quoin.api.config.ConfigException;
-import dev.quoin.api.internal.Fsync;
 import dev.quoin.api.storage.StorageBackend;
+import dev.quoin.api.support.Fsync;
 import dev.quoin.core.snapshot.BackendHome;
 import dev.quoin.core.snapshot.ObsoleteBackends;
 import dev.quoin.core.snapshot.ProgressLog;

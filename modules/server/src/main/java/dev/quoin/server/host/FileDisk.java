@@ -3,7 +3,7 @@ package dev.quoin.server.host;
 import dev.quoin.api.host.Disk;
 import dev.quoin.api.host.DiskFile;
 import dev.quoin.api.host.Sealing;
-import dev.quoin.api.internal.Fsync;
+import dev.quoin.api.support.Fsync;
 import dev.quoin.backend.support.Volume;
 import java.io.IOException;
 import java.nio.channels.FileChannel;

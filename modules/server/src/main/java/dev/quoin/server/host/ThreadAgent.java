@@ -2,7 +2,7 @@ package dev.quoin.server.host;
 
 import dev.quoin.api.host.Agent;
 import dev.quoin.api.host.Clock;
-import dev.quoin.api.internal.CostlyBatchEnd;
+import dev.quoin.api.host.CostlyBatchEnd;
 import java.util.concurrent.locks.LockSupport;
 
 /**

@@ -2,8 +2,8 @@ package dev.quoin.server.node;
 
 import dev.quoin.api.Provider;
 import dev.quoin.api.config.ConfigException;
-import dev.quoin.api.internal.Descriptors;
-import dev.quoin.api.internal.HeapSize;
+import dev.quoin.api.support.Descriptors;
+import dev.quoin.api.support.HeapSize;
 import dev.quoin.net.client.NetOptions;
 import dev.quoin.server.config.ChangedConfig;
 import dev.quoin.server.config.EffectiveConfig;

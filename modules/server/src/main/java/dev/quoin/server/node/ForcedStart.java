@@ -1,6 +1,6 @@
 package dev.quoin.server.node;
 
-import dev.quoin.api.internal.Fsync;
+import dev.quoin.api.support.Fsync;
 import dev.quoin.server.config.NodeOptions;
 import dev.quoin.server.data.DataDirectory;
 import dev.quoin.server.data.DurableDirectories;

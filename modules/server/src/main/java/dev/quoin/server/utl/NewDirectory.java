@@ -1,7 +1,7 @@
 package dev.quoin.server.utl;
 
 import dev.quoin.api.config.ConfigException;
-import dev.quoin.api.internal.Fsync;
+import dev.quoin.api.support.Fsync;
 import dev.quoin.server.data.DurableDirectories;
 import dev.quoin.server.data.FileOwner;
 import dev.quoin.server.data.FileTrees;

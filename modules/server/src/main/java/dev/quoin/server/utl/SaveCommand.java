@@ -1,9 +1,9 @@
 package dev.quoin.server.utl;
 
 import dev.quoin.api.host.Sealing;
-import dev.quoin.api.internal.Fsync;
 import dev.quoin.api.storage.StorageBackend;
 import dev.quoin.api.storage.StorageBackendProvider;
+import dev.quoin.api.support.Fsync;
 import dev.quoin.cli.command.Command;
 import dev.quoin.cli.command.Flag;
 import dev.quoin.cli.print.Progress;

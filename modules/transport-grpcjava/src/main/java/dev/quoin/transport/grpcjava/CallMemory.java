@@ -1,6 +1,6 @@
 package dev.quoin.transport.grpcjava;
 
-import dev.quoin.api.internal.HeapAccounts;
+import dev.quoin.api.support.HeapAccounts;
 import java.util.concurrent.atomic.AtomicLong;
 
 /** The heap that open calls use, with their headers and the requests that await a half-close. Thread-safe. */

@@ -1,7 +1,7 @@
 package dev.quoin.transport.grpcjava;
 
-import dev.quoin.api.internal.Descriptors;
-import dev.quoin.api.internal.HeapAccounts;
+import dev.quoin.api.support.Descriptors;
+import dev.quoin.api.support.HeapAccounts;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;

@@ -1,6 +1,6 @@
 package dev.quoin.transport.grpcjava;
 
-import dev.quoin.api.internal.ReconnectPauses;
+import dev.quoin.api.support.ReconnectPauses;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;

@@ -1,6 +1,6 @@
 package dev.quoin.transport.grpcjava;
 
-import dev.quoin.api.internal.Descriptors;
+import dev.quoin.api.support.Descriptors;
 import io.netty.channel.EventLoop;
 import io.netty.channel.EventLoopGroup;
 import io.netty.channel.MultiThreadIoEventLoopGroup;

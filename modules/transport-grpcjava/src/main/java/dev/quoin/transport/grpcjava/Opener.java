@@ -1,6 +1,6 @@
 package dev.quoin.transport.grpcjava;
 
-import dev.quoin.api.internal.ResponseMemory;
+import dev.quoin.api.support.ResponseMemory;
 import dev.quoin.api.transport.ApiMethod;
 import dev.quoin.api.transport.StatusCode;
 import io.grpc.Metadata;

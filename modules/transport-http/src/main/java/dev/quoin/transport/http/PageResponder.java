@@ -1,7 +1,7 @@
 package dev.quoin.transport.http;
 
 import dev.quoin.api.auth.Authenticator;
-import dev.quoin.api.internal.ResponseMemory;
+import dev.quoin.api.support.ResponseMemory;
 import dev.quoin.api.transport.Page;
 import dev.quoin.api.transport.PageHandler;
 import dev.quoin.api.transport.PageRequest;

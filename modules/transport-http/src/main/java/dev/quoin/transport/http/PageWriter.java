@@ -1,6 +1,6 @@
 package dev.quoin.transport.http;
 
-import dev.quoin.api.internal.ResponseMemory;
+import dev.quoin.api.support.ResponseMemory;
 import dev.quoin.api.transport.Page;
 import dev.quoin.transport.http.wire.Exchange;
 import io.netty.buffer.Unpooled;

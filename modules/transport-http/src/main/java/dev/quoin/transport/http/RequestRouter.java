@@ -1,8 +1,8 @@
 package dev.quoin.transport.http;
 
 import dev.quoin.api.auth.Authenticator;
-import dev.quoin.api.internal.HeapAccounts;
-import dev.quoin.api.internal.ResponseMemory;
+import dev.quoin.api.support.HeapAccounts;
+import dev.quoin.api.support.ResponseMemory;
 import dev.quoin.api.transport.ClientTransportContext;
 import dev.quoin.api.transport.PageHandler;
 import dev.quoin.api.transport.Pages;

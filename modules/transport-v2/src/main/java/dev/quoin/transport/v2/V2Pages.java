@@ -1,6 +1,6 @@
 package dev.quoin.transport.v2;
 
-import dev.quoin.api.internal.AssemblyBudget;
+import dev.quoin.api.support.AssemblyBudget;
 import dev.quoin.api.transport.ClientTransportContext;
 import dev.quoin.api.transport.Page;
 import dev.quoin.api.transport.PageHandler;

@@ -1,5 +1,6 @@
 package dev.quoin.tests.architecture;
 
+import java.util.stream.Stream;
 import static com.tngtech.archunit.base.DescribedPredicate.describe;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
@@ -39,13 +40,19 @@ class WhoKnowsWhomTest {
     }
 
     @Test
+    void pluginsAndTheirLibrariesUseOnlyPublishedApi() {
+        String[] packages = Stream.concat(Part.PLUGINS.stream(), Stream.of(Part.BACKEND_SUPPORT, Part.NET, Part.COMPRESS)).map(Part::packages).toArray(String[]::new);
+        ProductionClasses.check(noClasses().that().resideInAnyPackage(packages).should().dependOnClassesThat().resideInAPackage("dev.quoin.api.internal.."));
+    }
+
+    @Test
     void apiClassesDependOnlyOnJdk() {
         ProductionClasses.check(classes()
                 .that()
                 .resideInAPackage(Part.API.packages())
                 .should()
                 .onlyDependOnClassesThat()
-                .resideInAnyPackage("java..", "javax.net.ssl", "org.jspecify.annotations", Part.API.packages()));
+                .resideInAnyPackage("java..", "javax.net..", "org.jspecify.annotations", Part.API.packages()));
     }
 
     private static DescribedPredicate<JavaClass> areBeyond(Part part) {

@@ -3,8 +3,8 @@ package dev.quoin.tests.fuzz;
 import static dev.quoin.tests.fuzz.Oracle.require;
 import static dev.quoin.tests.fuzz.Oracle.requireEqual;
 
-import dev.quoin.api.internal.PemBlock;
 import dev.quoin.api.internal.Pkcs8;
+import dev.quoin.api.support.PemBlock;
 import dev.quoin.auth.tls.config.Side.NamedFile;
 import dev.quoin.auth.tls.pem.BadFileException;
 import dev.quoin.auth.tls.pem.Certificates;

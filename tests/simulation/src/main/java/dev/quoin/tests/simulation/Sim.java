@@ -1,5 +1,6 @@
 package dev.quoin.tests.simulation;
 
+import dev.quoin.consensus.raft.coverage.RaftBranch;
 import dev.quoin.api.config.ConfigException;
 import dev.quoin.api.config.ConfigType;
 import dev.quoin.api.internal.RareBranch;
@@ -171,11 +172,20 @@ public final class Sim implements Callable<Integer> {
         boolean all = true;
         for (RareBranch mark : RareBranch.values()) {
             if (engine == Engine.RAFT || !mark.name().startsWith("RAFT_")) {
-                out.println("mark " + mark + ": " + (mark.count() == 0 ? "never reached" : mark.count()));
-                all &= mark.count() > 0;
+                all &= reportMark(mark, mark.count());
+            }
+        }
+        if (engine == Engine.RAFT) {
+            for (RaftBranch mark : RaftBranch.values()) {
+                all &= reportMark(mark, mark.count());
             }
         }
         return all;
+    }
+
+    private boolean reportMark(Enum<?> mark, long count) {
+        out.println("mark " + mark + ": " + (count == 0 ? "never reached" : count));
+        return count > 0;
     }
 
     private void work(AtomicLong next, LongPredicate wanted, AtomicLong violations) {

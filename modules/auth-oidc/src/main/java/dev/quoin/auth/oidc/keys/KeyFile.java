@@ -1,6 +1,6 @@
 package dev.quoin.auth.oidc.keys;
 
-import dev.quoin.api.internal.ByteOrderMark;
+import dev.quoin.api.support.ByteOrderMark;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;

@@ -1,6 +1,6 @@
 package dev.quoin.auth.oidc.keys;
 
-import dev.quoin.api.internal.HostNameTrust;
+import dev.quoin.api.support.HostNameTrust;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.HttpURLConnection;

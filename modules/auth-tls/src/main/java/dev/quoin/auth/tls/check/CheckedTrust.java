@@ -1,6 +1,6 @@
 package dev.quoin.auth.tls.check;
 
-import dev.quoin.api.internal.HostNameTrust;
+import dev.quoin.api.support.HostNameTrust;
 import java.net.Socket;
 import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;

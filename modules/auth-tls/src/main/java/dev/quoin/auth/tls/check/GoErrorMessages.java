@@ -1,6 +1,6 @@
 package dev.quoin.auth.tls.check;
 
-import dev.quoin.api.internal.HostNames;
+import dev.quoin.api.support.HostNames;
 import java.net.InetAddress;
 import java.security.cert.CertPathBuilderException;
 import java.security.cert.CertificateException;

@@ -2,7 +2,7 @@ package dev.quoin.auth.tls.check;
 
 import dev.quoin.api.host.Agent;
 import dev.quoin.api.host.Host;
-import dev.quoin.api.internal.HostNames;
+import dev.quoin.api.support.HostNames;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.security.cert.X509Certificate;

@@ -1,6 +1,6 @@
 package dev.quoin.auth.tls.pem;
 
-import dev.quoin.api.internal.PemBlock;
+import dev.quoin.api.support.PemBlock;
 import dev.quoin.auth.tls.config.Side.NamedFile;
 import java.io.ByteArrayInputStream;
 import java.math.BigInteger;

@@ -1,6 +1,6 @@
 package dev.quoin.auth.tls.self;
 
-import dev.quoin.api.internal.Fsync;
+import dev.quoin.api.support.Fsync;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

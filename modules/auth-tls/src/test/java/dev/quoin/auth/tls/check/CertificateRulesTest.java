@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.quoin.api.internal.HostNames;
+import dev.quoin.api.support.HostNames;
 import dev.quoin.testkit.auth.Authority;
 import java.security.cert.X509Certificate;
 import java.util.List;

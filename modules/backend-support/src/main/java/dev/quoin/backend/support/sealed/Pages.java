@@ -1,9 +1,9 @@
 package dev.quoin.backend.support.sealed;
 
-import dev.quoin.api.internal.HeapSize;
 import dev.quoin.api.storage.ReadView;
 import dev.quoin.api.storage.StorageBackend;
 import dev.quoin.api.storage.Table;
+import dev.quoin.api.support.HeapSize;
 import dev.quoin.backend.support.StorageErrors;
 import dev.quoin.backend.support.sealed.Item.Outside;
 import java.nio.ByteBuffer;

@@ -1,7 +1,7 @@
 package dev.quoin.backend.support.sealed;
 
-import dev.quoin.api.internal.Fsync;
 import dev.quoin.api.storage.StorageBackend;
+import dev.quoin.api.support.Fsync;
 import dev.quoin.backend.support.StorageErrors;
 import dev.quoin.backend.support.layered.BaseStore;
 import dev.quoin.backend.support.layered.BaseView;

@@ -1,10 +1,10 @@
 package dev.quoin.consensus.raft.runtime;
 
-import dev.quoin.api.internal.RareBranch;
 import dev.quoin.consensus.raft.algorithm.RaftNode;
 import dev.quoin.consensus.raft.algorithm.Role;
 import dev.quoin.consensus.raft.algorithm.message.PeerMessage;
 import dev.quoin.consensus.raft.algorithm.message.VoteRequest;
+import dev.quoin.consensus.raft.coverage.RaftBranch;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.Map;
@@ -91,7 +91,7 @@ final class EarlyElection {
             others.values().forEach(node::step);
         }
         if (own.lastIndex() > 0 && ticksWithQuorum >= better * TICKS_PER_CANDIDATE + (knowsAll ? 0 : 1)) {
-            RareBranch.RAFT_EARLY_ELECTION.reached();
+            RaftBranch.RAFT_EARLY_ELECTION.reached();
             reset();
             elections.watch(node, "the leader's process has exited", node::campaign);
         }

@@ -4,7 +4,6 @@ import dev.quoin.api.consensus.MemberChange;
 import dev.quoin.api.consensus.Membership;
 import dev.quoin.api.consensus.SnapshotSource;
 import dev.quoin.api.consensus.StateMachine;
-import dev.quoin.api.internal.RareBranch;
 import dev.quoin.api.peer.ClusterException;
 import dev.quoin.api.peer.Completion;
 import dev.quoin.consensus.raft.algorithm.RaftNode;
@@ -24,6 +23,7 @@ import dev.quoin.consensus.raft.algorithm.message.ReadIndex;
 import dev.quoin.consensus.raft.algorithm.message.Snapshot;
 import dev.quoin.consensus.raft.algorithm.message.StorageAppended;
 import dev.quoin.consensus.raft.algorithm.message.TimeoutNow;
+import dev.quoin.consensus.raft.coverage.RaftBranch;
 import dev.quoin.consensus.raft.runtime.member.ChangeDecision;
 import dev.quoin.consensus.raft.runtime.member.ConfHistory;
 import dev.quoin.consensus.raft.runtime.member.Memberships;
@@ -264,7 +264,7 @@ final class RaftDriver {
 
     void snapshotSent(long peer, boolean delivered) {
         if (!delivered) {
-            RareBranch.RAFT_SNAPSHOT_FAILED.reached();
+            RaftBranch.RAFT_SNAPSHOT_FAILED.reached();
         }
         snapshots.ended(peer, delivered, work.now());
         node.reportSnapshot(peer, delivered);
@@ -294,7 +294,7 @@ final class RaftDriver {
             if (decision.accepted() && decision.index() > restoredIndex) {
                 history.put(decision.index(), node.applyConfChange(decision.change()));
             } else if (decision.accepted()) {
-                RareBranch.RAFT_CHANGE_OVERTAKEN_BY_SNAPSHOT.reached();
+                RaftBranch.RAFT_CHANGE_OVERTAKEN_BY_SNAPSHOT.reached();
             }
         }
         report.responses().forEach(node::step);

@@ -7,13 +7,13 @@ import dev.quoin.api.consensus.MemberChange;
 import dev.quoin.api.consensus.Membership;
 import dev.quoin.api.consensus.Priority;
 import dev.quoin.api.consensus.StateMachine;
-import dev.quoin.api.internal.RareBranch;
-import dev.quoin.api.internal.SpaceReserve;
 import dev.quoin.api.peer.ClusterException;
 import dev.quoin.api.peer.ClusterException.Reason;
 import dev.quoin.api.peer.Completion;
+import dev.quoin.api.support.SpaceReserve;
 import dev.quoin.consensus.raft.algorithm.message.Entry;
 import dev.quoin.consensus.raft.algorithm.message.Snapshot;
+import dev.quoin.consensus.raft.coverage.RaftBranch;
 import dev.quoin.consensus.raft.runtime.member.ForcedCluster;
 import dev.quoin.consensus.raft.runtime.member.LoggedChanges;
 import dev.quoin.consensus.raft.runtime.member.Memberships;
@@ -87,7 +87,7 @@ final class RaftMember implements ConsensusNode {
             return;
         }
         machine.aheadOfLog().get().termIfAheadOf(log.lastIndex()).ifPresent(term -> {
-            RareBranch.RAFT_LOG_BEHIND_STORE_AT_START.reached();
+            RaftBranch.RAFT_LOG_BEHIND_STORE_AT_START.reached();
             LOG.info(
                     "the store was ahead of a slow log, which ends at index {}; the log continues after index {}",
                     log.lastIndex(),

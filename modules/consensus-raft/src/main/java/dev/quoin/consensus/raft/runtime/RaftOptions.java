@@ -7,7 +7,7 @@ import dev.quoin.api.config.ConfigType;
 import dev.quoin.api.config.ConfigValues;
 import dev.quoin.api.config.MemoryPart;
 import dev.quoin.api.config.MemoryShare;
-import dev.quoin.api.internal.HeapSize;
+import dev.quoin.api.support.HeapSize;
 import dev.quoin.consensus.raft.wal.LogOptions;
 import java.util.List;
 

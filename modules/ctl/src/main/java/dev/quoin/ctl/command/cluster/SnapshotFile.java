@@ -1,6 +1,6 @@
 package dev.quoin.ctl.command.cluster;
 
-import dev.quoin.api.internal.Fsync;
+import dev.quoin.api.support.Fsync;
 import dev.quoin.cli.print.FreeSpace;
 import dev.quoin.cli.print.Progress;
 import dev.quoin.ctl.client.Client;

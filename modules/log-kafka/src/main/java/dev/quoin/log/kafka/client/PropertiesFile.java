@@ -1,7 +1,7 @@
 package dev.quoin.log.kafka.client;
 
 import dev.quoin.api.config.ConfigException;
-import dev.quoin.api.internal.ByteOrderMark;
+import dev.quoin.api.support.ByteOrderMark;
 import java.io.IOException;
 import java.io.StringReader;
 import java.nio.file.Files;

@@ -1,8 +1,8 @@
 package dev.quoin.log.postgres.connection;
 
-import dev.quoin.api.internal.ByteOrderMark;
 import dev.quoin.api.peer.ClusterException;
 import dev.quoin.api.peer.ClusterException.Reason;
+import dev.quoin.api.support.ByteOrderMark;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

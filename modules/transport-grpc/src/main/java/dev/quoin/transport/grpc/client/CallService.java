@@ -1,8 +1,8 @@
 package dev.quoin.transport.grpc.client;
 
 import dev.quoin.api.auth.Authenticator;
-import dev.quoin.api.internal.ReconnectPauses;
-import dev.quoin.api.internal.ResponseMemory;
+import dev.quoin.api.support.ReconnectPauses;
+import dev.quoin.api.support.ResponseMemory;
 import dev.quoin.api.transport.TransportLimits;
 import dev.quoin.net.protocol.HeldMemory;
 

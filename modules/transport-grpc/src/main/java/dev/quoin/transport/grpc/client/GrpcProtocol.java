@@ -1,10 +1,10 @@
 package dev.quoin.transport.grpc.client;
 
 import dev.quoin.api.host.KnobSettings;
-import dev.quoin.api.internal.HeapAccounts;
-import dev.quoin.api.internal.HeapSize;
-import dev.quoin.api.internal.ReconnectPauses;
-import dev.quoin.api.internal.ResponseMemory;
+import dev.quoin.api.support.HeapAccounts;
+import dev.quoin.api.support.HeapSize;
+import dev.quoin.api.support.ReconnectPauses;
+import dev.quoin.api.support.ResponseMemory;
 import dev.quoin.api.transport.ClientTransportContext;
 import dev.quoin.net.loop.EventLoops;
 import dev.quoin.net.protocol.CarriesHttp;

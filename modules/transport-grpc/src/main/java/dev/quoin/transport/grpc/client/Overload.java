@@ -1,6 +1,6 @@
 package dev.quoin.transport.grpc.client;
 
-import dev.quoin.api.internal.OverloadLog;
+import dev.quoin.api.support.OverloadLog;
 import org.slf4j.LoggerFactory;
 
 /** A reason for which this transport refuses calls. */

@@ -1,6 +1,6 @@
 package dev.quoin.transport.grpc.client;
 
-import dev.quoin.api.internal.ResponseMemory;
+import dev.quoin.api.support.ResponseMemory;
 import dev.quoin.api.transport.CallListener;
 import dev.quoin.api.transport.MethodKind;
 import dev.quoin.api.transport.StatusCode;

@@ -1,6 +1,6 @@
 package dev.quoin.transport.grpc.client;
 
-import dev.quoin.api.internal.ResponseMemory;
+import dev.quoin.api.support.ResponseMemory;
 import dev.quoin.transport.grpc.http2.Http2Connection;
 import java.util.function.LongSupplier;
 

@@ -1,7 +1,7 @@
 package dev.quoin.transport.http.gateway;
 
-import dev.quoin.api.internal.ResourceQueue;
-import dev.quoin.api.internal.ResourceQueue.Permit;
+import dev.quoin.api.support.ResourceQueue;
+import dev.quoin.api.support.ResourceQueue.Permit;
 import dev.quoin.net.loop.DeadlineWheel;
 import dev.quoin.net.loop.LoopQueue;
 import dev.quoin.net.protocol.HeldMemory;

@@ -3,7 +3,7 @@ package dev.quoin.transport.http.gateway;
 import dev.quoin.api.auth.Authenticator;
 import dev.quoin.api.auth.Credentials;
 import dev.quoin.api.auth.Identity;
-import dev.quoin.api.internal.ResponseMemory;
+import dev.quoin.api.support.ResponseMemory;
 import dev.quoin.api.transport.ClientTransportContext;
 import dev.quoin.net.protocol.HeldMemory;
 import dev.quoin.protocol.method.EtcdMethods;

@@ -2,9 +2,9 @@ package dev.quoin.transport.http.gateway;
 
 import dev.quoin.api.auth.Authenticator;
 import dev.quoin.api.auth.Identity;
-import dev.quoin.api.internal.HeapAccounts;
-import dev.quoin.api.internal.ResourceQueue;
-import dev.quoin.api.internal.ResponseMemory;
+import dev.quoin.api.support.HeapAccounts;
+import dev.quoin.api.support.ResourceQueue;
+import dev.quoin.api.support.ResponseMemory;
 import dev.quoin.api.transport.ApiMethod;
 import dev.quoin.api.transport.ClientTransportContext;
 import dev.quoin.api.transport.StatusCode;

@@ -1,7 +1,7 @@
 package dev.quoin.transport.http.gateway;
 
 import dev.quoin.api.auth.Identity;
-import dev.quoin.api.internal.ResponseMemory;
+import dev.quoin.api.support.ResponseMemory;
 import dev.quoin.api.transport.Call;
 import dev.quoin.api.transport.StatusCode;
 import dev.quoin.net.loop.DeadlineWheel;

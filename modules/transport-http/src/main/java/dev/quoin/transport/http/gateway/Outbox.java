@@ -1,7 +1,7 @@
 package dev.quoin.transport.http.gateway;
 
 import com.google.protobuf.Descriptors.Descriptor;
-import dev.quoin.api.internal.ResponseMemory;
+import dev.quoin.api.support.ResponseMemory;
 import dev.quoin.api.transport.StatusCode;
 import dev.quoin.net.loop.LoopQueue;
 import dev.quoin.protocol.method.EtcdMethods;

@@ -1,7 +1,7 @@
 package dev.quoin.transport.http.gateway;
 
-import dev.quoin.api.internal.ResourceQueue;
-import dev.quoin.api.internal.ResponseMemory;
+import dev.quoin.api.support.ResourceQueue;
+import dev.quoin.api.support.ResponseMemory;
 import dev.quoin.api.transport.CallListener;
 import dev.quoin.api.transport.StatusCode;
 import dev.quoin.api.transport.UnaryHandler;

@@ -3,7 +3,7 @@ package dev.quoin.transport.v2.api;
 import com.google.protobuf.CodedInputStream;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.Message;
-import dev.quoin.api.internal.AssemblyBudget;
+import dev.quoin.api.support.AssemblyBudget;
 import dev.quoin.api.transport.ApiHandler;
 import dev.quoin.api.transport.ApiMethod;
 import dev.quoin.api.transport.CallListener;

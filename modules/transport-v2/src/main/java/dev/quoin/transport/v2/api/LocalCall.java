@@ -1,8 +1,8 @@
 package dev.quoin.transport.v2.api;
 
 import dev.quoin.api.auth.Identity;
-import dev.quoin.api.internal.AssemblyBudget;
-import dev.quoin.api.internal.InProcessCall;
+import dev.quoin.api.support.AssemblyBudget;
+import dev.quoin.api.support.InProcessCall;
 import dev.quoin.api.transport.PageRequest;
 import dev.quoin.api.transport.StatusCode;
 import java.nio.ByteBuffer;

@@ -1,7 +1,7 @@
 package dev.quoin.transport.v2.api;
 
 import dev.quoin.api.auth.Credentials;
-import dev.quoin.api.internal.AssemblyBudget;
+import dev.quoin.api.support.AssemblyBudget;
 import dev.quoin.api.transport.ApiHandler;
 import dev.quoin.api.transport.PageRequest;
 import dev.quoin.protocol.method.EtcdMethods;

@@ -3,7 +3,7 @@ package dev.quoin.consensus.raft.runtime.log;
 import dev.quoin.api.host.Clock;
 import dev.quoin.api.host.Host;
 import dev.quoin.api.host.Meters;
-import dev.quoin.api.internal.CommitDurations;
+
 import dev.quoin.consensus.raft.algorithm.message.ConfState;
 import dev.quoin.consensus.raft.algorithm.message.Entry;
 import dev.quoin.consensus.raft.algorithm.message.HardState;
@@ -57,7 +57,8 @@ public final class LogWriter {
                         "etcd_disk_wal_fsync_duration_seconds",
                         "The latency distributions of fsync called by WAL.",
                         Meters.exponential(0.001, 2, 14));
-        this.commits = CommitDurations.of(host.meters());
+        // The core adds the store's commits to the same histogram, because a commit in etcd does both jobs.
+this.commits = host.meters().histogram("etcd_disk_backend_commit_duration_seconds", "The latency distributions of commit called by backend.", Meters.exponential(0.001, 2, 14));
         this.writes = host.meters()
                 .histogram(
                         "etcd_disk_wal_write_duration_seconds",

@@ -3,7 +3,6 @@ package dev.quoin.consensus.raft.runtime.member;
 import dev.quoin.api.consensus.ConsensusContext;
 import dev.quoin.api.consensus.MemberChange;
 import dev.quoin.api.consensus.StateMachine;
-import dev.quoin.api.internal.RareBranch;
 import dev.quoin.api.peer.ClusterException;
 import dev.quoin.api.peer.ClusterException.Reason;
 import dev.quoin.consensus.raft.algorithm.confchange.ChangeType;
@@ -13,6 +12,7 @@ import dev.quoin.consensus.raft.algorithm.message.ConfState;
 import dev.quoin.consensus.raft.algorithm.message.Entry;
 import dev.quoin.consensus.raft.algorithm.message.HardState;
 import dev.quoin.consensus.raft.algorithm.quorum.IdSet;
+import dev.quoin.consensus.raft.coverage.RaftBranch;
 import dev.quoin.consensus.raft.wal.LogStore;
 import java.util.ArrayList;
 import java.util.List;
@@ -92,7 +92,7 @@ public final class ForcedCluster {
         }
         List<Entry> changes = new ArrayList<>();
         if (!members.voters().contains(ownId)) {
-            RareBranch.RAFT_LEARNER_FORCED.reached();
+            RaftBranch.RAFT_LEARNER_FORCED.reached();
             byte[] context = members.learners().contains(ownId) ? Entry.NO_DATA : self.context();
             changes.add(ConfChangeCodec.singleProposal(0, Memberships.toSingleChange(self), context));
         }

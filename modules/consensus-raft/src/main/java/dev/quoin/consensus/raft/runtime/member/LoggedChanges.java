@@ -1,8 +1,8 @@
 package dev.quoin.consensus.raft.runtime.member;
 
-import dev.quoin.api.internal.RareBranch;
 import dev.quoin.consensus.raft.algorithm.message.Entry;
 import dev.quoin.consensus.raft.algorithm.message.HardState;
+import dev.quoin.consensus.raft.coverage.RaftBranch;
 import dev.quoin.consensus.raft.wal.LogStore;
 import java.util.ArrayList;
 import java.util.List;
@@ -26,7 +26,7 @@ public final class LoggedChanges {
         HardState state = log.hardState();
         List<Entry> changes = after(log, state.commit());
         if (changes.size() > 1 && changes.getLast().term() > FOUNDING_TERM) {
-            RareBranch.RAFT_COMMIT_INFERRED_AT_START.reached();
+            RaftBranch.RAFT_COMMIT_INFERRED_AT_START.reached();
             log.append(
                     List.of(),
                     new HardState(

@@ -1,4 +1,4 @@
-package dev.quoin.api.internal;
+package dev.quoin.api.host;
 
 /**
  * An agent's {@code afterBatch} action that leads to a disk sync, however small the batch is. A host may let other

@@ -1,4 +1,4 @@
-package dev.quoin.api.internal;
+package dev.quoin.api.support;
 
 import java.net.InetAddress;
 import java.security.cert.CertificateParsingException;

@@ -1,4 +1,4 @@
-package dev.quoin.api.internal;
+package dev.quoin.api.support;
 
 import java.util.ArrayDeque;
 import java.util.ArrayList;

@@ -1,4 +1,4 @@
-package dev.quoin.api.internal;
+package dev.quoin.api.support;
 
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;

@@ -1,4 +1,4 @@
-package dev.quoin.api.internal;
+package dev.quoin.api.support;
 
 import dev.quoin.api.transport.Call;
 import java.nio.ByteBuffer;

@@ -1,4 +1,4 @@
-package dev.quoin.api.internal;
+package dev.quoin.api.support;
 
 import java.time.Duration;
 import java.util.ArrayList;

@@ -1,4 +1,4 @@
-package dev.quoin.api.internal;
+package dev.quoin.api.support;
 
 import dev.quoin.api.host.Label;
 import dev.quoin.api.host.Meters;
@@ -48,7 +48,7 @@ public final class HeapAccounts {
         return own == null ? unlimited() : own;
     }
 
-    /** Sets the budget for the plugins that are opened from now on. */
+    /** Sets the budget for the plugins that are opened from now on. Only the server calls this. */
     public static void setForProcess(HeapAccounts accounts) {
         process = accounts;
     }

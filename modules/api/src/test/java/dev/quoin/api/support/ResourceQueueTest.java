@@ -1,8 +1,8 @@
-package dev.quoin.api.internal;
+package dev.quoin.api.support;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quoin.api.internal.ResourceQueue.Permit;
+import dev.quoin.api.support.ResourceQueue.Permit;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
