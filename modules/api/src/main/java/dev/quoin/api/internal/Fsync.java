@@ -2,6 +2,7 @@ package dev.quoin.api.internal;
 
 import java.io.IOException;
 import java.nio.file.Path;
+
 /**
  * Keeps released plugins linking.
  *

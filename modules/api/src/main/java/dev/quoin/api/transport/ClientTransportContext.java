@@ -9,7 +9,7 @@ import java.util.List;
  * The environment of a client transport.
  *
  * @param listenUrls the URLs to listen on, with scheme {@code http}, {@code https}, {@code unix} or {@code unixs};
- *     already validated
+ *     already validated. They come from {@code --NAME-listen-urls}, or else from {@code --listen-client-urls}.
  * @param handler handles the calls
  * @param authenticator supplies the TLS material and the identities
  * @param limits the limits that the transport enforces

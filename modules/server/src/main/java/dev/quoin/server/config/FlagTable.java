@@ -49,7 +49,7 @@ public final class FlagTable {
 
     /** Returns a provider's keys, with default sizes adjusted to the node's memory budget. */
     ConfigSpec specOf(Provider provider) {
-        return budget.fit(provider.configSpec());
+        return budget.fit(TransportUrls.specOf(provider));
     }
 
     /** The flag with this name, or null. */

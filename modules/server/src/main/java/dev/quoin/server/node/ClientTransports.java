@@ -11,6 +11,7 @@ import dev.quoin.api.transport.Page;
 import dev.quoin.api.transport.PageHandler;
 import dev.quoin.api.transport.Pages;
 import dev.quoin.api.transport.PagesProvider;
+import dev.quoin.api.transport.TransportException;
 import dev.quoin.net.client.ConnectionProtocolProvider;
 import dev.quoin.net.client.NetOptions;
 import dev.quoin.net.client.Port;
@@ -20,7 +21,9 @@ import dev.quoin.net.protocol.ConnectionProtocol;
 import dev.quoin.node.CloseStack;
 import dev.quoin.server.config.ListenUrls;
 import dev.quoin.server.config.Settings;
+import dev.quoin.server.config.TransportUrls;
 import dev.quoin.server.plugin.PluginCalls;
+import java.net.InetSocketAddress;
 import java.net.URI;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -87,13 +90,7 @@ final class ClientTransports {
             List<URI> http,
             ClientTransportContext context,
             List<ClientTransportProvider> providers) {
-        ClientTransportContext offered = new ClientTransportContext(
-                http.isEmpty() ? context.listenUrls() : http,
-                context.handler(),
-                context.authenticator(),
-                context.limits(),
-                context.pages(),
-                context.meters());
+        ClientTransportContext offered = withUrls(context, http);
         Pages pages = context.pages();
         for (ClientTransportProvider provider : providers) {
             if (provider instanceof PagesProvider more) {
@@ -125,10 +122,14 @@ final class ClientTransports {
      */
     List<Serving> open(CloseStack opened) {
         List<Serving> transports = new ArrayList<>();
+        List<Serving> onOwnUrls = new ArrayList<>();
         for (ClientTransportProvider provider : alone) {
+            List<URI> own = TransportUrls.read(settings, provider);
+            ClientTransportContext offered = withUrls(context, own);
             ClientTransport transport =
-                    opened.add(PluginCalls.in(provider, () -> provider.open(settings.of(provider), context)));
-            transports.add(new Serving(transport, served(context.listenUrls(), provider.name())));
+                    opened.add(PluginCalls.in(provider, () -> provider.open(settings.of(provider), offered)));
+            (own.isEmpty() ? transports : onOwnUrls)
+                    .add(new Serving(transport, served(offered.listenUrls(), provider.name())));
         }
         List<Port> ports = ports();
         if (!ports.isEmpty()) {
@@ -141,7 +142,42 @@ final class ClientTransports {
                             .flatMap(port -> served(port.urls(), traffic(port)).stream())
                             .toList()));
         }
+        // Embedding programs expect the addresses of the client URLs first.
+        transports.addAll(onOwnUrls);
         return transports;
+    }
+
+    /** Starts a transport. If two transports compete for the client URLs, the error names the remedy. */
+    List<InetSocketAddress> start(Serving opened) {
+        try {
+            return opened.transport().start();
+        } catch (TransportException e) {
+            List<String> flags = alone.stream()
+                    .filter(each -> TransportUrls.appliesTo(each)
+                            && TransportUrls.read(settings, each).isEmpty())
+                    .map(each -> "--" + TransportUrls.flag(each))
+                    .toList();
+            boolean shared =
+                    protocols(context).anyMatch(each -> urls.clientHttp().isEmpty() || !isHttp(each));
+            if (flags.size() + (shared ? 1 : 0) < 2) {
+                throw e;
+            }
+            throw new TransportException(
+                    e.getMessage() + "; several transports use --listen-client-urls, so set "
+                            + String.join(" or ", flags),
+                    e);
+        }
+    }
+
+    /** Returns a context with other listen URLs, unless that list is empty. */
+    private static ClientTransportContext withUrls(ClientTransportContext context, List<URI> urls) {
+        return new ClientTransportContext(
+                urls.isEmpty() ? context.listenUrls() : urls,
+                context.handler(),
+                context.authenticator(),
+                context.limits(),
+                context.pages(),
+                context.meters());
     }
 
     private static List<Served> served(List<URI> urls, String traffic) {

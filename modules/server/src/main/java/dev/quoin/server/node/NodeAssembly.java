@@ -69,7 +69,6 @@ import java.net.InetSocketAddress;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -142,7 +141,7 @@ final class NodeAssembly implements AutoCloseable {
             audit = audit();
             tracing = tracing();
             authenticator = opened.add(authenticator());
-            requireTls(options.urls(), authenticator);
+            requireTls(options.urls(), providers.transportUrls(settings), authenticator);
             importEtcdData();
             MemberHome home = opened.add(memberHome(repair));
             memberId = home.plan().identity().memberId();
@@ -246,7 +245,8 @@ final class NodeAssembly implements AutoCloseable {
      *
      * @throws ConfigException if a TLS URL has no certificate
      */
-    static void requireTls(ListenUrls urls, Authenticator authenticator) {
+    static void requireTls(ListenUrls urls, List<URI> transportUrls, Authenticator authenticator) {
+        requireTls(transportUrls, authenticator, Authenticator.Listener.CLIENT, "client");
         requireTls(urls.listenPeer(), authenticator, Authenticator.Listener.PEER, "peer");
         requireTls(urls.listenClient(), authenticator, Authenticator.Listener.CLIENT, "client");
         requireTls(urls.clientHttp(), authenticator, Authenticator.Listener.CLIENT, "client");
@@ -443,30 +443,14 @@ final class NodeAssembly implements AutoCloseable {
 
     /** Listens for clients and returns the bound addresses. */
     List<InetSocketAddress> serve() {
-        List<InetSocketAddress> all = new ArrayList<>();
-        for (ClientTransports.Serving serving : transports) {
-            List<InetSocketAddress> bound = serving.transport().start();
-            all.addAll(bound);
-            LOG.info("ready to serve client requests");
-            for (int i = 0; i < serving.served().size(); i++) {
-                serving(serving.served().get(i), bound.get(i));
-            }
+        List<List<InetSocketAddress>> bound =
+                transports.stream().map(clients::start).toList();
+        LOG.info("ready to serve client requests");
+        for (int i = 0; i < bound.size(); i++) {
+            ListenerLog.report(transports.get(i), bound.get(i));
         }
         clients.markServing();
-        return all;
-    }
-
-    private static void serving(ClientTransports.Served served, InetSocketAddress address) {
-        String shown = address.getAddress() == null
-                ? served.url().toString()
-                : address.getAddress().getHostAddress() + ":" + address.getPort();
-        LOG.atInfo()
-                .addKeyValue("traffic", served.traffic())
-                .addKeyValue("address", shown)
-                .log(
-                        ListenUrl.isTls(served.url())
-                                ? "serving client traffic securely"
-                                : "serving client traffic insecurely; this is strongly discouraged!");
+        return bound.stream().flatMap(List::stream).toList();
     }
 
     /** Transfers leadership, with a timeout, so that the other members need not wait for an election. */

@@ -15,9 +15,11 @@ import dev.quoin.server.config.ClusterFeatures;
 import dev.quoin.server.config.NodeOptions;
 import dev.quoin.server.config.Settings;
 import dev.quoin.server.config.TracingKeys;
+import dev.quoin.server.config.TransportUrls;
 import dev.quoin.server.plugin.FoundProvider;
 import dev.quoin.server.plugin.Kind;
 import dev.quoin.server.plugin.PluginCatalog;
+import java.net.URI;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -126,6 +128,13 @@ record Providers(
                 && transports.stream().noneMatch(each -> each.name().equals(V2))) {
             StartLog.withoutEffect(ENABLE_V2, "the v2 API needs the v2 plugin, and http in --transport");
         }
+    }
+
+    /** Returns the URLs of all transports that have their own. */
+    List<URI> transportUrls(Settings settings) {
+        return transports.stream()
+                .flatMap(each -> TransportUrls.read(settings, each).stream())
+                .toList();
     }
 
     List<Provider> all() {

@@ -72,7 +72,7 @@ final class StartCheck {
                     host, dir, options.urls().listenClient(), options.urls().listenPeer());
             Authenticator authenticator = Authenticators.open(providers.auth(), settings::of, context);
             try {
-                NodeAssembly.requireTls(options.urls(), authenticator);
+                NodeAssembly.requireTls(options.urls(), providers.transportUrls(settings), authenticator);
             } finally {
                 authenticator.close();
             }

@@ -5,6 +5,7 @@ import dev.quoin.api.consensus.ConsensusProvider;
 import dev.quoin.api.storage.StorageBackendProvider;
 import dev.quoin.api.transport.PagesProvider;
 import dev.quoin.server.config.Help;
+import dev.quoin.server.config.TransportUrls;
 import java.nio.file.Path;
 import java.util.Collection;
 import java.util.List;
@@ -41,7 +42,7 @@ final class PluginDetails {
         line(text, "module", plugin.module());
         line(text, "file", PluginList.where(plugin, home).toString());
         Limitations.lines(plugin).forEach(limit -> line(text, "limitation", limit));
-        Collection<ConfigKey> keys = plugin.provider().configSpec().keys();
+        Collection<ConfigKey> keys = TransportUrls.specOf(plugin.provider()).keys();
         text.append(keys.isEmpty() ? "It has no flags.\n" : "Flags:\n");
         for (ConfigKey key : keys) {
             // An unlisted key takes the value of the node's flag with the same name.

@@ -3,6 +3,7 @@ package dev.quoin.server.plugin;
 import dev.quoin.api.config.ConfigKey;
 import dev.quoin.api.consensus.ConsensusProvider;
 import dev.quoin.api.storage.StorageBackendProvider;
+import dev.quoin.server.config.TransportUrls;
 import dev.quoin.server.log.Json;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
@@ -45,7 +46,7 @@ final class PluginJson {
         }
         object.put(
                 "settings",
-                plugin.provider().configSpec().keys().stream()
+                TransportUrls.specOf(plugin.provider()).keys().stream()
                         .map(key -> setting(key, plugin.name()))
                         .toList());
         if (object.containsKey("capabilities")) {

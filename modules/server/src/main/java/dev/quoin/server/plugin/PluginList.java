@@ -4,6 +4,7 @@ import dev.quoin.api.config.ConfigKey;
 import dev.quoin.api.consensus.ConsensusProvider;
 import dev.quoin.api.storage.StorageBackendProvider;
 import dev.quoin.server.config.Help;
+import dev.quoin.server.config.TransportUrls;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
@@ -49,7 +50,7 @@ final class PluginList {
         }
         Limitations.lines(plugin)
                 .forEach(line -> text.append("    ").append(line).append('\n'));
-        for (ConfigKey key : plugin.provider().configSpec().keys().stream()
+        for (ConfigKey key : TransportUrls.specOf(plugin.provider()).keys().stream()
                 .filter(Help::isListed)
                 .toList()) {
             text.append("    --").append(key.flag(plugin.name())).append(Help.value(key));

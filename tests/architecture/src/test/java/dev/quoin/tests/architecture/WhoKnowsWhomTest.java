@@ -1,6 +1,5 @@
 package dev.quoin.tests.architecture;
 
-import java.util.stream.Stream;
 import static com.tngtech.archunit.base.DescribedPredicate.describe;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
@@ -8,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.JavaClass;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -41,8 +41,16 @@ class WhoKnowsWhomTest {
 
     @Test
     void pluginsAndTheirLibrariesUseOnlyPublishedApi() {
-        String[] packages = Stream.concat(Part.PLUGINS.stream(), Stream.of(Part.BACKEND_SUPPORT, Part.NET, Part.COMPRESS)).map(Part::packages).toArray(String[]::new);
-        ProductionClasses.check(noClasses().that().resideInAnyPackage(packages).should().dependOnClassesThat().resideInAPackage("dev.quoin.api.internal.."));
+        String[] packages = Stream.concat(
+                        Part.PLUGINS.stream(), Stream.of(Part.BACKEND_SUPPORT, Part.NET, Part.COMPRESS))
+                .map(Part::packages)
+                .toArray(String[]::new);
+        ProductionClasses.check(noClasses()
+                .that()
+                .resideInAnyPackage(packages)
+                .should()
+                .dependOnClassesThat()
+                .resideInAPackage("dev.quoin.api.internal.."));
     }
 
     @Test

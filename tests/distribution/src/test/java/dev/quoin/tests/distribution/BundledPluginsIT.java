@@ -115,6 +115,22 @@ class BundledPluginsIT {
         }
     }
 
+    /** A third-party protocol gets the same access to the shared port as this copy of a bundled one. */
+    @Test
+    void protocolInPluginDirSharesTheClientPort() throws Exception {
+        Path copy = Files.createDirectories(directory.resolve("plugins/grpc"));
+        for (Path jar : Tree.list(Tree.built().plugin("grpc"))) {
+            Files.copy(jar, copy.resolve(jar.getFileName()));
+        }
+        try (RunningNode node =
+                RunningNode.start(Tree.built().command("--plugin-dir=" + copy.getParent(), dataDir()))) {
+            assertThat(node.put("a", "1")).isEqualTo(2);
+            assertThat(node.log())
+                    .anyMatch(line -> line.contains("replaces the bundled plugin"))
+                    .anyMatch(line -> line.contains("grpc+http"));
+        }
+    }
+
     private String dataDir() {
         return "--data-dir=" + directory.resolve("data");
     }

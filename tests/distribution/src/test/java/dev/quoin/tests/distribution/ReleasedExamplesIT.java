@@ -10,26 +10,27 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Runs the example plugins of a release, compiled from its sources against its jars. */
 class ReleasedExamplesIT {
-    private static final String RELEASE = "92917464";
 
     @TempDir
     private Path directory;
 
-    @Test
-    void loadAndServe() throws Exception {
+    @ParameterizedTest
+    @ValueSource(strings = {"92917464", "82365850"})
+    void loadAndServe(String commit) throws Exception {
         Optional<Tree> release = Stream.of(
                         System.getProperty("quoin.former", "").split(":"))
-                .filter(path -> path.contains(RELEASE))
+                .filter(path -> path.contains(commit))
                 .map(path -> new Tree(Path.of(path)))
                 .findFirst();
-        assumeTrue(release.isPresent(), "-Dquoin.former names no build of " + RELEASE);
+        assumeTrue(release.isPresent(), "-Dquoin.former names no build of " + commit);
         Outcome unpacked = Outcome.of(new ProcessBuilder(
-                "sh", "-c", "git -C ../.. archive $0 examples | tar -x -C \"$1\"", RELEASE, directory.toString()));
+                "sh", "-c", "git -C ../.. archive $0 examples | tar -x -C \"$1\"", commit, directory.toString()));
         assertThat(unpacked.exitCode()).as(unpacked.errors()).isZero();
         Path api = release.get().jar("lib", "quoin-api");
         Path support = release.get().jar("lib", "quoin-backend-support");

@@ -20,6 +20,7 @@ enum Plugin {
     STORAGE("examples/backend-sqlite", "com.example.sqlite.SqliteConformanceTest"),
     ARCHIVE("modules/archive-directory", "dev.quoin.archive.directory.DirectoryArchiveTest"),
     LOG("modules/log-folder", "dev.quoin.log.folder.FolderLogTest"),
+    TRANSPORT("examples/transport-redis", "com.example.redis.RedisConformanceTest"),
     AUTH("examples/auth-tokens", "com.example.tokens.TokensConformanceTest");
 
     private final Path module;

@@ -1,9 +1,9 @@
 package dev.quoin.tests.simulation;
 
-import dev.quoin.consensus.raft.coverage.RaftBranch;
 import dev.quoin.api.config.ConfigException;
 import dev.quoin.api.config.ConfigType;
 import dev.quoin.api.internal.RareBranch;
+import dev.quoin.consensus.raft.coverage.RaftBranch;
 import dev.quoin.testkit.cluster.ClusterRun;
 import dev.quoin.testkit.cluster.MemberFactory;
 import dev.quoin.testkit.cluster.SeedResult;

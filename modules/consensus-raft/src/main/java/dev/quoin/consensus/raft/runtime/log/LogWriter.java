@@ -3,7 +3,6 @@ package dev.quoin.consensus.raft.runtime.log;
 import dev.quoin.api.host.Clock;
 import dev.quoin.api.host.Host;
 import dev.quoin.api.host.Meters;
-
 import dev.quoin.consensus.raft.algorithm.message.ConfState;
 import dev.quoin.consensus.raft.algorithm.message.Entry;
 import dev.quoin.consensus.raft.algorithm.message.HardState;
@@ -58,7 +57,11 @@ public final class LogWriter {
                         "The latency distributions of fsync called by WAL.",
                         Meters.exponential(0.001, 2, 14));
         // The core adds the store's commits to the same histogram, because a commit in etcd does both jobs.
-this.commits = host.meters().histogram("etcd_disk_backend_commit_duration_seconds", "The latency distributions of commit called by backend.", Meters.exponential(0.001, 2, 14));
+        this.commits = host.meters()
+                .histogram(
+                        "etcd_disk_backend_commit_duration_seconds",
+                        "The latency distributions of commit called by backend.",
+                        Meters.exponential(0.001, 2, 14));
         this.writes = host.meters()
                 .histogram(
                         "etcd_disk_wal_write_duration_seconds",
