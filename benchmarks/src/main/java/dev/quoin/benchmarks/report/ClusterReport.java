@@ -126,7 +126,11 @@ public record ClusterReport(
     }
 
     private static String ratioCell(List<Double> ratios) {
-        return cell(ratios) + (ratios.size() > 1 && Verdict.isNoise(Median.of(ratios)) ? ", " + Verdict.NOISE : "");
+        Interval interval = Interval.of(ratios).orElse(null);
+        if (interval == null) {
+            return cell(ratios);
+        }
+        return cell(ratios) + ", 99% interval " + interval.bounds() + (interval.isNoise() ? ", " + Verdict.NOISE : "");
     }
 
     private static String cell(List<Double> values) {

@@ -70,7 +70,9 @@ final class Grids {
             if (isCompared(metric)) {
                 Optional<Median> ratio = summary.ratio(title, server, metric);
                 int rounds = summary.rounds(title, server);
-                boolean isNoise = rounds > 1 && ratio.filter(Verdict::isNoise).isPresent();
+                boolean isNoise = summary.interval(title, server, metric)
+                        .filter(Interval::isNoise)
+                        .isPresent();
                 row.add(Caveats.ratio(number(ratio, "%.2f"), rounds) + (isNoise ? " (" + Verdict.NOISE + ")" : ""));
             }
         }

@@ -77,8 +77,20 @@ final class Summary {
      * or if no round has a value for both the server and the baseline.
      */
     Optional<Median> ratio(String title, String server, Metric metric) {
+        List<Double> ratios = ratios(title, server, metric);
+        return ratios.isEmpty() ? Optional.empty() : Optional.of(Median.of(ratios));
+    }
+
+    /** Returns the confidence interval of the server's ratio to the baseline. Returns empty if a request failed. */
+    Optional<Interval> interval(String title, String server, Metric metric) {
+        return errors(title, server) + errors(title, report.baseline()) > 0
+                ? Optional.empty()
+                : Interval.of(ratios(title, server, metric));
+    }
+
+    private List<Double> ratios(String title, String server, Metric metric) {
         if (server.equals(report.baseline())) {
-            return Optional.empty();
+            return List.of();
         }
         List<Double> ratios = new ArrayList<>();
         for (PhaseRow row : rows(title, server)) {
@@ -93,7 +105,7 @@ final class Summary {
                 ratios.add(value / base);
             }
         }
-        return ratios.isEmpty() ? Optional.empty() : Optional.of(Median.of(ratios));
+        return ratios;
     }
 
     long errors(String title, String server) {

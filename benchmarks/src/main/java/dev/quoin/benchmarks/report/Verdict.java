@@ -3,17 +3,16 @@ package dev.quoin.benchmarks.report;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
-import java.util.Locale;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** States where each server is better or worse than the baseline, and where the rounds show no difference. */
 final class Verdict {
     static final String NOISE = "within noise";
-    static final String RULE = "A difference counts only if every round shows more than 3% in the same direction.";
+    static final String RULE = "A difference counts only if it exceeds 3% and its 99% confidence interval excludes 1. "
+            + "Noise between rounds then causes a false verdict in about 1% of the figures.";
     static final List<Metric> METRICS = List.of(Metric.RATE, Metric.P99, Metric.SERVER_CPU);
 
-    private static final double MIN_RATIO = 1.03;
     static final String BETTER = "better";
     static final String WORSE = "worse";
     private static final String UNDECIDED = "undecided";
@@ -26,21 +25,15 @@ final class Verdict {
         summary = new Summary(report);
     }
 
-    static boolean isNoise(Median ratio) {
-        return ratio.min() <= MIN_RATIO && ratio.max() >= 1 / MIN_RATIO;
-    }
-
     /** Returns one sentence for each server that has a figure in common with the baseline. */
     List<String> sentences() {
         List<String> sentences = new ArrayList<>();
         for (String server : summary.servers()) {
             List<String> outcomes = summary.titles().stream()
                     .flatMap(title -> METRICS.stream()
-                            .flatMap(
-                                    metric -> summary
-                                            .ratio(title, server, metric)
-                                            .map(ratio -> outcome(title, server, metric, ratio))
-                                            .stream()))
+                            .filter(metric ->
+                                    summary.ratio(title, server, metric).isPresent())
+                            .map(metric -> outcome(title, server, metric)))
                     .toList();
             if (!outcomes.isEmpty()) {
                 sentences.add(Stream.of(BETTER, WORSE, NOISE, UNDECIDED)
@@ -55,7 +48,7 @@ final class Verdict {
         return sentences;
     }
 
-    /** Returns the outcome of each figure, with its median ratio and the range of the rounds. */
+    /** Returns the outcome of each figure, with its ratio and confidence interval. */
     Grid table() {
         List<String> header = new ArrayList<>(List.of("server and workload"));
         METRICS.forEach(metric -> header.add(metric.title()));
@@ -63,10 +56,7 @@ final class Verdict {
         for (String server : summary.servers()) {
             for (String title : summary.titles()) {
                 List<String> cells = METRICS.stream()
-                        .map(metric -> summary.ratio(title, server, metric)
-                                .map(ratio -> outcome(title, server, metric, ratio) + ": "
-                                        + range(ratio, summary.rounds(title, server)))
-                                .orElse(""))
+                        .map(metric -> cell(title, server, metric))
                         .toList();
                 if (!cells.stream().allMatch(String::isEmpty)) {
                     rows.add(Stream.concat(Stream.of(server + ": " + title), cells.stream())
@@ -74,23 +64,25 @@ final class Verdict {
                 }
             }
         }
-        return new Grid("ratios to " + report.baseline() + ": median (lowest to highest round)", header, rows);
+        return new Grid("ratios to " + report.baseline() + ": geometric mean (99% confidence interval)", header, rows);
     }
 
-    private String outcome(String title, String server, Metric metric, Median ratio) {
-        if (summary.rounds(title, server) < 2
-                || summary.errors(title, server) + summary.errors(title, report.baseline()) > 0) {
+    private String outcome(String title, String server, Metric metric) {
+        Interval interval = summary.interval(title, server, metric).orElse(null);
+        if (interval == null) {
             return UNDECIDED;
         }
-        if (isNoise(ratio)) {
+        if (interval.isNoise()) {
             return NOISE;
         }
-        return (ratio.value() > 1) == metric.isHigherBetter() ? BETTER : WORSE;
+        return (interval.mean() > 1) == metric.isHigherBetter() ? BETTER : WORSE;
     }
 
-    private static String range(Median ratio, int rounds) {
-        return rounds == 1
-                ? Caveats.ratio(String.format(Locale.ROOT, "%.2f", ratio.value()), rounds)
-                : String.format(Locale.ROOT, "%.2f (%.2f to %.2f)", ratio.value(), ratio.min(), ratio.max());
+    private String cell(String title, String server, Metric metric) {
+        String median = Grids.number(summary.ratio(title, server, metric), "%.2f");
+        String ratio = summary.interval(title, server, metric)
+                .map(Interval::text)
+                .orElseGet(() -> Caveats.ratio(median, summary.rounds(title, server)));
+        return ratio.isEmpty() ? "" : outcome(title, server, metric) + ": " + ratio;
     }
 }

@@ -25,7 +25,7 @@ class ReportTest {
     void theTerminalShowsMediansAndRatios() {
         assertThat(TerminalReport.of(report).lines())
                 .anyMatch(line -> line.matches("put, warm"))
-                .anyMatch(line -> line.matches(" +rocksdb +2,500 +2\\.50 .* 11\\.0 +0\\.38 +3\\.0 +4 +0"))
+                .anyMatch(line -> line.matches(" +rocksdb +2,500 +2\\.50 .* 11\\.0 +0\\.38 \\(within noise\\) +3\\.0 +4 +0"))
                 .anyMatch(line -> line.matches(" +etcd +400 +0\\.50 +100 +90 +110 +128"));
     }
 
@@ -64,17 +64,22 @@ class ReportTest {
                 List.of(
                         Samples.row(1, "rocksdb", 1990, 50.0),
                         Samples.row(1, "etcd", 1000, 40.0),
-                        Samples.row(2, "rocksdb", 670, 60.0),
+                        Samples.row(2, "rocksdb", 670, 50.1),
                         Samples.row(2, "etcd", 1000, 40.0)));
         assertThat(formats(run))
                 .allSatisfy(page -> assertThat(page)
                         .containsSubsequence(
                                 "do not compare",
                                 "rocksdb against etcd: worse in 1, within noise in 2 of 3 figures.",
-                                "within noise: 1.33 (0.67 to 1.99)",
-                                "worse: 1.38",
+                                "within noise: 1.15 (0.00 to over 1000)",
+                                "worse: 1.25 (1.17 to 1.33)",
                                 "1.33 (within noise)"));
-        assertThat(HtmlReport.of(report))
+        List<PhaseRow> steady = List.of(
+                Samples.row(1, "rocksdb", 2500, 15.2),
+                Samples.row(1, "etcd", 1000, 40.0),
+                Samples.row(2, "rocksdb", 2501, 15.3),
+                Samples.row(2, "etcd", 1000, 40.0));
+        assertThat(HtmlReport.of(with(Map.of(), steady)))
                 .containsSubsequence(
                         "better: 2.50",
                         "better: 0.38",

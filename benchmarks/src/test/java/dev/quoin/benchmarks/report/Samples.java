@@ -9,6 +9,14 @@ final class Samples {
     private Samples() {}
 
     static Report report() {
+        return report(List.of(
+                row(1, "rocksdb", 2000, 10.0),
+                row(1, "etcd", 1000, 40.0),
+                row(2, "rocksdb", 3000, 12.0),
+                row(2, "etcd", 1000, 24.0)));
+    }
+
+    static Report report(List<PhaseRow> phases) {
         return new Report(
                 Report.FORMAT,
                 "2026-01-02T03:04:05Z",
@@ -20,11 +28,7 @@ final class Samples {
                         new ServerInfo(
                                 "rocksdb", "etcd Version: 3.7.1, Quoin Version: 1.0", List.of("--backend=rocksdb")),
                         new ServerInfo("etcd", "3.5", List.of())),
-                List.of(
-                        row(1, "rocksdb", 2000, 10.0),
-                        row(1, "etcd", 1000, 40.0),
-                        row(2, "rocksdb", 3000, 12.0),
-                        row(2, "etcd", 1000, 24.0)),
+                phases,
                 List.of(
                         new ServerRow(1, "rocksdb", 300, 350.0, 0.25, 200 << 20, 190 << 20, 210 << 20, 64 << 20),
                         new ServerRow(1, "etcd", 400, null, 0.5, 100 << 20, 90 << 20, 110 << 20, 128 << 20)),

@@ -1,0 +1,77 @@
+package dev.quoin.benchmarks.report;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.within;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Random;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+
+class VerdictTest {
+    private static final long SEED = 1;
+
+    private final Random random = new Random(SEED);
+
+    /** Simulates a machine whose speed drifts by 30% between rounds, and by 7% between the turns of a round. */
+    private Verdict compare(int rounds, double slowdown) {
+        List<PhaseRow> rows = new ArrayList<>();
+        for (int round = 1; round <= rounds; round++) {
+            double drift = noise(0.3);
+            double own = slowdown * drift * noise(0.07);
+            double base = drift * noise(0.07);
+            rows.add(Samples.row(round, "rocksdb", 1000 / own, 50 * own));
+            rows.add(Samples.row(round, "etcd", 1000 / base, 50 * base));
+        }
+        return new Verdict(Samples.report(rows));
+    }
+
+    private double noise(double deviation) {
+        return Math.exp(deviation * random.nextGaussian());
+    }
+
+    private long count(int comparisons, int rounds, double slowdown, String outcome) {
+        return IntStream.range(0, comparisons)
+                .filter(_ -> compare(rounds, slowdown).sentences().getFirst().contains(outcome))
+                .count();
+    }
+
+    @Test
+    void identicalServersDifferInOnePercentOfComparisons() {
+        for (int rounds : List.of(3, 10)) {
+            assertThat(count(1000, rounds, 1, "within noise in 3 of 3"))
+                    .as("seed %d, %d rounds", SEED, rounds)
+                    .isBetween(980L, 998L);
+        }
+    }
+
+    @Test
+    void findsSlowdownOfTenPercent() {
+        assertThat(count(100, 30, 1.1, "worse in 2")).as("seed %d", SEED).isGreaterThanOrEqualTo(95);
+    }
+
+    @Test
+    void threeAgreeingRoundsAreNotEnough() {
+        Interval interval = Interval.of(List.of(1.05, 1.1, 1.2)).orElseThrow();
+        assertThat(interval.text()).isEqualTo("1.11 (0.76 to 1.64)");
+        assertThat(interval.isNoise()).isTrue();
+    }
+
+    @Test
+    void ignoresTinyDifference() {
+        assertThat(Interval.of(List.of(1.02, 1.02)).orElseThrow().isNoise()).isTrue();
+    }
+
+    @Test
+    void intervalNeedsTwoPositiveRatios() {
+        assertThat(Interval.of(List.of(2.0))).isEmpty();
+        assertThat(Interval.of(List.of(2.0, 0.0))).isEmpty();
+    }
+
+    @Test
+    void quantilesMatchStudentsDistribution() {
+        assertThat(Interval.quantile(6)).isCloseTo(3.707, within(0.002));
+        assertThat(Interval.quantile(30)).isCloseTo(2.750, within(0.002));
+    }
+}
