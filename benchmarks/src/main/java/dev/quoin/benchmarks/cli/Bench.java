@@ -33,7 +33,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
-/** Measures a running server, or starts several servers in turn and compares them. */
+/** Measures a running server, or starts several servers and compares them. */
 @Command(
         name = "bench",
         sortOptions = false,
@@ -41,7 +41,7 @@ import picocli.CommandLine.Spec;
         subcommands = {Cluster.class, Upkeep.class, Profile.class, Render.class, Join.class, Diff.class},
         description = {
             "Measures requests/s, latency and server CPU per request.",
-            "With --compare, every server is started in turn on loopback, in its own directory."
+            "With --compare, the servers run on loopback, and take short turns in random order."
         },
         footer = {
             "Suites, run as bench SUITE; the scripts in benchmarks/suites describe their arguments:",
@@ -89,7 +89,7 @@ public final class Bench implements Callable<Integer> {
     /** Creates the command. */
     public Bench() {}
 
-    /** Runs the command and exits with 0 on success, 1 if the run failed, or 2 on a usage error. */
+    /** Runs the command and exits with 0 on success, 1 if the run failed, 2 on a usage error, or 3 on a loss. */
     public static void main(String[] arguments) {
         System.exit(commandLine().execute(arguments));
     }
@@ -121,7 +121,8 @@ public final class Bench implements Callable<Integer> {
             throw new IllegalArgumentException("--threads must be at least 1, not " + threads);
         }
         which.check(command.getParseResult());
-        Plan plan = load.plan();
+        output.check();
+        Plan plan = load.plan(which);
         if (plan.auth() && !which.tls.isEmpty()) {
             throw new IllegalArgumentException("--auth and --tls cannot be combined");
         }
@@ -152,7 +153,8 @@ public final class Bench implements Callable<Integer> {
         out.print(TerminalReport.of(report));
         out.flush();
         output.write(report);
-        return findings.phases().stream().mapToLong(PhaseRow::errors).sum() == 0 ? 0 : FAILED;
+        boolean failed = findings.phases().stream().mapToLong(PhaseRow::errors).sum() > 0;
+        return failed ? FAILED : output.checkLosses(report, command.getErr());
     }
 
     /**
@@ -173,11 +175,7 @@ public final class Bench implements Callable<Integer> {
             servers.add(new ServerInfo(server.label(), ServerVersion.withBackend(server), server.flags()));
         }
         warnIfBusy();
-        if (which.keepRunning) {
-            new Comparison(plan, specs).alternate(connector, findings);
-        } else {
-            new Comparison(plan, specs).run(connector, findings);
-        }
+        new Comparison(plan, specs).run(connector, findings);
         return baseline;
     }
 

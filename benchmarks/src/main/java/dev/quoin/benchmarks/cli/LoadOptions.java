@@ -8,7 +8,9 @@ import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
 /** Options that define the load. */
@@ -74,8 +76,11 @@ final class LoadOptions {
     @Option(names = "--seed", defaultValue = "1", description = "random seed (default: ${DEFAULT-VALUE})")
     long seed;
 
-    @Option(names = "--rounds", defaultValue = "3", description = "measurements per server (default: ${DEFAULT-VALUE})")
-    int rounds;
+    @Option(
+            names = "--rounds",
+            description = "measurements per server (default: 30; 3 with --duration, --fresh or --endpoint)")
+    @Nullable
+    Integer rounds;
 
     @Option(
             names = "--cold",
@@ -91,14 +96,22 @@ final class LoadOptions {
                     + "that has served many requests (default: ${DEFAULT-VALUE}, none)")
     Duration busy = Duration.ZERO;
 
-    @Option(names = "--warmup", defaultValue = "5s", description = "load before measuring (default: ${DEFAULT-VALUE})")
-    Duration warmUp = Duration.ZERO;
+    @Option(names = "--warmup", description = "load before measuring (default: 5s)")
+    @Nullable
+    Duration warmUp;
+
+    @Option(
+            names = "--max-warmup",
+            description = "extend the warm-up to at most this time per server, until the JIT compilers are quiet "
+                    + "(default: 1m; no extension with --warmup or --fresh)")
+    @Nullable
+    Duration maxWarmUp;
 
     @Option(
             names = "--duration",
-            defaultValue = "10s",
-            description = "maximum duration of a measured phase (default: ${DEFAULT-VALUE})")
-    Duration time = Duration.ZERO;
+            description = "maximum duration of a server's turn (default: 1s; 10s with --fresh or --endpoint)")
+    @Nullable
+    Duration time;
 
     @Option(names = "--requests", description = "maximum requests per measured phase (default: no limit)")
     long requests = Long.MAX_VALUE;
@@ -111,7 +124,7 @@ final class LoadOptions {
 
     @Option(
             names = "--without-restart",
-            description = "skip the restart measurement at the end of each round, to save time")
+            description = "skip the restart measurement at the end, to save time")
     boolean withoutRestart;
 
     @Option(names = "--profile", description = "repeat each workload once with the CPU profiler (JVM servers only)")
@@ -140,19 +153,23 @@ final class LoadOptions {
             description = "parent of the temporary data directories (default: the system's temporary directory)")
     Path folder = Path.of(System.getProperty("java.io.tmpdir"));
 
-    Plan plan() {
+    Plan plan(ServerOptions servers) {
         List<Workload> chosen = workloads.stream().map(Workload::of).toList();
         LoadShape shape =
                 new LoadShape(connections, clients, watchers, valueBytes, keys, listKeys, writePercent, seed, rate);
         chosen.forEach(workload -> workload.check(shape));
+        Plan.Mode mode = servers.mode(cold > 0 || chosen.stream().anyMatch(Workload::measuresMaintenance));
+        boolean shortTurns = mode != Plan.Mode.FRESH;
         return new Plan(
                 chosen,
                 shape,
-                rounds,
+                mode,
+                Objects.requireNonNullElse(rounds, shortTurns && time == null ? 30 : 3),
                 cold,
                 busy,
-                warmUp,
-                time,
+                Objects.requireNonNullElse(warmUp, Duration.ofSeconds(5)),
+                Objects.requireNonNullElse(maxWarmUp, Duration.ofMinutes(shortTurns && warmUp == null ? 1 : 0)),
+                Objects.requireNonNullElse(time, Duration.ofSeconds(shortTurns ? 1 : 10)),
                 requests,
                 idle,
                 !withoutRestart,
@@ -195,6 +212,12 @@ final class LoadOptions {
         facts.put("first requests after a start, apart", Long.toString(plan.coldRequests()));
         facts.put("load by 300 clients before the warm-up", text(plan.busy()));
         facts.put("warm-up", text(plan.warmUp()));
+        if (plan.maxWarmUp().compareTo(plan.warmUp()) > 0) {
+            facts.put("warm-up while JIT compilers are busy", "at most " + text(plan.maxWarmUp()));
+        }
+        if (plan.mode() != Plan.Mode.FRESH) {
+            facts.put("turns", "in random order; all servers keep running, and their CPU time between turns counts");
+        }
         facts.put(
                 "measured",
                 "at most " + text(plan.time())

@@ -4,14 +4,19 @@ import dev.quoin.benchmarks.report.HtmlReport;
 import dev.quoin.benchmarks.report.JsonReport;
 import dev.quoin.benchmarks.report.MarkdownReport;
 import dev.quoin.benchmarks.report.Report;
+import dev.quoin.benchmarks.report.Verdict;
 import java.io.IOException;
+import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/** Options for report files, which are written in addition to the terminal output. */
+/** Options for report files, which are written in addition to the terminal output, and for the exit code. */
 final class OutputOptions {
+    private static final int LOSS = 3;
+
     @Option(names = "--json", paramLabel = "FILE", description = "write every round as JSON")
     @Nullable
     Path json;
@@ -23,6 +28,30 @@ final class OutputOptions {
     @Option(names = "--markdown", paramLabel = "FILE", description = "write the tables as Markdown")
     @Nullable
     Path markdown;
+
+    @Option(
+            names = "--fail-on-loss",
+            paramLabel = "PERCENT",
+            description = "exit with 3 if a figure's whole confidence interval is this much worse than the baseline")
+    @Nullable
+    Integer lossPercent;
+
+    void check() {
+        if (lossPercent != null && (lossPercent < 0 || lossPercent > 99)) {
+            throw new IllegalArgumentException("--fail-on-loss must be from 0 to 99, not " + lossPercent);
+        }
+    }
+
+    /** Prints the losses that {@code --fail-on-loss} forbids, and returns the exit code. */
+    int checkLosses(Report report, PrintWriter err) {
+        if (lossPercent == null) {
+            return 0;
+        }
+        List<String> losses = new Verdict(report).losses(lossPercent);
+        losses.forEach(loss -> err.println("bench: " + loss));
+        err.flush();
+        return losses.isEmpty() ? 0 : LOSS;
+    }
 
     void write(Report report) throws IOException {
         write(json, JsonReport.of(report));

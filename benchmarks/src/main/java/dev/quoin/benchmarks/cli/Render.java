@@ -33,12 +33,14 @@ final class Render implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException {
+        output.check();
         Report report = read(file);
         var out = Objects.requireNonNull(spec).commandLine().getOut();
         out.print(TerminalReport.of(report));
         out.flush();
         output.write(report);
-        return 0;
+        return output.checkLosses(
+                report, Objects.requireNonNull(spec).commandLine().getErr());
     }
 
     /** Reads a JSON report. Error messages include the file name. */

@@ -1,5 +1,6 @@
 package dev.quoin.benchmarks.cli;
 
+import dev.quoin.benchmarks.compare.Plan;
 import dev.quoin.benchmarks.proc.ProcessUsage;
 import dev.quoin.benchmarks.server.ServerSpec;
 import dev.quoin.benchmarks.server.ServerSpecs;
@@ -26,6 +27,9 @@ final class ServerOptions {
             "--auth",
             "--without-auth",
             "--keep-running",
+            "--fresh",
+            "--max-warmup",
+            "--fail-on-loss",
             "--work-dir");
 
     @Option(
@@ -71,11 +75,22 @@ final class ServerOptions {
             description = "servers that use TLS for client and peer connections")
     List<String> tls = List.of();
 
-    @Option(
-            names = "--keep-running",
-            description = "start and warm up each server once, and alternate the load between them; many short rounds "
-                    + "reveal small differences; startup time and idle memory are not measured")
+    @Option(names = "--keep-running", description = "measure only warm servers: omit cold, startup and idle figures")
     boolean keepRunning;
+
+    @Option(
+            names = "--fresh",
+            description = "run one server at a time, and start it without data in each round; implied by --cold and "
+                    + "by the compaction and snapshot workloads")
+    boolean fresh;
+
+    /** Returns the mode. An endpoint has no other server to take turns with, so it gets the long rounds of FRESH. */
+    Plan.Mode mode(boolean loadNeedsFreshServers) {
+        if (keepRunning) {
+            return Plan.Mode.WARM_ONLY;
+        }
+        return fresh || loadNeedsFreshServers || endpoint != null ? Plan.Mode.FRESH : Plan.Mode.TURNS;
+    }
 
     /** Rejects conflicting options. */
     void check(ParseResult given) {
@@ -85,7 +100,7 @@ final class ServerOptions {
         if (endpoint == null && pid != null) {
             throw new IllegalArgumentException("--pid requires --endpoint");
         }
-        for (String option : List.of("--cold", "--profile")) {
+        for (String option : List.of("--cold", "--fresh")) {
             if (keepRunning && given.hasMatchedOption(option)) {
                 throw new IllegalArgumentException("--keep-running and " + option + " cannot be combined");
             }

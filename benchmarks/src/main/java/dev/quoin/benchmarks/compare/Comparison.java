@@ -1,14 +1,14 @@
 package dev.quoin.benchmarks.compare;
 
 import dev.quoin.benchmarks.http2.GrpcConnector;
-import dev.quoin.benchmarks.load.Workload;
 import dev.quoin.benchmarks.server.ServerSpec;
 import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
+import java.util.Random;
 
-/**
- * Measures the servers one at a time in interleaved order (A B C, A B C), so that machine drift affects all equally.
- */
+/** Measures servers in rounds. Each round has a new random order, so that no server gains from its position. */
 public final class Comparison {
     private final Plan plan;
     private final List<ServerSpec> servers;
@@ -19,23 +19,22 @@ public final class Comparison {
         this.servers = List.copyOf(servers);
     }
 
-    /** Starts each server once and runs all rounds without restarting the servers. */
-    public void alternate(GrpcConnector connector, Measurements measurements) throws IOException {
-        for (Workload workload : plan.workloads()) {
-            if (workload.measuresMaintenance()) {
-                throw new IllegalArgumentException("--keep-running does not support the workload " + workload.text());
-            }
-        }
-        new InterleavedComparison(plan, connector, measurements).run(servers);
-    }
-
-    /** Runs all rounds, starting new servers for each round. */
+    /** Runs all rounds. */
     public void run(GrpcConnector connector, Measurements measurements) throws IOException {
-        measurements.progress(0, servers.getFirst().label(), "warming up the load generator, not measured");
-        new ServerRound(plan.generatorWarmUp(), servers.getFirst(), 0, connector, Measurements.silent()).run();
+        if (plan.mode() != Plan.Mode.WARM_ONLY) {
+            measurements.progress(0, servers.getFirst().label(), "warming up the load generator, not measured");
+            new ServerGroup(plan.generatorWarmUp(), 0, connector, Measurements.silent()).run(servers.subList(0, 1));
+        }
+        if (plan.mode() != Plan.Mode.FRESH) {
+            new ServerGroup(plan, 1, connector, measurements).run(servers);
+            return;
+        }
+        Random random = new Random(plan.shape().seed());
+        List<ServerSpec> order = new ArrayList<>(servers);
         for (int round = 1; round <= plan.rounds(); round++) {
-            for (ServerSpec server : servers) {
-                new ServerRound(plan, server, round, connector, measurements).run();
+            Collections.shuffle(order, random);
+            for (ServerSpec server : order) {
+                new ServerGroup(plan, round, connector, measurements).run(List.of(server));
             }
         }
     }

@@ -8,7 +8,19 @@ import java.util.Map;
 
 /** Measures the CPU that a server uses without load. */
 final class IdleCpu {
+    private static final Duration SAMPLE_INTERVAL = Duration.ofMillis(50);
+    private static final int MAX_SAMPLES = 60;
+    private static final double QUIET_PERCENT = 15;
+
     private IdleCpu() {}
+
+    /** Waits up to 3 s for the end of a server's background work. */
+    static void awaitQuiet(ProcessUsage account) throws IOException {
+        int samples = 1;
+        while (percent(account, SAMPLE_INTERVAL) > QUIET_PERCENT && samples < MAX_SAMPLES) {
+            samples++;
+        }
+    }
 
     /** Waits for the given time and returns the server's CPU usage during it, as a percentage of one core. */
     static double percent(ProcessUsage account, Duration time) throws IOException {

@@ -68,10 +68,10 @@ public final class Measurements {
         profiles.add(profile);
     }
 
-    /** Returns a server's peak resident memory over all phases of a round. */
+    /** Returns a server's peak resident memory since the start of a round. */
     long peakBytes(int round, String server) {
         return phases.stream()
-                .filter(row -> row.round() == round && row.server().equals(server))
+                .filter(row -> row.round() >= round && row.server().equals(server))
                 .map(PhaseRow::peakBytes)
                 .filter(Objects::nonNull)
                 .mapToLong(Long::longValue)

@@ -12,15 +12,17 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Measures one phase. Reads the resource usage of both the server and the load generator, once before the phase and
- * once after it.
- */
+/** Measures the resource usage of a server and of the load generator. */
 final class PhaseMeter {
     private static final double NANOS_PER_MICRO = 1e3;
 
     private final @Nullable ProcessUsage server;
     private final ProcessUsage client = new ProcessUsage(ProcessHandle.current().pid(), false);
+    private Map<String, Long> threadsBefore = Map.of();
+    private long serverBefore;
+
+    /** A finished load, with the load generator's CPU time and the server's resident size before the load. */
+    record Turn(PhaseResult result, long clientNanos, long residentBefore) {}
 
     /** A phase of load that may fail. */
     @FunctionalInterface
@@ -33,18 +35,34 @@ final class PhaseMeter {
     }
 
     PhaseRow measure(int round, String label, String workload, String phase, Load load) throws IOException {
+        reset();
+        return row(round, label, workload, phase, run(load));
+    }
+
+    /** Excludes the server's CPU time so far from the next row. */
+    void reset() throws IOException {
+        threadsBefore = server == null ? Map.of() : server.cpuNanosByThread();
+        serverBefore = server == null ? 0 : server.cpuNanos();
+    }
+
+    Turn run(Load load) throws IOException {
         long residentBefore = server == null ? 0 : server.memory().resident();
         if (server != null) {
             server.resetPeak();
         }
-        Map<String, Long> threadsBefore = server == null ? Map.of() : server.cpuNanosByThread();
-        long serverBefore = server == null ? 0 : server.cpuNanos();
         long clientBefore = client.cpuNanos();
         PhaseResult result = load.run();
-        long clientCpu = client.cpuNanos() - clientBefore;
-        long serverCpu = server == null ? 0 : server.cpuNanos() - serverBefore;
-        Map<String, Long> threads =
-                server == null ? Map.of() : ThreadGroups.used(threadsBefore, server.cpuNanosByThread());
+        return new Turn(result, client.cpuNanos() - clientBefore, residentBefore);
+    }
+
+    /** Returns a turn's figures. They include all of the server's CPU time since the previous row or reset. */
+    PhaseRow row(int round, String label, String workload, String phase, Turn turn) throws IOException {
+        Map<String, Long> earlierThreads = threadsBefore;
+        long earlierCpu = serverBefore;
+        reset();
+        long serverCpu = serverBefore - earlierCpu;
+        Map<String, Long> threads = ThreadGroups.used(earlierThreads, threadsBefore);
+        PhaseResult result = turn.result();
         double micros = NANOS_PER_MICRO * Math.max(1, result.requests() + result.beside() + result.errorCount());
         return new PhaseRow(
                 round,
@@ -63,8 +81,8 @@ final class PhaseMeter {
                 result.micros(99.9),
                 result.micros(100),
                 server == null ? null : serverCpu / micros,
-                clientCpu / micros,
-                server == null ? null : residentBefore,
+                turn.clientNanos() / micros,
+                server == null ? null : turn.residentBefore(),
                 server == null ? null : server.memory().peakResident(),
                 each(threads, micros),
                 curve(result));

@@ -11,7 +11,8 @@ import java.util.List;
  *
  * @param coldRequests the number of requests after startup that are measured separately; 0 for none
  * @param busy the duration of high-concurrency load before the warm-up; zero to skip it
- * @param warmUp the duration of unmeasured load before each workload
+ * @param warmUp the minimum duration of unmeasured load before each workload
+ * @param maxWarmUp the duration up to which the warm-up continues while JIT compilers are busy
  * @param time the maximum duration of a measured phase
  * @param requests the maximum number of requests in a measured phase
  * @param idle how long to measure the server without load; zero to skip it
@@ -26,10 +27,12 @@ import java.util.List;
 public record Plan(
         List<Workload> workloads,
         LoadShape shape,
+        Mode mode,
         int rounds,
         long coldRequests,
         Duration busy,
         Duration warmUp,
+        Duration maxWarmUp,
         Duration time,
         long requests,
         Duration idle,
@@ -42,6 +45,16 @@ public record Plan(
         Path folder) {
     private static final int REHEARSAL_KEYS = 10_000;
     private static final Duration REHEARSAL = Duration.ofSeconds(3);
+
+    /** The lifetime of the servers. */
+    public enum Mode {
+        /** All servers start once, and take turns. */
+        TURNS,
+        /** Like {@link #TURNS}, but omits the cold, startup and idle figures. */
+        WARM_ONLY,
+        /** Each server starts without data in each round, and runs alone. */
+        FRESH
+    }
 
     /** Validates the plan. Error messages name the offending option. */
     public Plan {
@@ -59,6 +72,11 @@ public record Plan(
         }
         if (workloads.isEmpty()) {
             throw new IllegalArgumentException("--workload names no workload");
+        }
+        for (Workload workload : workloads) {
+            if (workload.measuresMaintenance() && mode != Mode.FRESH) {
+                throw new IllegalArgumentException("--keep-running does not support the workload " + workload.text());
+            }
         }
         if (rounds < 1) {
             throw new IllegalArgumentException("--rounds must be at least 1, not " + rounds);
@@ -87,8 +105,10 @@ public record Plan(
         return new Plan(
                 workloads,
                 shape.withKeys(keys),
+                Mode.FRESH,
                 1,
                 0,
+                Duration.ZERO,
                 Duration.ZERO,
                 Duration.ZERO,
                 brief,
@@ -101,6 +121,15 @@ public record Plan(
                 auth,
                 withoutAuth,
                 folder);
+    }
+
+    int roundsPerStart() {
+        return mode == Mode.FRESH ? 1 : rounds;
+    }
+
+    /** Returns true if each workload begins with a turn that is reported as cold. */
+    boolean hasColdTurn() {
+        return mode == Mode.TURNS && busy.isZero() && !warmUp.isZero();
     }
 
     /** Returns true if authentication is enabled on the given server. */

@@ -78,6 +78,8 @@ final class RunningServer implements AutoCloseable {
 
     void restart() throws IOException {
         disk.restarted();
+        connector.token(token);
+        connector.tls(spec.tls());
         process.close();
         process = ServerProcess.start(home, connector);
     }

@@ -34,4 +34,18 @@ public final class ThreadGroups {
                 .forEach(e -> used.put(e.getKey(), e.getValue()));
         return used;
     }
+
+    /** Returns the JIT compilers' share of the CPU time of all groups, from 0 to 1. */
+    public static double compilerShare(Map<String, ? extends Number> cpuByGroup) {
+        double all = 0;
+        double compilers = 0;
+        for (Map.Entry<String, ? extends Number> group : cpuByGroup.entrySet()) {
+            double time = group.getValue().doubleValue();
+            all += time;
+            if (group.getKey().endsWith(" compiler")) {
+                compilers += time;
+            }
+        }
+        return all > 0 ? compilers / all : 0;
+    }
 }

@@ -1,5 +1,6 @@
 package dev.quoin.benchmarks.report;
 
+import dev.quoin.benchmarks.proc.ThreadGroups;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -21,6 +22,7 @@ public final class Caveats {
 
     private static final Pattern PERCENT = Pattern.compile("(\\d{1,3}) %");
     private static final int BUSY_PERCENT = 20;
+    private static final int COMPILER_PERCENT = 5;
 
     private Caveats() {}
 
@@ -50,6 +52,17 @@ public final class Caveats {
                     .sum();
             if (errors > 0) {
                 warnings.add(server + " failed " + errors + " requests");
+            }
+            for (String title : summary.titles()) {
+                double share = summary.rows(title, server).stream()
+                        .filter(row -> row.phase().equals(PhaseRow.WARM))
+                        .mapToDouble(row -> ThreadGroups.compilerShare(row.cpuByThread()))
+                        .average()
+                        .orElse(0);
+                if (100 * share > COMPILER_PERCENT) {
+                    warnings.add("JIT compilers still used " + Math.round(100 * share) + "% of the CPU time of "
+                            + server + " in " + title + ": raise --max-warmup");
+                }
             }
             List<DiskRow> disk = report.disk().stream()
                     .filter(row -> row.server().equals(server))

@@ -41,7 +41,7 @@ public record PhaseRow(
         @Nullable Long peakBytes,
         Map<String, Double> cpuByThread,
         List<CurvePoint> curve) {
-    /** The first requests after a start. */
+    /** A workload's first requests, before its warm-up. */
     public static final String COLD = "cold";
 
     /** After a warm-up. */

@@ -111,4 +111,21 @@ final class Summary {
     long errors(String title, String server) {
         return rows(title, server).stream().mapToLong(PhaseRow::errors).sum();
     }
+
+    /**
+     * Returns the CPU time per request over all rounds, or NaN if it is unknown. Unlike a median or a geometric mean,
+     * it gives rare background work its full weight.
+     */
+    double totalCpu(String title, String server) {
+        double micros = 0;
+        double requests = 0;
+        for (PhaseRow row : rows(title, server)) {
+            Double cpu = row.serverCpuMicros();
+            if (cpu != null) {
+                micros += cpu * (double) row.requests();
+                requests += (double) row.requests();
+            }
+        }
+        return micros / requests;
+    }
 }

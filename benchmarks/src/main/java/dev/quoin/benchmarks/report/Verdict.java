@@ -3,11 +3,12 @@ package dev.quoin.benchmarks.report;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Locale;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** States where each server is better or worse than the baseline, and where the rounds show no difference. */
-final class Verdict {
+public final class Verdict {
     static final String NOISE = "within noise";
     static final String RULE = "A difference counts only if it exceeds 3% and its 99% confidence interval excludes 1. "
             + "Noise between rounds then causes a false verdict in about 1% of the figures.";
@@ -20,16 +21,52 @@ final class Verdict {
     private final Report report;
     private final Summary summary;
 
-    Verdict(Report report) {
+    public Verdict(Report report) {
         this.report = report;
         summary = new Summary(report);
     }
 
-    /** Returns one sentence for each server that has a figure in common with the baseline. */
+    /**
+     * Describes each figure whose whole confidence interval is more than {@code percent} worse than the baseline.
+     *
+     * @throws IllegalArgumentException if no figure has an interval, so that no loss could be found
+     */
+    public List<String> losses(int percent) {
+        List<String> losses = new ArrayList<>();
+        boolean decided = false;
+        for (String server : summary.servers()) {
+            for (String title : summary.titles()) {
+                for (Metric metric : METRICS) {
+                    Interval interval = summary.interval(title, server, metric).orElse(null);
+                    if (interval == null) {
+                        continue;
+                    }
+                    decided = true;
+                    double loss = metric.isHigherBetter() ? 1 - interval.high() : interval.low() - 1;
+                    if (!interval.isNoise() && 100 * loss > percent) {
+                        losses.add(server + " is worse than " + report.baseline() + " in " + title + ": "
+                                + metric.title() + " has the ratio " + interval.text());
+                    }
+                }
+            }
+        }
+        if (!decided) {
+            throw new IllegalArgumentException("--fail-on-loss needs two servers and two rounds without errors");
+        }
+        return losses;
+    }
+
+    /** Returns one sentence for each server's warm figures, followed by one for each server's cold figures. */
     List<String> sentences() {
+        return Stream.concat(sentences(false).stream(), sentences(true).stream())
+                .toList();
+    }
+
+    private List<String> sentences(boolean cold) {
         List<String> sentences = new ArrayList<>();
         for (String server : summary.servers()) {
             List<String> outcomes = summary.titles().stream()
+                    .filter(title -> title.endsWith(PhaseRow.COLD) == cold)
                     .flatMap(title -> METRICS.stream()
                             .filter(metric ->
                                     summary.ratio(title, server, metric).isPresent())
@@ -42,7 +79,7 @@ final class Verdict {
                         .collect(Collectors.joining(
                                 ", ",
                                 server + " against " + report.baseline() + ": ",
-                                " of " + outcomes.size() + " figures.")));
+                                " of " + outcomes.size() + (cold ? " cold figures." : " figures."))));
             }
         }
         return sentences;
@@ -52,6 +89,7 @@ final class Verdict {
     Grid table() {
         List<String> header = new ArrayList<>(List.of("server and workload"));
         METRICS.forEach(metric -> header.add(metric.title()));
+        header.add("total CPU/request");
         List<List<String>> rows = new ArrayList<>();
         for (String server : summary.servers()) {
             for (String title : summary.titles()) {
@@ -59,8 +97,11 @@ final class Verdict {
                         .map(metric -> cell(title, server, metric))
                         .toList();
                 if (!cells.stream().allMatch(String::isEmpty)) {
-                    rows.add(Stream.concat(Stream.of(server + ": " + title), cells.stream())
-                            .toList());
+                    List<String> row = new ArrayList<>(List.of(server + ": " + title));
+                    row.addAll(cells);
+                    double total = summary.totalCpu(title, server) / summary.totalCpu(title, report.baseline());
+                    row.add(Double.isFinite(total) ? String.format(Locale.ROOT, "%.2f", total) : "");
+                    rows.add(row);
                 }
             }
         }

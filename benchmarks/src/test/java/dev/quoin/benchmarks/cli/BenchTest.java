@@ -7,6 +7,8 @@ import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -93,5 +95,25 @@ class BenchTest {
     void rejectsMissingReportFile() {
         assertThat(run("render", directory.resolve("none.json").toString())).isEqualTo(1);
         assertThat(err.toString().strip()).isEqualTo("bench: " + directory.resolve("none.json") + ": no such file");
+    }
+
+    @Test
+    void exitsWithThreeOnProvenLoss() throws IOException {
+        List<String> phases = new ArrayList<>();
+        for (int i = 0; i < 4; i++) {
+            phases.add("""
+                    {"round": %d, "server": "%s", "workload": "put", "phase": "warm", "requests": 1,
+                     "requestsPerSecond": %d, "p99Micros": 1, "unsupported": [], "cpuByThread": {}, "curve": []}
+                    """.formatted(i / 2, i % 2 == 0 ? "a" : "b", i % 2 == 0 ? 100 : 80));
+        }
+        String json = """
+                {"format": 1, "date": "2026-01-02", "command": "", "baseline": "a", "machine": {}, "settings": {},
+                 "servers": [{"label": "a", "version": "", "flags": []}, {"label": "b", "version": "", "flags": []}],
+                 "states": [], "profiles": [], "phases": %s}
+                """.formatted(phases);
+        String file = Files.writeString(directory.resolve("run.json"), json).toString();
+        assertThat(run("render", file, "--fail-on-loss=25")).as("%s", err).isZero();
+        assertThat(run("render", file, "--fail-on-loss=10")).isEqualTo(3);
+        assertThat(err.toString()).contains("b is worse than a in put, warm: requests/s has the ratio 0.80");
     }
 }

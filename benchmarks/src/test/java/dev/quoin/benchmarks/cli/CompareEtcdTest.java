@@ -43,8 +43,10 @@ class CompareEtcdTest {
     }
 
     @Test
-    void restartCanBeSkipped() throws IOException {
-        Report report = run("--compare etcd=PEER --workload put --rounds 1 --idle 0s --without-restart");
+    void startsOnceAndReportsColdTurnSeparately() throws IOException {
+        Report report = run("--compare etcd=PEER --workload put --rounds 2 --warmup 10ms --max-warmup 1m --idle 0s "
+                + "--without-restart");
+        assertThat(report.phases()).extracting(PhaseRow::phase).containsExactly("cold", "warm", "warm");
         assertThat(report.states())
                 .singleElement()
                 .satisfies(state -> assertThat(state.restartMillis()).isNull());
@@ -59,13 +61,9 @@ class CompareEtcdTest {
                 .hasSize(2 * 2 * 2 * 2)
                 .allSatisfy(CompareEtcdTest::isMeasured)
                 .extracting(row -> row.round() + " " + row.server() + " " + row.title())
-                .startsWith(
-                        "1 etcd put, cold",
-                        "1 etcd put, warm",
-                        "1 etcd get, cold",
-                        "1 etcd get, warm",
-                        "1 same put, cold")
-                .endsWith("2 same get, warm");
+                .doesNotHaveDuplicates()
+                .containsSequence("1 etcd put, cold", "1 etcd put, warm", "1 etcd get, cold", "1 etcd get, warm")
+                .containsSubsequence("1 same put, cold", "2 same get, warm");
         assertThat(report.phases())
                 .filteredOn(row -> row.phase().equals(PhaseRow.COLD))
                 .allSatisfy(row -> assertThat(row.requests()).isEqualTo(50));
@@ -78,7 +76,7 @@ class CompareEtcdTest {
         assertThat(report.phases())
                 .allSatisfy(CompareEtcdTest::isMeasured)
                 .extracting(row -> row.round() + " " + row.server() + " " + row.workload())
-                .containsExactly(
+                .containsExactlyInAnyOrder(
                         "1 etcd get",
                         "1 same get",
                         "2 etcd get",
@@ -87,6 +85,7 @@ class CompareEtcdTest {
                         "1 same put",
                         "2 etcd put",
                         "2 same put");
+        assertThat(report.phases()).extracting(PhaseRow::round).containsExactly(1, 1, 2, 2, 1, 1, 2, 2);
         assertThat(report.disk())
                 .hasSize(4)
                 .allSatisfy(row -> assertThat(row.logSyncs()).isPositive());

@@ -210,4 +210,10 @@ class ReportTest {
                 .anyMatch(line -> line.matches(" *rocksdb +server CPU µs/request +11.0 +10.0 to 12.0 .* 1.23 +yes"))
                 .noneMatch(line -> line.contains("elsewhere") || line.contains("etcd"));
     }
+
+    @Test
+    void warnsIfCompilersWereBusy() throws IOException {
+        Report young = JsonReport.read(JsonReport.of(report).replace("loop", "C2 compiler"));
+        assertThat(TerminalReport.of(young)).contains("JIT compilers still used 40% of the CPU time of rocksdb");
+    }
 }

@@ -1,6 +1,7 @@
 package dev.quoin.benchmarks.report;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.within;
 
 import java.util.ArrayList;
@@ -73,5 +74,23 @@ class VerdictTest {
     void quantilesMatchStudentsDistribution() {
         assertThat(Interval.quantile(6)).isCloseTo(3.707, within(0.002));
         assertThat(Interval.quantile(30)).isCloseTo(2.750, within(0.002));
+    }
+
+    @Test
+    void lossNeedsWholeIntervalBeyondLimit() {
+        assertThat(compare(30, 1.3).losses(10)).hasSize(2);
+        assertThat(compare(30, 1.08).losses(10)).isEmpty();
+        assertThat(compare(30, 0.7).losses(10)).isEmpty();
+        assertThatThrownBy(() -> compare(1, 2).losses(10)).hasMessageContaining("two rounds");
+    }
+
+    @Test
+    void totalCpuIncludesRareWork() {
+        List<PhaseRow> rows = new ArrayList<>();
+        for (int round = 1; round <= 10; round++) {
+            rows.add(Samples.row(round, "rocksdb", 1000, round == 5 ? 110.0 : 10.0));
+            rows.add(Samples.row(round, "etcd", 1000, 10.0));
+        }
+        assertThat(new Verdict(Samples.report(rows)).table().rows().getFirst()).endsWith("2.00");
     }
 }

@@ -1,0 +1,131 @@
+package dev.quoin.benchmarks.compare;
+
+import dev.quoin.benchmarks.load.LoadGenerator;
+import dev.quoin.benchmarks.load.Workload;
+import dev.quoin.benchmarks.profile.FlightRecorder;
+import dev.quoin.benchmarks.report.PhaseRow;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Random;
+
+/**
+ * Directs one workload at each of several running servers in turn. The turns of a round are only seconds apart, which
+ * reveals small differences on a machine whose speed drifts. A server's CPU time covers the whole round, so work that it
+ * defers until another server's turn counts too.
+ */
+final class Turns {
+    private static final Duration COLD_LIMIT = Duration.ofMinutes(2);
+    private static final Duration WARM_UP_TURN = Duration.ofSeconds(1);
+
+    private final Plan plan;
+    private final Workload workload;
+    private final int firstRound;
+    private final Measurements measurements;
+    private final Random random;
+    private final List<Target> targets = new ArrayList<>();
+
+    private record Target(RunningServer server, LoadGenerator load, PhaseMeter meter) {}
+
+    Turns(Plan plan, Workload workload, int firstRound, Measurements measurements) {
+        this.plan = plan;
+        this.workload = workload;
+        this.firstRound = firstRound;
+        this.measurements = measurements;
+        random = new Random(plan.shape().seed());
+    }
+
+    /** Measures the cold servers, warms them up, and measures the warm rounds. */
+    void run(List<RunningServer> servers) throws IOException {
+        try {
+            for (RunningServer server : servers) {
+                server.keepBusy(workload);
+                LoadGenerator load = server.connect(workload.shape(plan.shape()));
+                PhaseMeter meter = new PhaseMeter(server.process().account());
+                targets.add(new Target(server, load, meter));
+                load.prepare(workload);
+            }
+            if (plan.coldRequests() > 0) {
+                measure(PhaseRow.COLD, 1, COLD_LIMIT, plan.coldRequests());
+            } else if (plan.hasColdTurn()) {
+                measure(PhaseRow.COLD, 1, WARM_UP_TURN, plan.requests());
+            }
+            warmUp();
+            measure(PhaseRow.WARM, plan.roundsPerStart(), plan.time(), plan.requests());
+            if (plan.profile() && firstRound == 1) {
+                profile();
+            }
+        } finally {
+            targets.forEach(target -> target.load().close());
+        }
+    }
+
+    private void measure(String phase, int rounds, Duration time, long requests) throws IOException {
+        for (Target target : targets) {
+            awaitQuiet(target);
+        }
+        for (Target target : targets) {
+            target.meter().reset();
+        }
+        for (int round = firstRound; round < firstRound + rounds; round++) {
+            Collections.shuffle(targets, random);
+            List<PhaseMeter.Turn> turns = new ArrayList<>();
+            for (Target target : targets) {
+                turns.add(target.meter().run(() -> target.load().run(workload, time, requests)));
+                awaitQuiet(target);
+            }
+            for (int i = 0; i < targets.size(); i++) {
+                String label = targets.get(i).server().label();
+                measurements.add(targets.get(i).meter().row(round, label, workload.text(), phase, turns.get(i)));
+            }
+        }
+    }
+
+    /** Keeps a server's background work from slowing the next server's turn. */
+    private void awaitQuiet(Target target) throws IOException {
+        if (targets.size() > 1) {
+            IdleCpu.awaitQuiet(target.server().process().account());
+        }
+    }
+
+    /** Warms up all servers for the minimum time. All JVMs then continue together, so that they have the same age. */
+    private void warmUp() throws IOException {
+        CompilerActivity compilers = new CompilerActivity();
+        Duration spent = Duration.ZERO;
+        while (true) {
+            boolean required = spent.compareTo(plan.warmUp()) < 0;
+            Duration left = (required ? plan.warmUp() : plan.maxWarmUp()).minus(spent);
+            if (!left.isPositive() || (!required && spent.isPositive() && compilers.isQuiet())) {
+                return;
+            }
+            Duration time = left.compareTo(WARM_UP_TURN) < 0 ? left : WARM_UP_TURN;
+            for (Target target : targets) {
+                RunningServer server = target.server();
+                if (spent.isZero()) {
+                    measurements.progress(firstRound, server.label(), "warming up for " + workload.text());
+                }
+                if (required || compilers.isJvm(server.label())) {
+                    target.load().run(workload, time, Long.MAX_VALUE);
+                }
+                compilers.add(server.label(), server.process().account().cpuNanosByThread());
+            }
+            spent = spent.plus(time);
+        }
+    }
+
+    private void profile() throws IOException {
+        for (Target target : targets) {
+            long pid = target.server().process().pid();
+            if (FlightRecorder.isJvm(pid)) {
+                String title = target.server().label() + ", " + workload.text();
+                measurements.add(new FlightRecorder(pid).during(title, () -> {
+                    for (int turn = 0; turn < plan.roundsPerStart(); turn++) {
+                        target.load().run(workload, plan.time(), plan.requests());
+                    }
+                }));
+            }
+        }
+    }
+}
