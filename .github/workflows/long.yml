@@ -41,7 +41,7 @@ jobs:
     steps:
       - uses: actions/checkout@v4
         with:
-          # The upgrade test builds an earlier release from the history.
+          # The upgrade test and the regression benchmark build an earlier release from the history.
           fetch-depth: 0
       - uses: actions/setup-java@v4
         with:
@@ -62,5 +62,7 @@ jobs:
           path: |
             **/target/*-reports
             tests/fuzz/target/fuzz
+            benchmarks/target/regression/*.txt
+            benchmarks/target/regression/*.json
             /tmp/quoin-torture-*
             !/tmp/quoin-torture-*/**/*.img

@@ -9,6 +9,7 @@ import dev.quoin.benchmarks.report.ClusterReport;
 import dev.quoin.benchmarks.report.ClusterReport.Run;
 import dev.quoin.benchmarks.report.JsonReport;
 import dev.quoin.benchmarks.report.ServerInfo;
+import dev.quoin.benchmarks.report.TimePlot;
 import dev.quoin.benchmarks.server.ServerSpec;
 import dev.quoin.benchmarks.server.ServerSpecs;
 import dev.quoin.benchmarks.server.ServerVersion;
@@ -135,6 +136,10 @@ final class Cluster implements Callable<Integer> {
     @Nullable
     Path json;
 
+    @Option(names = "--svg", paramLabel = "FILE", description = "plot CPU, memory and the Lease p99 of each minute")
+    @Nullable
+    Path svg;
+
     @Spec
     @Nullable
     CommandSpec spec;
@@ -162,6 +167,7 @@ final class Cluster implements Callable<Integer> {
                 Run run = capacity ? search(settings, server, round, report) : trial(settings, server, round, nodes);
                 report.results().add(run);
                 // A run takes long, so an interruption must not lose the finished rounds.
+                OutputOptions.write(svg, TimePlot.of(report.results()));
                 OutputOptions.write(json, JsonReport.of(report));
             }
         }
@@ -179,6 +185,9 @@ final class Cluster implements Callable<Integer> {
         requireRange("--history-gigabytes", historyGigabytes == null ? 0 : historyGigabytes, 0, MAX_GIGABYTES);
         requireRange("--page-size", pageSize, 1, MAX_PODS);
         requireRange("--rounds", rounds, 1, 100);
+        require(
+                svg == null || (!capacity && duration.toMinutes() >= 2),
+                "--svg needs a --duration of at least 2m, and cannot be combined with --capacity");
         require(members == 1 || members == 3, "--members must be 1 or 3, not " + members);
         boolean incompressible = values.equals("incompressible");
         require(

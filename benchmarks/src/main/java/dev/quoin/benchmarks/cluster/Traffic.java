@@ -312,6 +312,11 @@ final class Traffic {
                                 * (double) timing.duration().toSeconds();
     }
 
+    /** Returns the p99 latency of the Lease updates of a measured minute, counted from 0. */
+    double leaseP99Millis(int minute) {
+        return leaseNanosByMinute.get(minute).getValueAtPercentile(99) / 1e6;
+    }
+
     List<Duration> compactions() {
         return List.copyOf(compactions);
     }

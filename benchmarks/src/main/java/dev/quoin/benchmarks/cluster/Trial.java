@@ -56,6 +56,7 @@ public final class Trial {
     private final Map<String, Double> figures = new LinkedHashMap<>();
     private final Map<String, Double> cpuByThread = new LinkedHashMap<>();
     private final Map<String, Long> errors = new TreeMap<>();
+    private final List<Map<String, Double>> minutes = new ArrayList<>();
 
     /** Cumulative counters at one instant. */
     private record Usage(
@@ -167,7 +168,7 @@ public final class Trial {
             progress.accept("measuring");
             servers.resetPeak();
             before = usage(traffic);
-            awaitEnd(traffic, before.nanos());
+            awaitEnd(traffic, before);
             after = usage(traffic);
             if (ticks.isDone()) {
                 throw new IllegalStateException("the load generator failed: " + ticks.exceptionNow());
@@ -186,6 +187,10 @@ public final class Trial {
         }
         errors.putAll(onLoop(traffic::finish));
         figures.putAll(onLoop(traffic::figures));
+        for (int i = 0; i < minutes.size(); i++) {
+            int minute = i;
+            minutes.get(minute).put(ClusterReport.LEASE_P99, onLoop(() -> traffic.leaseP99Millis(minute)));
+        }
         addCosts(before, after);
         figures.put("resident memory per member, MiB", memory.resident() / MIB / settings.members());
         figures.put("peak resident memory per member, MiB", memory.peakResident() / MIB / settings.members());
@@ -193,7 +198,9 @@ public final class Trial {
     }
 
     /** Waits for the duration, and then for the end of a running compaction or list. */
-    private void awaitEnd(Traffic traffic, long begun) throws IOException, InterruptedException {
+    private void awaitEnd(Traffic traffic, Usage start) throws IOException, InterruptedException {
+        long begun = start.nanos();
+        Usage minuteStart = start;
         Duration limit = settings.duration().plus(BACKGROUND_LIMIT);
         int polls = 0;
         while (isWithin(settings.duration(), begun) || (isWithin(limit, begun) && onLoop(traffic::isMaintaining))) {
@@ -205,7 +212,23 @@ public final class Trial {
             if (polls % POLLS_PER_PEER_SAMPLE == 0) {
                 peers.sample();
             }
+            long next = minutes.size() + 1L;
+            if (next <= settings.duration().toMinutes() && !isWithin(Duration.ofMinutes(next), begun)) {
+                Usage now = usage(traffic);
+                addMinute(minuteStart, now);
+                minuteStart = now;
+            }
         }
+    }
+
+    private void addMinute(Usage before, Usage after) throws IOException {
+        double writes = (double) Math.max(1, after.writes() - before.writes());
+        Map<String, Double> minute = new LinkedHashMap<>();
+        minute.put("CPU per write, all members, µs", (after.serverCpu() - before.serverCpu()) / 1e3 / writes);
+        Map<String, Long> threads = ThreadGroups.used(before.threadCpu(), after.threadCpu());
+        minute.put("JIT compilers, % of CPU", 100 * ThreadGroups.compilerShare(threads));
+        minute.put("resident memory per member, MiB", servers.memory().resident() / MIB / settings.members());
+        minutes.add(minute);
     }
 
     private Usage usage(Traffic traffic) throws IOException, InterruptedException {
@@ -246,7 +269,7 @@ public final class Trial {
         Map<String, Double> all = new LinkedHashMap<>();
         all.put("failed requests", (double) failures);
         all.putAll(figures);
-        return new ClusterReport.Run(round, label, nodes, all, cpuByThread, errors);
+        return new ClusterReport.Run(round, label, nodes, all, cpuByThread, errors, minutes);
     }
 
     private static boolean isWithin(Duration limit, long sinceNanos) {

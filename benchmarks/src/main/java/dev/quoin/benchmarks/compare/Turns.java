@@ -13,8 +13,8 @@ import java.util.Random;
 
 /**
  * Directs one workload at each of several running servers in turn. The turns of a round are only seconds apart, which
- * reveals small differences on a machine whose speed drifts. A server's CPU time covers the whole round, so work that it
- * defers until another server's turn counts too.
+ * reveals small differences on a machine whose speed drifts. A server's CPU time covers the whole round, so work that
+ * it defers until another server's turn counts too.
  */
 final class Turns {
     private static final Duration COLD_LIMIT = Duration.ofMinutes(2);

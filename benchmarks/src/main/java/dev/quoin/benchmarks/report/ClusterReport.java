@@ -27,6 +27,7 @@ public record ClusterReport(
      * @param figures the values by name; a name includes the unit
      * @param cpuByThread the CPU per write in µs, by thread group
      * @param errors the number of failures by error
+     * @param minutes the figures of each full minute of a trial, by name
      */
     public record Run(
             int round,
@@ -34,7 +35,19 @@ public record ClusterReport(
             int nodes,
             Map<String, Double> figures,
             Map<String, Double> cpuByThread,
-            Map<String, Long> errors) {}
+            Map<String, Long> errors,
+            List<Map<String, Double>> minutes) {
+        /** Creates a run without figures by minute. */
+        public Run(
+                int round,
+                String server,
+                int nodes,
+                Map<String, Double> figures,
+                Map<String, Double> cpuByThread,
+                Map<String, Long> errors) {
+            this(round, server, nodes, figures, cpuByThread, errors, List.of());
+        }
+    }
 
     /** Returns the tables, followed by the errors and warnings. */
     public String text() {

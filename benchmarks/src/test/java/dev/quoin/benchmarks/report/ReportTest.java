@@ -25,7 +25,8 @@ class ReportTest {
     void theTerminalShowsMediansAndRatios() {
         assertThat(TerminalReport.of(report).lines())
                 .anyMatch(line -> line.matches("put, warm"))
-                .anyMatch(line -> line.matches(" +rocksdb +2,500 +2\\.50 .* 11\\.0 +0\\.38 \\(within noise\\) +3\\.0 +4 +0"))
+                .anyMatch(line ->
+                        line.matches(" +rocksdb +2,500 +2\\.50 .* 11\\.0 +0\\.38 \\(within noise\\) +3\\.0 +4 +0"))
                 .anyMatch(line -> line.matches(" +etcd +400 +0\\.50 +100 +90 +110 +128"));
     }
 
@@ -215,5 +216,12 @@ class ReportTest {
     void warnsIfCompilersWereBusy() throws IOException {
         Report young = JsonReport.read(JsonReport.of(report).replace("loop", "C2 compiler"));
         assertThat(TerminalReport.of(young)).contains("JIT compilers still used 40% of the CPU time of rocksdb");
+    }
+
+    @Test
+    void plotsFiguresByMinute() {
+        List<Map<String, Double>> minutes = List.of(Map.of("CPU", 80.0), Map.of("CPU", 40.0));
+        ClusterReport.Run run = new ClusterReport.Run(1, "etcd", 100, Map.of(), Map.of(), Map.of(), minutes);
+        assertThat(TimePlot.of(List.of(run))).contains(">etcd<", ">80<", ">2 min<", "360.0,34.0 660.0,104.0");
     }
 }
