@@ -122,9 +122,7 @@ final class LoadOptions {
             description = "how long to measure the idle server (default: ${DEFAULT-VALUE})")
     Duration idle = Duration.ZERO;
 
-    @Option(
-            names = "--without-restart",
-            description = "skip the restart measurement at the end, to save time")
+    @Option(names = "--without-restart", description = "skip the restart measurement at the end, to save time")
     boolean withoutRestart;
 
     @Option(names = "--profile", description = "repeat each workload once with the CPU profiler (JVM servers only)")
