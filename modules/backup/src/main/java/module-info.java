@@ -1,5 +1,6 @@
 /** Continuous backup: its format, upload and restore. */
 module dev.quoin.backup {
+    requires static com.google.errorprone.annotations;
     requires static org.jspecify;
     requires transitive dev.quoin.core;
     requires com.google.protobuf;

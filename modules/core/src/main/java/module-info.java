@@ -1,6 +1,7 @@
 /** The core of the server: MVCC, transactions, watches, leases, auth and the apply loop. Depends on no plugin. */
 @SuppressWarnings("module") // the export targets are built later
 module dev.quoin.core {
+    requires static com.google.errorprone.annotations;
     requires static org.jspecify;
     requires transitive dev.quoin.api;
     requires transitive dev.quoin.protocol;

@@ -4,6 +4,7 @@
  * {@code dev.quoin.net.client}.
  */
 module dev.quoin.net {
+    requires static com.google.errorprone.annotations;
     requires static org.jspecify;
     requires transitive dev.quoin.api;
     requires transitive io.netty.buffer;

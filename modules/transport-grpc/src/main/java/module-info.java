@@ -1,5 +1,6 @@
 /** The gRPC transport for clients and peers, built directly on Netty's HTTP/2. A plugin that exports no packages. */
 module dev.quoin.transport.grpc {
+    requires static com.google.errorprone.annotations;
     requires static org.jspecify;
     requires dev.quoin.api;
     requires dev.quoin.compress;

@@ -1,5 +1,6 @@
 package dev.quoin.backend.rocksdb;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.quoin.backend.support.Gate;
 import org.jspecify.annotations.Nullable;
 import org.rocksdb.ReadOptions;
@@ -8,12 +9,13 @@ import org.rocksdb.Snapshot;
 
 /**
  * Shares one snapshot among all views that are opened between two commits, so that opening a view needs no native call.
- * All state is guarded by the gate's monitor.
  */
 final class Snapshots {
     private final RocksDB db;
     private final Gate gate;
     private final Shared latest;
+
+    @GuardedBy("gate")
     private @Nullable Shared current;
 
     Snapshots(RocksDB db, Gate gate) {

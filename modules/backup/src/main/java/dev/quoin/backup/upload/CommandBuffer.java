@@ -1,5 +1,6 @@
 package dev.quoin.backup.upload;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.quoin.api.host.Clock;
 import dev.quoin.backup.CommandCursor;
 import dev.quoin.backup.Segment;
@@ -17,8 +18,7 @@ import org.jspecify.annotations.Nullable;
  * <p>The ring is off the heap. Keeping references to the commands would avoid one copy, but the garbage collector would
  * then copy each command several times and promote it to the old generation.
  *
- * <p>All fields are guarded by this object's lock. A reader holds the lock for one slice at a time, and never during
- * I/O.
+ * <p>A reader holds the lock for one slice at a time, and never during I/O.
  */
 public final class CommandBuffer implements CommandTap, AutoCloseable {
     private static final int SLICE_BYTES = 256 << 10;
@@ -28,14 +28,26 @@ public final class CommandBuffer implements CommandTap, AutoCloseable {
     private final MemorySegment ring;
     private final byte[] header = new byte[CommandCursor.HEADER_BYTES];
     private final ByteBuffer headerFields = ByteBuffer.wrap(header);
+
+    @GuardedBy("this")
     private long start;
+
+    @GuardedBy("this")
     private long last;
+
+    @GuardedBy("this")
     private long end;
+
+    @GuardedBy("this")
     private String lossReason = "the member restarted";
+
+    @GuardedBy("this")
     private boolean closed;
+
     private volatile Runnable beforeClose = () -> {};
 
     /** The command that precedes position 0, or null if it is unknown. */
+    @GuardedBy("this")
     private @Nullable CommandId beforeStartup;
 
     /** Identifies a command by its log index and its {@link CommandCursor#digest}. */
@@ -70,6 +82,7 @@ public final class CommandBuffer implements CommandTap, AutoCloseable {
     }
 
     /** Skips a position, so that even a reader that had read everything notices the gap. */
+    @GuardedBy("this")
     private void clear(String reason) {
         end++;
         start = end;
@@ -77,6 +90,7 @@ public final class CommandBuffer implements CommandTap, AutoCloseable {
         lossReason = reason;
     }
 
+    @GuardedBy("this")
     private void append(byte[] bytes) {
         long offset = end % ring.byteSize();
         int first = (int) Math.min(bytes.length, ring.byteSize() - offset);

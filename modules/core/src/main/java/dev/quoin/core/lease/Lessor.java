@@ -1,5 +1,6 @@
 package dev.quoin.core.lease;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.quoin.api.host.Agent;
 import dev.quoin.api.host.Host;
 import dev.quoin.api.host.Meters;
@@ -67,13 +68,16 @@ public final class Lessor implements AutoCloseable {
     private volatile @Nullable PrimaryLessor primary;
     /**
      * Incremented whenever leadership changes or the store is replaced. A barrier that was requested in an earlier
-     * epoch has no effect. Guarded by this object's lock.
+     * epoch has no effect.
      */
+    @GuardedBy("this")
     private long epoch;
-    /** Requests that wait for the take-over. Guarded by this object's lock. */
+    /** Requests that wait for the take-over. */
+    @GuardedBy("this")
     private final List<Runnable> deferred = new ArrayList<>();
 
-    /** The leases that were granted in this leader's term before its take-over. Guarded by this object's lock. */
+    /** The leases that were granted in this leader's term before its take-over. */
+    @GuardedBy("this")
     private final Set<Long> ownGrants = new HashSet<>();
 
     private volatile long term = -1;
@@ -376,7 +380,7 @@ public final class Lessor implements AutoCloseable {
                 counts.renewed.increment();
                 renewed.accept(lease.ttlSeconds);
             }
-            case NOTE_IN_THE_WAY -> clearCheckpointAndRenew(current, lease, renewed, failed);
+            case HAS_CHECKPOINT -> clearCheckpointAndRenew(current, lease, renewed, failed);
         }
     }
 

@@ -1,5 +1,6 @@
 package dev.quoin.core.lease;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import com.google.protobuf.InvalidProtocolBufferException;
 import dev.quoin.core.etcdformat.LoggedRequests;
 import dev.quoin.core.wire.WireException;
@@ -22,12 +23,12 @@ public final class LoggedRevocations {
     /** The number of revocations from which unapplied ones are dropped too. */
     static final int MAX_UNAPPLIED = 1 << 14;
 
-    /** The log index of each lease's last revocation, oldest first. Guarded by this object's lock. */
+    /** The log index of each lease's last revocation, oldest first. */
+    @GuardedBy("this")
     private final SequencedMap<Long, Long> indexes = new LinkedHashMap<>();
 
-    /**
-     * The highest index of a dropped revocation. Until it is applied, any lease may be revoked. Guarded by the lock.
-     */
+    /** The highest index of a dropped revocation. Until it is applied, any lease may be revoked. */
+    @GuardedBy("this")
     private long dropped;
 
     /** False if the engine has never previewed a command, so that nothing is known about the log. */

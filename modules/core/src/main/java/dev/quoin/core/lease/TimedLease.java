@@ -28,7 +28,7 @@ final class TimedLease {
     enum Renewal {
         DONE,
         /** A checkpoint must be cleared first. The caller must then call {@link TimedLease#endClearing}. */
-        NOTE_IN_THE_WAY,
+        HAS_CHECKPOINT,
         /** The lease has expired. */
         TOO_LATE
     }
@@ -66,7 +66,7 @@ final class TimedLease {
         }
         if (hasCheckpoint() || clearing > 0) {
             clearing++;
-            return Renewal.NOTE_IN_THE_WAY;
+            return Renewal.HAS_CHECKPOINT;
         }
         expiresAt = now + ttlSeconds * LeaseTiming.SECOND;
         return Renewal.DONE;

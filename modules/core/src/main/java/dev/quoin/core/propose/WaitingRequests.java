@@ -1,5 +1,6 @@
 package dev.quoin.core.propose;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.quoin.api.support.HeapAccounts;
 import dev.quoin.api.transport.HeldRequest;
 import java.nio.ByteBuffer;
@@ -23,9 +24,12 @@ final class WaitingRequests {
     private final long maxHeapBytes;
     private final HeapAccounts.Account account;
 
-    // Guarded by this.
+    @GuardedBy("this")
     private final ArrayDeque<Request> queue = new ArrayDeque<>();
+
     private final AtomicLong heapBytes = new AtomicLong();
+
+    @GuardedBy("this")
     private boolean draining;
 
     private volatile int size;

@@ -1,5 +1,6 @@
 package dev.quoin.core.quota;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.quoin.api.host.Agent;
 import dev.quoin.api.host.Clock;
 import dev.quoin.api.transport.Call;
@@ -28,9 +29,10 @@ public final class PacedRejections {
     private final Clock clock;
     private final int capacity;
 
-    // Guarded by this.
+    @GuardedBy("this")
     private final ArrayDeque<Rejection> queue = new ArrayDeque<>();
     /** The rejections to send in each tick. Positive exactly while a tick is scheduled. */
+    @GuardedBy("this")
     private int perTick;
 
     private record Rejection(Call call, EtcdError error) {}

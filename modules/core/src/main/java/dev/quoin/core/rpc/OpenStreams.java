@@ -1,5 +1,6 @@
 package dev.quoin.core.rpc;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.quoin.api.transport.Call;
 import dev.quoin.api.transport.CallListener;
 import dev.quoin.api.transport.StatusCode;
@@ -48,7 +49,8 @@ final class OpenStreams {
 
     /** A stream that is counted until the handler closes it or the client cancels it. */
     private final class CountedCall extends ForwardedCall {
-        /** The bytes charged for this stream, or 0 after its end. Guarded by this object's lock. */
+        /** The bytes charged for this stream, or 0 after its end. */
+        @GuardedBy("this")
         private long charged = STREAM_BYTES;
 
         CountedCall(Call call) {

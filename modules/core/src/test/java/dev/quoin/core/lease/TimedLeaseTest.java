@@ -28,7 +28,7 @@ class TimedLeaseTest {
     @Test
     void leaseThatExpiresWhileClearingCheckpointStaysExpired() {
         TimedLease noted = new TimedLease(new LeaseTable.Row(7, TTL, 1), END);
-        assertThat(noted.renew(END - 1)).isEqualTo(Renewal.NOTE_IN_THE_WAY);
+        assertThat(noted.renew(END - 1)).isEqualTo(Renewal.HAS_CHECKPOINT);
         assertThat(noted.end(END)).isTrue();
         assertThat(noted.endClearing(true, END + 1)).isFalse();
     }

@@ -1,5 +1,6 @@
 package dev.quoin.net.listen;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.quoin.api.support.Descriptors;
 import dev.quoin.api.support.HeapAccounts;
 import io.netty.channel.Channel;
@@ -30,7 +31,8 @@ final class Connections {
     private final Descriptors descriptors;
     private final Set<Channel> open = ConcurrentHashMap.newKeySet();
     private final AtomicInteger openCount = new AtomicInteger();
-    /** Connections that are still in their handshake, oldest first. Guarded by this set's own monitor. */
+    /** Connections that are still in their handshake, oldest first. */
+    @GuardedBy("itself")
     private final SequencedSet<Channel> pending = new LinkedHashSet<>();
 
     private final AtomicBoolean full = new AtomicBoolean();

@@ -1,5 +1,6 @@
 package dev.quoin.transport.grpc.client;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufAllocator;
 import io.netty.buffer.UnpooledDirectByteBuf;
@@ -37,8 +38,9 @@ final class ChunkPool implements AutoCloseable {
 
     /**
      * The free chunks. The most recently returned come first, because they are still in the CPU caches. A 50 MB list
-     * response takes 200 chunks. Guarded by the deque's own monitor.
+     * response takes 200 chunks.
      */
+    @GuardedBy("itself")
     private final ArrayDeque<Chunk> free = new ArrayDeque<>();
     /**
      * The number of chunks that have stayed unused since the last trim. It is the smallest size that {@code free} has

@@ -1,5 +1,6 @@
 package dev.quoin.transport.grpc.client;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.util.ArrayDeque;
 import java.util.concurrent.atomic.AtomicLong;
 
@@ -18,8 +19,11 @@ final class RequestMemory {
     private final long pauseAbove;
     private final AtomicLong buffered = new AtomicLong();
 
-    // Guarded by this. Invariant: the queue is empty while reserved < limit.
+    // Invariant: the queue is empty while reserved < limit.
+    @GuardedBy("this")
     private final ArrayDeque<Claim> queue = new ArrayDeque<>();
+
+    @GuardedBy("this")
     private long reserved;
 
     private record Claim(long bytes, Runnable granted) {}
