@@ -23,11 +23,11 @@ fail() {
 
 # can_write DIRECTORY: succeeds if the directory is writable or can be created.
 can_write() {
-  folder=$1
-  while [ -n "$folder" ] && [ ! -e "$folder" ]; do
-    case $folder in */*) folder=${folder%/*} ;; *) folder=. ;; esac
+  directory=$1
+  while [ -n "$directory" ] && [ ! -e "$directory" ]; do
+    case $directory in */*) directory=${directory%/*} ;; *) directory=. ;; esac
   done
-  [ -w "${folder:-/}" ]
+  [ -w "${directory:-/}" ]
 }
 
 sha256_of() {
@@ -70,7 +70,7 @@ copy_with_mvn() {
 # Unpacks Maven in a temporary directory and renames it, so that a concurrent build never sees a partial installation.
 install() {
   { can_write "$dists" && mkdir -p "$dists"; } ||
-    fail "cannot write to $dists: set MAVEN_USER_HOME to a folder that can be written"
+    fail "cannot write to $dists: set MAVEN_USER_HOME to a writable directory"
   work=$(mktemp -d "$dists/.new.XXXXXX")
   trap 'rm -rf "$work"' EXIT
   trap 'exit 130' INT TERM
@@ -126,7 +126,7 @@ if ! can_write "${HOME:-}/.m2/repository"; then
     *maven.repo.local*) ;;
     *)
       [ -n "${MAVEN_USER_HOME:-}" ] ||
-        fail "cannot write to ${HOME:-}/.m2/repository: set MAVEN_USER_HOME to a folder that can be written"
+        fail "cannot write to ${HOME:-}/.m2/repository: set MAVEN_USER_HOME to a writable directory"
       set -- "-Dmaven.repo.local=$MAVEN_USER_HOME/repository" "$@"
       ;;
   esac

@@ -38,7 +38,7 @@ final class NodeConfigs {
             NodeOptions options,
             ObservabilityOptions observing,
             MemberIdentity identity,
-            long life,
+            long directoryId,
             long storeHeapBytes,
             long quotaBytes) {
         NodeLimits limits = options.limits();
@@ -47,7 +47,7 @@ final class NodeConfigs {
                 options.identity().name(),
                 options.urls().advertiseClient().stream().map(URI::toString).toList(),
                 API_VERSION,
-                life);
+                directoryId);
         MemoryBudget budget = MemoryBudget.ofLauncher();
         FeatureOptions features = new FeatureOptions(
                 new RequestOptions(

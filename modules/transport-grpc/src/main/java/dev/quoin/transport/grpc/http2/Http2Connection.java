@@ -313,7 +313,7 @@ public final class Http2Connection extends ByteToMessageDecoder implements Flush
         }
     }
 
-    private void goOnAsOthers() {
+    private void stopThrottling() {
         if (turnstile != null && System.nanoTime() - gaveWay > THROTTLE_NANOS && frames.isCalm()) {
             turnstile.leave();
             turnstile = null;
@@ -384,7 +384,7 @@ public final class Http2Connection extends ByteToMessageDecoder implements Flush
         beginPostponed();
         reading = false;
         keepAlive.heard();
-        goOnAsOthers();
+        stopThrottling();
         if (touched) {
             flush();
         }
