@@ -68,6 +68,15 @@ public abstract class PagesConformance {
         assertThat(handler.maxBodyBytes()).isNotNegative();
         PageRequest request = new PageRequest("GET", path(), Map.of(), name -> null, tasks::add);
         handler.serve(request, answers::add);
+        awaitOneResponse();
+        answers.clear();
+        BlockingQueue<Page> heads = new LinkedBlockingQueue<>();
+        handler.serveInParts(request, heads::add, answers::add);
+        awaitOneResponse();
+        assertThat(heads).hasSizeLessThan(2).allMatch(head -> head.status() == 200);
+    }
+
+    private void awaitOneResponse() throws InterruptedException {
         long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(PATIENCE_SECONDS);
         while (answers.isEmpty() && System.nanoTime() < end) {
             Runnable task = tasks.poll(1, TimeUnit.MILLISECONDS);

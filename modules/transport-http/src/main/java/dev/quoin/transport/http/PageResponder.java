@@ -35,19 +35,23 @@ record PageResponder(
                         exchange.connection().remoteAddress(),
                         whenGone,
                         () -> Gateway.identity(exchange, authenticator)));
+        PageWriter writer = new PageWriter(exchange, responses);
         try {
-            handler.serve(request, page -> response(loop, page));
+            handler.serveInParts(
+                    request,
+                    head -> runOn(loop, () -> writer.writeHead(head)),
+                    page -> runOn(loop, () -> writer.write(page)));
         } catch (RuntimeException e) {
             LOG.error("the page {} failed", path, e);
-            exchange.refuse(500, "internal error");
+            writer.write(Page.error(500, "internal error"));
         }
     }
 
-    private void response(LoopQueue loop, Page page) {
+    private static void runOn(LoopQueue loop, Runnable task) {
         if (loop.isCurrent()) {
-            PageWriter.write(exchange, page, responses);
+            task.run();
         } else {
-            loop.execute(() -> response(loop, page));
+            loop.execute(task);
         }
     }
 }

@@ -15,29 +15,60 @@ final class PageWriter {
     private static final int SLICE_BYTES = 64 << 10;
 
     private final Exchange exchange;
-    private final byte[] body;
-    private final ResponseMemory.Share memory;
+    private final ResponseMemory budget;
+    /** The status of a response that has begun and awaits its body, or 0. */
+    private int sentStatus;
+
     private int written;
 
-    private PageWriter(Exchange exchange, byte[] body, ResponseMemory budget) {
+    PageWriter(Exchange exchange, ResponseMemory budget) {
         this.exchange = exchange;
-        this.body = body;
-        memory = budget.share(() -> body.length, exchange::abort, () -> {});
+        this.budget = budget;
     }
 
-    static void write(Exchange exchange, Page page, ResponseMemory budget) {
+    /** Sends the status and headers ahead of the body. */
+    void writeHead(Page head) {
+        if (!exchange.hasBegun()) {
+            head.headers().forEach(exchange::addHeader);
+            exchange.begin(head.status(), head.contentType());
+            sentStatus = head.status();
+        }
+    }
+
+    void write(Page page) {
+        if (sentStatus != 0) {
+            complete(page);
+            return;
+        }
         page.headers().forEach(exchange::addHeader);
         if (page.body().length <= SLICE_BYTES) {
             exchange.respond(page.status(), page.contentType(), Unpooled.wrappedBuffer(page.body()));
         } else if (!exchange.hasBegun()) {
             exchange.begin(page.status(), page.contentType(), page.body().length);
-            PageWriter writer = new PageWriter(exchange, page.body(), budget);
-            writer.memory.update();
-            writer.next();
+            writeSlices(page.body());
         }
     }
 
-    private void next() {
+    private void complete(Page page) {
+        boolean failed = page.status() != sentStatus;
+        sentStatus = 0;
+        if (failed) {
+            exchange.abort();
+        } else if (page.body().length <= SLICE_BYTES) {
+            exchange.write(Unpooled.wrappedBuffer(page.body()));
+            exchange.end();
+        } else {
+            writeSlices(page.body());
+        }
+    }
+
+    private void writeSlices(byte[] body) {
+        ResponseMemory.Share memory = budget.share(() -> body.length, exchange::abort, () -> {});
+        memory.update();
+        next(body, memory);
+    }
+
+    private void next(byte[] body, ResponseMemory.Share memory) {
         int length = Math.min(SLICE_BYTES, body.length - written);
         ChannelFuture slice = exchange.write(Unpooled.wrappedBuffer(body, written, length));
         written += length;
@@ -45,7 +76,7 @@ final class PageWriter {
             memory.touch();
             if (done.isSuccess() && written < body.length) {
                 // A scheduled task runs only after the loop has polled its sockets.
-                slice.channel().eventLoop().schedule(this::next, 0, TimeUnit.NANOSECONDS);
+                slice.channel().eventLoop().schedule(() -> next(body, memory), 0, TimeUnit.NANOSECONDS);
             } else {
                 memory.close();
                 if (done.isSuccess()) {

@@ -15,11 +15,13 @@ import dev.quoin.transport.v2.tree.Tree;
 import dev.quoin.transport.v2.tree.Watching;
 import dev.quoin.transport.v2.tree.WriteRequest;
 import java.util.List;
+import java.util.function.Consumer;
+import java.util.function.LongConsumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Serves {@code /v2/keys}. Validates the form fields in etcd's order, and executes the request. */
-final class KeysPage implements V2Pages.BlockingHandler {
+final class KeysPage {
     private static final List<String> FLAGS =
             List.of("recursive", "sorted", "wait", "dir", "quorum", "stream", "noValueOnSuccess");
 
@@ -36,14 +38,18 @@ final class KeysPage implements V2Pages.BlockingHandler {
         this.counts = counts;
     }
 
-    @Override
-    public Page response(PageRequest request, String rest, Api api) {
+    /** Returns a handler that passes the response headers of a watch to {@code head} before it waits. */
+    V2Pages.BlockingHandler sendingHeadTo(Consumer<Page> head) {
+        return (request, rest, api) -> response(request, rest, api, head);
+    }
+
+    private Page response(PageRequest request, String rest, Api api, Consumer<Page> head) {
         String path = rest.endsWith("/") ? rest.substring(0, rest.length() - 1) : rest;
         Form form = new Form(request);
         WriteRequest writeRequest = writeRequest(request.method(), path.isEmpty() ? "/" : path, form);
         boolean bare = form.flag("noValueOnSuccess");
         return switch (request.method()) {
-            case "GET", "HEAD" -> get(api, writeRequest, form);
+            case "GET", "HEAD" -> get(api, writeRequest, form, head);
             case "PUT" -> page(api, action(writeRequest), bare, () -> changes.put(api, writeRequest));
             case "POST" -> page(api, "create", bare, () -> changes.append(api, writeRequest));
             case "DELETE" ->
@@ -92,7 +98,7 @@ final class KeysPage implements V2Pages.BlockingHandler {
         return refresh;
     }
 
-    private Page get(Api api, WriteRequest writeRequest, Form form) {
+    private Page get(Api api, WriteRequest writeRequest, Form form, Consumer<Page> head) {
         if (!form.flag("wait")) {
             return page(
                     api,
@@ -107,8 +113,9 @@ final class KeysPage implements V2Pages.BlockingHandler {
         counts.watching(1);
         try {
             long since = form.number("waitIndex", V2Error.INDEX_NOT_A_NUMBER);
-            Event event = watching.next(api, writeRequest.path(), writeRequest.recursive(), since);
             V2Responses.Raft raft = raft(api);
+            LongConsumer started = index -> head.accept(V2Responses.nothing(index, raft));
+            Event event = watching.next(api, writeRequest.path(), writeRequest.recursive(), since, started);
             return event == null ? V2Responses.nothing(since, raft) : V2Responses.watched(event, raft, api::reserve);
         } finally {
             counts.watching(-1);

@@ -14,6 +14,7 @@ import dev.quoin.transport.v2.api.ApiException;
 import dev.quoin.transport.v2.api.LogIns;
 import java.util.concurrent.Semaphore;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** Routes paths to pages, and runs each request on a virtual thread so that it may block. */
@@ -51,23 +52,25 @@ final class V2Pages implements Pages {
     @Override
     public @Nullable PageHandler page(String path) {
         if (path.equals(KEYS) || path.startsWith(KEYS + "/")) {
-            return new Handler(keys, path.substring(KEYS.length()), true);
+            return new Handler(keys::sendingHeadTo, path.substring(KEYS.length()), true);
         }
         if (path.equals(MEMBERS) || path.startsWith(MEMBERS + "/")) {
-            return new Handler(members, path.substring(MEMBERS.length()), false);
+            return new Handler(_ -> members, path.substring(MEMBERS.length()), false);
         }
         if (path.equals("/v2/machines")) {
-            return new Handler(members::machines, "", false);
+            return new Handler(_ -> members::machines, "", false);
         }
-        return path.startsWith(STATS) ? new Handler(stats, path.substring(STATS.length()), false) : null;
+        return path.startsWith(STATS) ? new Handler(_ -> stats, path.substring(STATS.length()), false) : null;
     }
 
     private final class Handler implements PageHandler {
-        private final BlockingHandler page;
+        /** Returns the handler for a request, given the receiver of early response headers. */
+        private final Function<Consumer<Page>, BlockingHandler> page;
+
         private final String rest;
         private final boolean ofKeys;
 
-        Handler(BlockingHandler page, String rest, boolean ofKeys) {
+        Handler(Function<Consumer<Page>, BlockingHandler> page, String rest, boolean ofKeys) {
             this.page = page;
             this.rest = rest;
             this.ofKeys = ofKeys;
@@ -80,6 +83,11 @@ final class V2Pages implements Pages {
 
         @Override
         public void serve(PageRequest request, Consumer<Page> response) {
+            serveInParts(request, _ -> {}, response);
+        }
+
+        @Override
+        public void serveInParts(PageRequest request, Consumer<Page> head, Consumer<Page> response) {
             if (!slots.tryAcquire()) {
                 response.accept(V2Responses.refusal(503, "too many v2 API requests are in progress"));
                 return;
@@ -95,7 +103,7 @@ final class V2Pages implements Pages {
             Thread.ofVirtual().name("v2").start(() -> {
                 Page result;
                 try (memory) {
-                    result = response(request, memory);
+                    result = response(request, head, memory);
                 } finally {
                     slots.release();
                 }
@@ -104,9 +112,9 @@ final class V2Pages implements Pages {
             });
         }
 
-        private Page response(PageRequest request, AssemblyBudget.Reservation memory) {
+        private Page response(PageRequest request, Consumer<Page> head, AssemblyBudget.Reservation memory) {
             try {
-                return page.response(request, rest, logIns.of(request, memory));
+                return page.apply(head).response(request, rest, logIns.of(request, memory));
             } catch (V2Error e) {
                 return V2Responses.error(e);
             } catch (ApiException e) {

@@ -1,16 +1,19 @@
 package dev.quoin.transport.v2;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
 import dev.quoin.embedded.QuoinServer;
 import java.io.IOException;
+import java.io.InputStream;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
+import java.time.Duration;
 import java.util.Collections;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
@@ -44,6 +47,7 @@ class V2KeysTest {
         return HttpRequest.newBuilder(server.clientUrl().resolve("/v2/keys" + path))
                 .header("content-type", "application/x-www-form-urlencoded")
                 .method(method, BodyPublishers.ofString(form))
+                .timeout(Duration.ofMinutes(1))
                 .build();
     }
 
@@ -53,6 +57,19 @@ class V2KeysTest {
 
     private static JsonObject json(HttpResponse<String> response) {
         return JsonParser.parseString(response.body()).getAsJsonObject();
+    }
+
+    private static JsonObject v3(String path, String body) throws IOException, InterruptedException {
+        HttpRequest request = HttpRequest.newBuilder(server.clientUrl().resolve("/v3/" + path))
+                .POST(BodyPublishers.ofString(body.replace('\'', '"')))
+                .build();
+        HttpResponse<String> response = CLIENT.send(request, BodyHandlers.ofString());
+        assertThat(response.statusCode()).as(response.body()).isEqualTo(200);
+        return json(response);
+    }
+
+    private static long modified(JsonObject response) {
+        return response.getAsJsonObject("node").get("modifiedIndex").getAsLong();
     }
 
     private static String value(JsonObject response) {
@@ -169,5 +186,32 @@ class V2KeysTest {
                 request("GET", "/watched?wait=true&waitIndex=" + (index + 1), ""), BodyHandlers.ofString());
         send("PUT", "/watched", "value=2");
         assertThat(value(json(next.get()))).isEqualTo("2");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"false, 1", "true, 1", "false, 200000"})
+    void waitingWatchSendsHeadersFirst(boolean fromIndex, int size) throws Exception {
+        long index = modified(send("PUT", "/headers/other", "value=1"));
+        String path = "/headers/key?wait=true" + (fromIndex ? "&waitIndex=" + index : "");
+        HttpResponse<InputStream> watch = CLIENT.send(request("GET", path, ""), BodyHandlers.ofInputStream());
+        try (InputStream body = watch.body()) {
+            assertThat(watch.statusCode()).isEqualTo(200);
+            assertThat(watch.headers().firstValue("X-Etcd-Index")).hasValue(Long.toString(index));
+            JsonObject written = send("PUT", "/headers/key", "value=" + "v".repeat(size));
+            String event = new String(body.readAllBytes(), UTF_8);
+            assertThat(JsonParser.parseString(event)).isEqualTo(written);
+        }
+    }
+
+    @Test
+    void watchReportsDeletionAtCompactedIndexAndRefusesEarlierIndex() throws Exception {
+        send("PUT", "/compacted", "value=1");
+        long index = modified(send("DELETE", "/compacted", ""));
+        v3("kv/compaction", "{'revision':" + index + "}");
+        String watch = "/compacted?wait=true&waitIndex=";
+        assertThat(modified(send("GET", watch + index, ""))).isEqualTo(index);
+        HttpResponse<String> refused = CLIENT.send(request("GET", watch + (index - 1), ""), BodyHandlers.ofString());
+        assertThat(refused.statusCode()).isEqualTo(400);
+        assertThat(json(refused).get("errorCode").getAsInt()).isEqualTo(401);
     }
 }

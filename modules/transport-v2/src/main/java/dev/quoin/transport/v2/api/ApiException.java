@@ -1,6 +1,7 @@
 package dev.quoin.transport.v2.api;
 
 import dev.quoin.api.transport.StatusCode;
+import dev.quoin.protocol.error.EtcdError;
 
 /** An error returned by the v3 API. */
 public final class ApiException extends RuntimeException {
@@ -21,5 +22,10 @@ public final class ApiException extends RuntimeException {
     /** Returns the error text, never null. */
     public String text() {
         return String.valueOf(getMessage());
+    }
+
+    /** Returns true if the call failed with this error. */
+    public boolean is(EtcdError error) {
+        return text().equals(error.text());
     }
 }

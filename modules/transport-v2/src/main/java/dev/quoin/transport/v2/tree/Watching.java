@@ -1,15 +1,21 @@
 package dev.quoin.transport.v2.tree;
 
+import dev.quoin.protocol.error.EtcdError;
+import dev.quoin.protocol.method.EtcdMethods;
 import dev.quoin.protocol.mvcc.Event.EventType;
+import dev.quoin.protocol.rpc.RangeRequest;
+import dev.quoin.protocol.rpc.RangeResponse;
 import dev.quoin.protocol.rpc.WatchCreateRequest;
 import dev.quoin.protocol.rpc.WatchResponse;
 import dev.quoin.transport.v2.answer.Event;
 import dev.quoin.transport.v2.answer.ShownNode;
 import dev.quoin.transport.v2.answer.V2Error;
 import dev.quoin.transport.v2.api.Api;
+import dev.quoin.transport.v2.api.ApiException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -32,9 +38,10 @@ public final class Watching {
      * Returns the first change at or after a revision, or null on timeout.
      *
      * @param since the start revision, or 0 for now
+     * @param started receives the current revision after the watch has been accepted
      * @throws V2Error if the revision has been compacted
      */
-    public @Nullable Event next(Api api, String path, boolean recursive, long since) {
+    public @Nullable Event next(Api api, String path, boolean recursive, long since, LongConsumer started) {
         WatchCreateRequest.Builder create = WatchCreateRequest.newBuilder()
                 .setKey(paths.key(path))
                 .setStartRevision(since)
@@ -52,10 +59,32 @@ public final class Watching {
                         "the requested history has been cleared [" + response.getCompactRevision() + "/" + since + "]",
                         response.getHeader().getRevision());
             }
+            if (response.getCreated() && !response.getCanceled()) {
+                long revision = response.getHeader().getRevision();
+                if (since == 0 || since > revision || !isCompacted(api, path, since)) {
+                    started.accept(revision);
+                }
+            }
             found[0] = first(path, response);
             return found[0] != null || response.getCanceled();
         });
         return found[0];
+    }
+
+    /** Checks a start revision, because the v3 API confirms a watch before it reports a compaction. */
+    private boolean isCompacted(Api api, String path, long revision) {
+        RangeRequest probe = paths.range(path)
+                .setRevision(revision)
+                .setSerializable(true)
+                .setCountOnly(true)
+                .build();
+        try {
+            api.call(EtcdMethods.KV_RANGE, probe, RangeResponse.class);
+            return false;
+        } catch (ApiException e) {
+            // Other failures of this read do not affect the watch.
+            return e.is(EtcdError.COMPACTED);
+        }
     }
 
     private @Nullable Event first(String path, WatchResponse response) {
@@ -94,6 +123,10 @@ public final class Watching {
                     ShownNode shown = before == null ? null : before.shown();
                     return new Event(node.entry().action(), node.shown(), shown, node.modified());
                 }
+            } else if (deleted == null && !event.hasPrevKv()) {
+                // A compaction at this revision has removed the previous node.
+                long revision = event.getKv().getModRevision();
+                deleted = new Event("delete", ShownNode.of(changed, null, false, 0, revision, 0), null, revision);
             } else if (deleted == null && before != null) {
                 boolean over = before.entry().expires() > 0
                         && before.entry().expires() <= System.currentTimeMillis() + ALMOST_MILLIS;
