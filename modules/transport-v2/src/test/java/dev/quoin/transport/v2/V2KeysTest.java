@@ -14,7 +14,9 @@ import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.time.Duration;
+import java.util.Base64;
 import java.util.Collections;
+import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
@@ -66,6 +68,22 @@ class V2KeysTest {
         HttpResponse<String> response = CLIENT.send(request, BodyHandlers.ofString());
         assertThat(response.statusCode()).as(response.body()).isEqualTo(200);
         return json(response);
+    }
+
+    private static String base64(String text) {
+        return Base64.getEncoder().encodeToString(text.getBytes(UTF_8));
+    }
+
+    /** Returns the ID of a node's lease, or 0. */
+    private static long lease(String path) throws IOException, InterruptedException {
+        JsonObject range = v3("kv/range", "{'key':'" + base64("/_v2/keys" + path) + "'}");
+        JsonObject stored = range.getAsJsonArray("kvs").get(0).getAsJsonObject();
+        return stored.has("lease") ? stored.get("lease").getAsLong() : 0;
+    }
+
+    /** Ends a node's TTL without waiting for it. */
+    private static void expire(String path) throws IOException, InterruptedException {
+        v3("lease/revoke", "{'ID':'" + lease(path) + "'}");
     }
 
     private static long modified(JsonObject response) {
@@ -213,5 +231,74 @@ class V2KeysTest {
         HttpResponse<String> refused = CLIENT.send(request("GET", watch + (index - 1), ""), BodyHandlers.ofString());
         assertThat(refused.statusCode()).isEqualTo(400);
         assertThat(json(refused).get("errorCode").getAsInt()).isEqualTo(401);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"/renewed, 9000", "/permanent, ''"})
+    void keyKeepsExpiryAndIndexWhenDirectoryIsRenewed(String directory, String ttl) throws Exception {
+        String key = directory + "/sub/key";
+        send("PUT", directory, "dir=true&ttl=1000");
+        JsonObject written = send("PUT", key, "value=1&ttl=3000").getAsJsonObject("node");
+        send("PUT", directory, "dir=true&prevExist=true&ttl=2000");
+        assertThat(lease(key)).isEqualTo(lease(directory));
+
+        send("PUT", directory, "dir=true&prevExist=true&ttl=" + ttl);
+        JsonObject read = send("GET", key, "").getAsJsonObject("node");
+        for (String field : List.of("expiration", "modifiedIndex", "createdIndex")) {
+            assertThat(read.get(field)).as(field).isNotNull().isEqualTo(written.get(field));
+        }
+        JsonObject granted = v3("lease/timetolive", "{'ID':'" + lease(key) + "'}");
+        assertThat(granted.get("grantedTTL").getAsLong()).isBetween(2001L, 3000L);
+        expire(key);
+        assertThat(send("GET", directory + "/sub", "").toString()).doesNotContain(key, "errorCode");
+    }
+
+    @Test
+    void keyExpiresWithDirectoryWhoseTtlWasShortened() throws Exception {
+        send("PUT", "/shortened", "dir=true&ttl=9000");
+        send("PUT", "/shortened/sub", "dir=true");
+        send("PUT", "/shortened/sub/key", "value=1&ttl=3000");
+        assertThat(lease("/shortened/sub/key")).isNotEqualTo(lease("/shortened"));
+        send("PUT", "/shortened", "dir=true&prevExist=true&ttl=1000");
+        assertThat(lease("/shortened/sub/key")).isEqualTo(lease("/shortened"));
+    }
+
+    @Test
+    void keyExpiresWithItsDirectoryAfterGrandparentIsRenewed() throws Exception {
+        send("PUT", "/nested", "dir=true&ttl=3000");
+        send("PUT", "/nested/sub", "dir=true&ttl=1000");
+        send("PUT", "/nested/sub/key", "value=1");
+        send("PUT", "/nested", "dir=true&prevExist=true&ttl=9000");
+        assertThat(lease("/nested/sub/key")).isEqualTo(lease("/nested/sub")).isNotEqualTo(lease("/nested"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"/explicit, PUT, '', dir=true", "/implicit, PUT, /key, prevExist=false", "/posted, POST, '', value=1"})
+    void keyOfExpiredDirectoryDoesNotReappear(String directory, String method, String name, String form)
+            throws Exception {
+        send("PUT", directory, "dir=true&ttl=3000");
+        send("PUT", directory + "/key", "value=stale&ttl=1000");
+        expire(directory);
+        assertThat(send(method, directory + name, form).toString()).doesNotContain("errorCode");
+        assertThat(send("GET", directory, "").toString()).doesNotContain("stale", "errorCode");
+    }
+
+    @Test
+    void doesNotOverwriteKeyWithoutHeader() throws Exception {
+        v3("kv/put", "{'key':'" + base64("/_v2/keys/foreign") + "'}");
+        assertThat(send("PUT", "/foreign", "value=1").toString()).contains("without a v2 header");
+    }
+
+    @Test
+    void contendedWritesAllSucceedWithOneLeaseEach() throws Exception {
+        send("PUT", "/hot", "value=1&ttl=9000");
+        int before = v3("lease/leases", "{}").getAsJsonArray("leases").size();
+        Callable<JsonObject> update = () -> send("PUT", "/hot", "value=1&ttl=9000&prevExist=true");
+        try (ExecutorService clients = Executors.newFixedThreadPool(32)) {
+            for (Future<JsonObject> response : clients.invokeAll(Collections.nCopies(64, update))) {
+                assertThat(response.get().toString()).doesNotContain("errorCode");
+            }
+        }
+        assertThat(v3("lease/leases", "{}").getAsJsonArray("leases")).hasSize(before + 64);
     }
 }

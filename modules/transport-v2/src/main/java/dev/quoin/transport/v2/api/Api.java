@@ -35,6 +35,9 @@ public final class Api {
     private final AssemblyBudget.Reservation memory;
     private @Nullable String token;
 
+    /** The bytes that {@link #reserve} and {@link #call} hold in {@link #memory}. */
+    private long reserved;
+
     /** Logs in again, or is null if the client sent no password. */
     private @Nullable Supplier<@Nullable String> logIn;
 
@@ -85,6 +88,13 @@ public final class Api {
         if (!memory.reserve(bytes)) {
             throw tooLarge();
         }
+        reserved += bytes;
+    }
+
+    /** Releases the memory of all earlier calls and reservations, after the caller has discarded their results. */
+    public void releaseMemory() {
+        memory.release(reserved);
+        reserved = 0;
     }
 
     /**
@@ -113,7 +123,7 @@ public final class Api {
             }
             int size = response.remaining();
             R parsed = type.cast(parse(method.response(), response));
-            call.releaseParts(size);
+            reserved += call.releaseParts(size);
             return parsed;
         } catch (InterruptedException e) {
             throw new ApiException(StatusCode.CANCELLED, "context canceled");
@@ -163,6 +173,7 @@ public final class Api {
                 over = enough.test((WatchResponse) parse(WatchResponse.getDefaultInstance(), message));
                 if (!over) {
                     memory.release(objects);
+                    reserved -= objects;
                     call.forgetMessage(message.limit());
                 }
                 client.loop().execute(() -> guard(call, () -> listener[0].onReady()));

@@ -78,9 +78,10 @@ final class LocalCall extends InProcessCall {
         return !cancelled;
     }
 
-    /** Releases the memory of the parts from which a response of this size was joined. */
-    void releaseParts(int size) {
+    /** Releases the memory of the parts from which a response of this size was joined, and returns the rest. */
+    long releaseParts(int size) {
         memory.release(COPIES * Math.max(0, admitted.get() - size));
+        return COPIES * Math.min(admitted.get(), size);
     }
 
     /** Cancels the call and wakes the waiting thread. */

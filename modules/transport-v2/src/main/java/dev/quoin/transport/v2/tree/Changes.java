@@ -1,5 +1,6 @@
 package dev.quoin.transport.v2.tree;
 
+import dev.quoin.protocol.error.EtcdError;
 import dev.quoin.protocol.method.EtcdMethods;
 import dev.quoin.protocol.rpc.Compare;
 import dev.quoin.protocol.rpc.DeleteRangeRequest;
@@ -9,8 +10,14 @@ import dev.quoin.protocol.rpc.TxnResponse;
 import dev.quoin.transport.v2.answer.Event;
 import dev.quoin.transport.v2.answer.V2Error;
 import dev.quoin.transport.v2.api.Api;
+import dev.quoin.transport.v2.api.ApiException;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Locale;
-import java.util.function.Function;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.Lock;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Modifies nodes with optimistic concurrency. Each change reads the nodes on the path, applies etcd v2's rules, and
@@ -18,8 +25,20 @@ import java.util.function.Function;
  * a conflict, the change is retried.
  */
 public final class Changes {
-    private static final int ATTEMPTS = 100;
+    /** The limit on waiting for other changes, including retries. */
+    private static final long TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(15);
 
+    private static final int MAX_BACKOFF_MILLIS = 20;
+    private static final int ORPHANS_PER_TRANSACTION = 100;
+
+    /** One attempt at a change. */
+    private interface Attempt {
+        /** Returns the change's event, or null if the attempt must be repeated. */
+        @Nullable
+        Event run(Grants grants);
+    }
+
+    private final PathLocks locks = new PathLocks();
     private final Tree tree;
     private final Paths paths;
 
@@ -30,17 +49,26 @@ public final class Changes {
 
     /** Handles a PUT request, which is a set, create, update or compare-and-swap. */
     public Event put(Api api, WriteRequest writeRequest) {
+        return retry(api, writeRequest.path(), grants -> tryPut(api, writeRequest, grants));
+    }
+
+    private @Nullable Event tryPut(Api api, WriteRequest writeRequest, Grants grants) {
+        PathSnapshot snapshot = tree.snapshot(api, writeRequest.path(), true);
+        if (deleteOrphans(api, snapshot, writeRequest.dir())) {
+            return null;
+        }
+        return plan(api, snapshot, writeRequest).send(api, grants);
+    }
+
+    private Write plan(Api api, PathSnapshot snapshot, WriteRequest writeRequest) {
         Boolean exists = writeRequest.prevExist();
         if (exists != null && !exists) {
-            return write(api, writeRequest.path(), snapshot -> Write.create(snapshot, writeRequest, "create"));
+            return Write.create(snapshot, writeRequest, "create");
         }
         if (writeRequest.compares()) {
-            return write(api, writeRequest.path(), snapshot -> Write.swap(snapshot, writeRequest));
+            return Write.swap(snapshot, writeRequest);
         }
-        return write(
-                api,
-                writeRequest.path(),
-                snapshot -> exists == null ? Write.set(snapshot, writeRequest) : update(api, snapshot, writeRequest));
+        return exists == null ? Write.set(snapshot, writeRequest) : update(api, snapshot, writeRequest);
     }
 
     /**
@@ -61,41 +89,100 @@ public final class Changes {
      * nodes in the directory.
      */
     public Event append(Api api, WriteRequest writeRequest) {
-        String directory = writeRequest.path().equals(Paths.ROOT) ? "" : writeRequest.path();
-        for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
-            long seen = tree.snapshot(api, writeRequest.path(), true).revision();
-            WriteRequest named = writeRequest.at(directory + "/" + String.format(Locale.ROOT, "%020d", seen + 1));
-            PathSnapshot snapshot = tree.snapshot(api, named.path(), true);
-            if (snapshot.self() != null && snapshot.revision() > seen) {
-                // A concurrent request took this name.
-                continue;
-            }
-            Write write = Write.create(snapshot, named, "create");
-            // Fail if a node was created in the meantime, because its name may sort later.
-            write.require(Compare.newBuilder()
-                    .setKey(paths.below(writeRequest.path()))
-                    .setRangeEnd(paths.rangeEnd(writeRequest.path()))
-                    .setTarget(Compare.CompareTarget.CREATE)
-                    .setResult(Compare.CompareResult.LESS)
-                    .setCreateRevision(seen + 1)
-                    .build());
-            TxnResponse response = write.send(api);
-            if (response.getSucceeded()) {
-                return write.event(response.getHeader().getRevision());
-            }
-        }
-        throw contended(writeRequest.path());
+        return retry(api, writeRequest.path(), grants -> tryAppend(api, writeRequest, grants));
     }
 
-    private Event write(Api api, String path, Function<PathSnapshot, Write> decide) {
-        for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
-            Write write = decide.apply(tree.snapshot(api, path, true));
-            TxnResponse response = write.send(api);
-            if (response.getSucceeded()) {
-                return write.event(response.getHeader().getRevision());
+    private @Nullable Event tryAppend(Api api, WriteRequest writeRequest, Grants grants) {
+        String directory = writeRequest.path().equals(Paths.ROOT) ? "" : writeRequest.path();
+        long seen = tree.snapshot(api, writeRequest.path(), true).revision();
+        WriteRequest named = writeRequest.at(directory + "/" + String.format(Locale.ROOT, "%020d", seen + 1));
+        // A serializable read suffices, because this member has just served a linearizable one.
+        PathSnapshot snapshot = tree.snapshot(api, named.path(), false);
+        Node parent = snapshot.nodes().get(directory);
+        boolean taken = snapshot.self() != null && snapshot.revision() > seen;
+        if (taken || parent != null && parent.revision() > seen || deleteOrphans(api, snapshot, false)) {
+            return null;
+        }
+        Write write = Write.create(snapshot, named, "create");
+        // Fail if a node was created in the meantime, because its name may sort later.
+        write.require(Compare.newBuilder()
+                .setKey(paths.below(writeRequest.path()))
+                .setRangeEnd(paths.rangeEnd(writeRequest.path()))
+                .setTarget(Compare.CompareTarget.CREATE)
+                .setResult(Compare.CompareResult.LESS)
+                .setCreateRevision(seen + 1)
+                .build());
+        if (parent != null) {
+            // A consumer may already have deleted such a node. The directory's revision still shows that POST, so
+            // its name is not used twice.
+            write.rewrite(parent, parent.entry().ownsLease(), parent.lease());
+        }
+        return write.send(api, grants);
+    }
+
+    /**
+     * Deletes the former contents of a directory that a write would create, and returns true if there were any. Leases
+     * can expire out of order, for example after a leader change. The remaining nodes are unreachable, but would
+     * reappear in the new directory.
+     *
+     * @param dir whether the written node itself is a directory
+     */
+    private boolean deleteOrphans(Api api, PathSnapshot snapshot, boolean dir) {
+        for (String step : snapshot.steps()) {
+            Node node = snapshot.nodes().get(step);
+            boolean created = step.equals(snapshot.path()) ? dir && (node == null || !node.isDir()) : node == null;
+            if (created) {
+                List<RequestOp> deletions = tree.below(api, step, snapshot.revision()).stream()
+                        .map(orphan -> DeleteRangeRequest.newBuilder().setKey(paths.key(orphan.path())))
+                        .map(range -> delete(range).build())
+                        .toList();
+                for (int from = 0; from < deletions.size(); from += ORPHANS_PER_TRANSACTION) {
+                    int to = Math.min(deletions.size(), from + ORPHANS_PER_TRANSACTION);
+                    TxnRequest txn = TxnRequest.newBuilder()
+                            .addCompare(paths.writtenAt(step, node == null ? 0 : node.revision()))
+                            .addAllSuccess(deletions.subList(from, to))
+                            .build();
+                    api.call(EtcdMethods.KV_TXN, txn, TxnResponse.class);
+                }
+                return !deletions.isEmpty();
             }
         }
-        throw contended(path);
+        return false;
+    }
+
+    private Event retry(Api api, String path, Attempt attempt) {
+        Tree.admit(api, path);
+        long deadline = System.nanoTime() + TIMEOUT_NANOS;
+        List<Lock> held = new ArrayList<>();
+        try {
+            if (!locks.acquire(path, deadline, held)) {
+                throw contended(path);
+            }
+            Grants grants = new Grants(api);
+            for (int round = 1; deadline - System.nanoTime() > 0; round++) {
+                api.releaseMemory();
+                try {
+                    Event event = attempt.run(grants);
+                    if (event != null) {
+                        return event;
+                    }
+                } catch (ApiException e) {
+                    // After any error but these two, the change may have been applied.
+                    if (e.is(EtcdError.LEASE_NOT_FOUND)) {
+                        grants = new Grants(api);
+                    } else if (!e.is(EtcdError.COMPACTED)) {
+                        throw e;
+                    }
+                }
+                Thread.sleep(ThreadLocalRandom.current().nextInt(Math.min(round, MAX_BACKOFF_MILLIS)));
+            }
+            throw contended(path);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw V2Error.request(V2Error.RAFT_INTERNAL, "context canceled");
+        } finally {
+            held.forEach(Lock::unlock);
+        }
     }
 
     private static V2Error contended(String path) {
@@ -104,28 +191,29 @@ public final class Changes {
 
     /** Handles a DELETE request, which is a delete or a compare-and-delete. */
     public Event delete(Api api, WriteRequest writeRequest) {
-        for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
-            PathSnapshot snapshot = tree.snapshot(api, writeRequest.path(), true);
-            Node node = snapshot.existing();
-            if (writeRequest.compares()) {
-                Write.requireEqual(snapshot, node, writeRequest);
-            } else if (node.isDir() && !writeRequest.dir() && !writeRequest.recursive()) {
-                throw new V2Error(V2Error.NOT_FILE, writeRequest.path(), snapshot.revision());
-            }
-            TxnResponse response =
-                    api.call(EtcdMethods.KV_TXN, deletion(snapshot, node, writeRequest), TxnResponse.class);
-            long revision = response.getHeader().getRevision();
-            if (response.getSucceeded()) {
-                return Write.deleted(node, writeRequest.compares() ? "compareAndDelete" : "delete", revision);
-            }
-            boolean full = node.isDir()
-                    && !writeRequest.recursive()
-                    && response.getResponses(0).getResponseRange().getCount() > 0;
-            if (full) {
-                throw new V2Error(V2Error.DIR_NOT_EMPTY, writeRequest.path(), revision);
-            }
+        return retry(api, writeRequest.path(), _ -> tryDelete(api, writeRequest));
+    }
+
+    private @Nullable Event tryDelete(Api api, WriteRequest writeRequest) {
+        PathSnapshot snapshot = tree.snapshot(api, writeRequest.path(), true);
+        Node node = snapshot.existing();
+        if (writeRequest.compares()) {
+            Write.requireEqual(snapshot, node, writeRequest);
+        } else if (node.isDir() && !writeRequest.dir() && !writeRequest.recursive()) {
+            throw new V2Error(V2Error.NOT_FILE, writeRequest.path(), snapshot.revision());
         }
-        throw contended(writeRequest.path());
+        TxnResponse response = api.call(EtcdMethods.KV_TXN, deletion(snapshot, node, writeRequest), TxnResponse.class);
+        long revision = response.getHeader().getRevision();
+        if (response.getSucceeded()) {
+            return Write.deleted(node, writeRequest.compares() ? "compareAndDelete" : "delete", revision);
+        }
+        boolean full = node.isDir()
+                && !writeRequest.recursive()
+                && response.getResponses(0).getResponseRange().getCount() > 0;
+        if (full) {
+            throw new V2Error(V2Error.DIR_NOT_EMPTY, writeRequest.path(), revision);
+        }
+        return null;
     }
 
     private TxnRequest deletion(PathSnapshot snapshot, Node node, WriteRequest writeRequest) {

@@ -1,5 +1,6 @@
 package dev.quoin.transport.v2.tree;
 
+import com.google.protobuf.ByteString;
 import dev.quoin.protocol.rpc.Compare;
 import dev.quoin.transport.v2.answer.V2Error;
 import java.util.List;
@@ -11,8 +12,15 @@ import org.jspecify.annotations.Nullable;
  *
  * @param steps the ancestor paths from the top down, then the path itself
  * @param nodes the existing nodes at the paths in {@code steps}, keyed by path
+ * @param values the stored values at those paths, including values without a v2 header
  */
-record PathSnapshot(Paths paths, String path, List<String> steps, Map<String, Node> nodes, long revision) {
+record PathSnapshot(
+        Paths paths,
+        String path,
+        List<String> steps,
+        Map<String, Node> nodes,
+        Map<String, ByteString> values,
+        long revision) {
     /** Returns the node at the path, or null if there is none. */
     @Nullable
     Node self() {
@@ -66,37 +74,40 @@ record PathSnapshot(Paths paths, String path, List<String> steps, Map<String, No
                 .toList();
     }
 
-    /** Returns the ancestor directory that expires first, or null if none expires. */
-    @Nullable
-    Node firstExpiringAncestor() {
-        Node nearest = null;
+    /** Returns the lease of the ancestor whose TTL ends first. */
+    Lease inheritedLease() {
+        Lease first = Lease.NONE;
         for (String step : steps.subList(0, steps.size() - 1)) {
             Node node = nodes.get(step);
-            if (node != null
-                    && node.lease() != 0
-                    && (nearest == null
-                            || node.entry().expires() < nearest.entry().expires())) {
-                nearest = node;
+            if (node != null && node.entry().ownsLease() && node.entry().expires() < first.expires()) {
+                first = new Lease(node.lease(), node.entry().expires());
             }
         }
-        return nearest;
+        return first;
     }
 
     /**
      * Returns transaction comparisons that are true if neither the node nor any ancestor has changed since this
-     * snapshot.
+     * snapshot. The node's own comparison comes last.
+     *
+     * @throws V2Error if the path is occupied by a key without a v2 header
      */
     List<Compare> unchanged() {
         return steps.stream().map(this::unchanged).toList();
     }
 
     private Compare unchanged(String step) {
+        ByteString value = values.get(step);
+        if (value == null) {
+            return paths.writtenAt(step, 0);
+        }
         Node node = nodes.get(step);
-        return Compare.newBuilder()
-                .setKey(paths.key(step))
-                .setTarget(Compare.CompareTarget.MOD)
-                .setResult(Compare.CompareResult.EQUAL)
-                .setModRevision(node == null ? 0 : node.modified())
-                .build();
+        if (node == null) {
+            throw new V2Error(V2Error.RAFT_INTERNAL, step + " is a v3 key without a v2 header", revision);
+        }
+        // An ancestor is compared by its header, because each POST stores its directory again.
+        return step.equals(path) || !node.entry().value().isEmpty()
+                ? paths.writtenAt(step, node.revision())
+                : paths.valueIs(step, Compare.CompareResult.EQUAL, value);
     }
 }

@@ -1,6 +1,7 @@
 package dev.quoin.transport.v2.tree;
 
 import com.google.protobuf.ByteString;
+import dev.quoin.protocol.rpc.Compare;
 import dev.quoin.protocol.rpc.RangeRequest;
 import java.util.ArrayList;
 import java.util.List;
@@ -45,6 +46,25 @@ public final class Paths {
 
     RangeRequest.Builder rangeBelow(String directory) {
         return RangeRequest.newBuilder().setKey(below(directory)).setRangeEnd(rangeEnd(directory));
+    }
+
+    /** Returns a comparison that holds if a key was last written at a revision, or is missing if that is 0. */
+    Compare writtenAt(String path, long revision) {
+        return Compare.newBuilder()
+                .setKey(key(path))
+                .setTarget(Compare.CompareTarget.MOD)
+                .setResult(Compare.CompareResult.EQUAL)
+                .setModRevision(revision)
+                .build();
+    }
+
+    Compare valueIs(String path, Compare.CompareResult result, ByteString value) {
+        return Compare.newBuilder()
+                .setKey(key(path))
+                .setTarget(Compare.CompareTarget.VALUE)
+                .setResult(result)
+                .setValue(value)
+                .build();
     }
 
     /** Returns the prefixes of a path: {@code /a}, {@code /a/b}, {@code /a/b/c}. Empty for the root. */

@@ -1,5 +1,7 @@
 package dev.quoin.transport.v2.tree;
 
+import com.google.protobuf.ByteString;
+import dev.quoin.protocol.error.EtcdError;
 import dev.quoin.protocol.method.EtcdMethods;
 import dev.quoin.protocol.mvcc.KeyValue;
 import dev.quoin.protocol.rpc.RangeRequest;
@@ -12,6 +14,7 @@ import dev.quoin.transport.v2.answer.Event;
 import dev.quoin.transport.v2.answer.ShownNode;
 import dev.quoin.transport.v2.answer.V2Error;
 import dev.quoin.transport.v2.api.Api;
+import dev.quoin.transport.v2.api.ApiException;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -28,11 +31,23 @@ public final class Tree {
     private static final int MAX_NODES = 100_000;
     /** The heap size of the objects that represent a node, without its key and value. */
     private static final int NODE_BYTES = 300;
+    /** The limit on attempts to list a directory. Each fails if a compaction falls between its two reads. */
+    private static final int LIST_ATTEMPTS = 10;
 
     private final Paths paths;
 
     public Tree(Paths paths) {
         this.paths = paths;
+    }
+
+    /** Refuses a path that is too deep, and reserves the memory for its ancestors. */
+    static void admit(Api api, String path) {
+        long depth = path.chars().filter(c -> c == '/').count();
+        if (depth > MAX_DEPTH) {
+            throw V2Error.request(V2Error.INVALID_FIELD, "the path has more than " + MAX_DEPTH + " segments");
+        }
+        // Each ancestor's path exists as text, as a key and in a request, and again if a write creates the ancestor.
+        api.reserve(6 * depth * path.length());
     }
 
     /**
@@ -41,12 +56,7 @@ public final class Tree {
      * @param current true for a linearizable read, false for a serializable one
      */
     PathSnapshot snapshot(Api api, String path, boolean current) {
-        long depth = path.chars().filter(c -> c == '/').count();
-        if (depth > MAX_DEPTH) {
-            throw V2Error.request(V2Error.INVALID_FIELD, "the path has more than " + MAX_DEPTH + " segments");
-        }
-        // Each ancestor's path exists as text, as a key and in a request, and again if a write creates the ancestor.
-        api.reserve(6 * depth * path.length());
+        admit(api, path);
         List<String> steps = Paths.steps(path);
         TxnRequest.Builder reads = TxnRequest.newBuilder();
         steps.forEach(step -> reads.addSuccess(read(paths.range(step).setSerializable(!current))));
@@ -55,15 +65,18 @@ public final class Tree {
         }
         TxnResponse response = api.call(EtcdMethods.KV_TXN, reads.build(), TxnResponse.class);
         Map<String, Node> nodes = new HashMap<>();
+        Map<String, ByteString> values = new HashMap<>();
         for (ResponseOp one : response.getResponsesList()) {
             for (KeyValue stored : one.getResponseRange().getKvsList()) {
+                values.put(paths.path(stored.getKey()), stored.getValue());
                 Node node = Node.of(paths, stored);
                 if (node != null) {
                     nodes.put(node.path(), node);
                 }
             }
         }
-        return new PathSnapshot(paths, path, steps, nodes, response.getHeader().getRevision());
+        long revision = response.getHeader().getRevision();
+        return new PathSnapshot(paths, path, steps, nodes, values, revision);
     }
 
     private static RequestOp read(RangeRequest.Builder range) {
@@ -76,6 +89,19 @@ public final class Tree {
      * @param recursive whether to include all descendants
      */
     public Event get(Api api, String path, boolean recursive, boolean current) {
+        for (int attempt = 1; ; attempt++) {
+            try {
+                return getOnce(api, path, recursive, current);
+            } catch (ApiException e) {
+                if (!e.is(EtcdError.COMPACTED) || attempt == LIST_ATTEMPTS) {
+                    throw e;
+                }
+                api.releaseMemory();
+            }
+        }
+    }
+
+    private Event getOnce(Api api, String path, boolean recursive, boolean current) {
         PathSnapshot snapshot = snapshot(api, path, current);
         boolean root = path.equals(Paths.ROOT);
         Node node = root ? null : snapshot.existing();

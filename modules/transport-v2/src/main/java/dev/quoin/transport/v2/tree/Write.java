@@ -1,10 +1,10 @@
 package dev.quoin.transport.v2.tree;
 
+import com.google.protobuf.ByteString;
 import dev.quoin.protocol.method.EtcdMethods;
 import dev.quoin.protocol.rpc.Compare;
-import dev.quoin.protocol.rpc.LeaseGrantRequest;
-import dev.quoin.protocol.rpc.LeaseGrantResponse;
 import dev.quoin.protocol.rpc.PutRequest;
+import dev.quoin.protocol.rpc.PutResponse;
 import dev.quoin.protocol.rpc.RequestOp;
 import dev.quoin.protocol.rpc.TxnRequest;
 import dev.quoin.protocol.rpc.TxnResponse;
@@ -13,7 +13,9 @@ import dev.quoin.transport.v2.answer.ShownNode;
 import dev.quoin.transport.v2.answer.V2Error;
 import dev.quoin.transport.v2.api.Api;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
@@ -21,6 +23,9 @@ import org.jspecify.annotations.Nullable;
 final class Write {
     /** The maximum number of descendants to rewrite, so that they fit in one transaction with the other operations. */
     private static final int MAX_DESCENDANTS = 100;
+
+    private static final ByteString BEFORE_FILES = ByteString.copyFromUtf8("v2 f ");
+    private static final ByteString AFTER_FILES = ByteString.copyFromUtf8("v2 f!");
 
     private final PathSnapshot snapshot;
     private final WriteRequest writeRequest;
@@ -30,8 +35,9 @@ final class Write {
     private final long created;
     private final @Nullable Node before;
     private final List<Compare> conditions = new ArrayList<>();
-    private final List<Node> along = new ArrayList<>();
-    private long expires;
+    private final List<RequestOp> rewrites = new ArrayList<>();
+    private List<Node> descendants = List.of();
+    private boolean replacesAnyFile;
 
     private Write(
             PathSnapshot snapshot,
@@ -61,7 +67,19 @@ final class Write {
             throw new V2Error(V2Error.NOT_FILE, writeRequest.path(), snapshot.revision());
         }
         String value = writeRequest.refresh() && node != null ? node.entry().value() : writeRequest.value();
-        return new Write(snapshot, writeRequest, "set", writeRequest.dir(), value, 0, node);
+        Write write = new Write(snapshot, writeRequest, "set", writeRequest.dir(), value, 0, node);
+        if (node != null && !writeRequest.refresh()) {
+            write.replaceAnyFile();
+        }
+        return write;
+    }
+
+    /** Requires only that the node is still a file, so that concurrent sets on several members do not conflict. */
+    private void replaceAnyFile() {
+        replacesAnyFile = true;
+        conditions.removeLast();
+        require(snapshot.paths().valueIs(snapshot.path(), Compare.CompareResult.GREATER, BEFORE_FILES));
+        require(snapshot.paths().valueIs(snapshot.path(), Compare.CompareResult.LESS, AFTER_FILES));
     }
 
     static Write create(PathSnapshot snapshot, WriteRequest writeRequest, String action) {
@@ -123,15 +141,15 @@ final class Write {
         conditions.add(condition);
     }
 
-    /** Extends this write to the descendants that have no TTL of their own. */
+    /** Stores another node again, on the condition that it has not been modified or deleted since it was read. */
+    void rewrite(Node node, boolean ownsLease, long lease) {
+        require(snapshot.paths().writtenAt(node.path(), node.revision()));
+        rewrites.add(put(node.path(), node.rewritten(ownsLease), lease));
+    }
+
+    /** Extends this write to the descendants, in key order, because their leases depend on the directory's TTL. */
     void take(List<Node> below, Paths paths) {
-        below.stream().filter(node -> node.entry().expires() == 0).forEach(along::add);
-        if (along.size() > MAX_DESCENDANTS) {
-            throw new V2Error(
-                    V2Error.INVALID_FIELD,
-                    writeRequest.path() + " holds more than " + MAX_DESCENDANTS + " nodes: its TTL cannot be changed",
-                    snapshot.revision());
-        }
+        descendants = below;
         // Require that no descendant was modified or added.
         conditions.add(Compare.newBuilder()
                 .setKey(paths.below(writeRequest.path()))
@@ -142,22 +160,63 @@ final class Write {
                 .build());
     }
 
-    TxnResponse send(Api api) {
-        long lease = lease(api);
+    /** Executes the write, and returns its event, or null on a conflict. */
+    @Nullable
+    Event send(Api api, Grants grants) {
+        Lease inherited = snapshot.inheritedLease();
+        Lease lease = inherited;
+        long expires = 0;
+        Long ttl = writeRequest.ttl();
+        if (ttl != null) {
+            long seconds = Math.max(1, ttl);
+            expires = System.currentTimeMillis() + TimeUnit.SECONDS.toMillis(seconds);
+            if (expires < inherited.expires()) {
+                Lease own = grants.forRequest(seconds);
+                expires = own.expires();
+                lease = expires < inherited.expires() ? own : inherited;
+            }
+        }
+        moveDescendants(lease, grants);
+        boolean ownsLease = !lease.equals(inherited);
+        Entry entry = new Entry(dir, action, created, 0, expires, ownsLease, writeRequest.refresh(), value);
         TxnRequest.Builder txn = TxnRequest.newBuilder().addAllCompare(conditions);
-        Node ending = snapshot.firstExpiringAncestor();
         for (String missing : snapshot.missingAbove()) {
-            Entry entry = new Entry(true, "create", 0, 0, true, "");
-            txn.addSuccess(put(missing, entry, ending == null ? 0 : ending.lease()));
+            txn.addSuccess(put(missing, new Entry(true, "create", 0, 0, 0, false, true, ""), inherited.id()));
         }
-        txn.addSuccess(put(
-                writeRequest.path(), new Entry(dir, action, created, expires, writeRequest.refresh(), value), lease));
-        for (Node node : along) {
-            Entry old = node.entry();
-            Entry same = new Entry(old.dir(), old.action(), node.created(), 0, true, old.value());
-            txn.addSuccess(put(node.path(), same, lease));
+        int position = txn.getSuccessCount();
+        txn.addSuccess(put(writeRequest.path(), entry, lease.id())).addAllSuccess(rewrites);
+        TxnResponse response = api.call(EtcdMethods.KV_TXN, txn.build(), TxnResponse.class);
+        if (!response.getSucceeded()) {
+            return null;
         }
-        return api.call(EtcdMethods.KV_TXN, txn.build(), TxnResponse.class);
+        long revision = response.getHeader().getRevision();
+        PutResponse result = response.getResponses(position).getResponsePut();
+        Node replaced = replacesAnyFile ? Node.of(snapshot.paths(), result.getPrevKv()) : before;
+        Node written = new Node(writeRequest.path(), entry, revision, lease.id());
+        return new Event(action, written.shown(), replaced == null ? null : replaced.shown(), revision);
+    }
+
+    /** Attaches each descendant to its parent's lease, or to a lease of its own if its own TTL ends earlier. */
+    private void moveDescendants(Lease top, Grants grants) {
+        Map<String, Lease> directories = new HashMap<>();
+        for (Node node : descendants) {
+            Lease lease = directories.getOrDefault(Paths.parent(node.path()), top);
+            long expires = node.entry().expires();
+            boolean ownsLease = expires != 0 && expires < lease.expires();
+            if (ownsLease) {
+                lease = node.entry().ownsLease() ? new Lease(node.lease(), expires) : grants.forRestOf(node);
+            }
+            if (node.isDir()) {
+                directories.put(node.path(), lease);
+            }
+            if (lease.id() != node.lease()) {
+                rewrite(node, ownsLease, lease.id());
+            }
+            if (rewrites.size() > MAX_DESCENDANTS) {
+                String problem = " holds more than " + MAX_DESCENDANTS + " nodes: its TTL cannot be changed";
+                throw new V2Error(V2Error.INVALID_FIELD, writeRequest.path() + problem, snapshot.revision());
+            }
+        }
     }
 
     private RequestOp put(String path, Entry entry, long lease) {
@@ -165,33 +224,9 @@ final class Write {
                 .setRequestPut(PutRequest.newBuilder()
                         .setKey(snapshot.paths().key(path))
                         .setValue(entry.encode())
+                        .setPrevKv(replacesAnyFile)
                         .setLease(lease))
                 .build();
-    }
-
-    /**
-     * Returns the lease to attach to the node, or 0 if the node never expires. The contents of a directory expire with
-     * the directory. If an ancestor expires before the node would, this method therefore returns the ancestor's lease.
-     * If the node expires first, it returns a new lease for the node's TTL.
-     */
-    private long lease(Api api) {
-        Node ending = snapshot.firstExpiringAncestor();
-        Long ttl = writeRequest.ttl();
-        long now = System.currentTimeMillis();
-        if (ttl == null || ending != null && ending.entry().expires() < now + TimeUnit.SECONDS.toMillis(ttl)) {
-            return ending == null ? 0 : ending.lease();
-        }
-        LeaseGrantRequest request =
-                LeaseGrantRequest.newBuilder().setTTL(Math.max(1, ttl)).build();
-        LeaseGrantResponse lease = api.call(EtcdMethods.LEASE_GRANT, request, LeaseGrantResponse.class);
-        expires = now + TimeUnit.SECONDS.toMillis(lease.getTTL());
-        return lease.getID();
-    }
-
-    Event event(long revision) {
-        ShownNode node = ShownNode.of(
-                writeRequest.path(), dir ? null : value, dir, expires, revision, created == 0 ? revision : created);
-        return new Event(action, node, before == null ? null : before.shown(), revision);
     }
 
     static Event deleted(Node node, String action, long revision) {
