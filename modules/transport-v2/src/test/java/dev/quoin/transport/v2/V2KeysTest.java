@@ -284,9 +284,24 @@ class V2KeysTest {
     }
 
     @Test
+    void deletesOrphansOnlyWhenTheirDirectoryIsCreated() throws Exception {
+        send("PUT", "/orphans", "dir=true&ttl=3000");
+        for (int i = 0; i < 101; i++) {
+            send("PUT", "/orphans/" + i, "value=stale&ttl=1000");
+        }
+        expire("/orphans");
+        assertThat(send("PUT", "/orphans/0", "prevExist=true").toString()).contains("errorCode");
+        assertThat(lease("/orphans/0")).isNotZero();
+        send("PUT", "/orphans", "dir=true");
+        assertThat(send("GET", "/orphans", "").toString()).doesNotContain("stale", "errorCode");
+    }
+
+    @Test
     void doesNotOverwriteKeyWithoutHeader() throws Exception {
+        send("PUT", "/foreign/key", "value=1");
         v3("kv/put", "{'key':'" + base64("/_v2/keys/foreign") + "'}");
         assertThat(send("PUT", "/foreign", "value=1").toString()).contains("without a v2 header");
+        assertThat(send("PUT", "/foreign/key", "value=2").toString()).contains("without a v2 header");
     }
 
     @Test

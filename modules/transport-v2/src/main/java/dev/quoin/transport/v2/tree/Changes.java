@@ -1,9 +1,13 @@
 package dev.quoin.transport.v2.tree;
 
+import com.google.protobuf.ByteString;
 import dev.quoin.protocol.error.EtcdError;
 import dev.quoin.protocol.method.EtcdMethods;
+import dev.quoin.protocol.mvcc.KeyValue;
 import dev.quoin.protocol.rpc.Compare;
 import dev.quoin.protocol.rpc.DeleteRangeRequest;
+import dev.quoin.protocol.rpc.RangeRequest;
+import dev.quoin.protocol.rpc.RangeResponse;
 import dev.quoin.protocol.rpc.RequestOp;
 import dev.quoin.protocol.rpc.TxnRequest;
 import dev.quoin.protocol.rpc.TxnResponse;
@@ -54,7 +58,9 @@ public final class Changes {
 
     private @Nullable Event tryPut(Api api, WriteRequest writeRequest, Grants grants) {
         PathSnapshot snapshot = tree.snapshot(api, writeRequest.path(), true);
-        if (deleteOrphans(api, snapshot, writeRequest.dir())) {
+        Boolean exists = writeRequest.prevExist();
+        boolean creates = exists == null ? !writeRequest.compares() && !writeRequest.refresh() : !exists;
+        if (creates && deleteOrphans(api, snapshot, writeRequest.dir())) {
             return null;
         }
         return plan(api, snapshot, writeRequest).send(api, grants);
@@ -132,22 +138,41 @@ public final class Changes {
             Node node = snapshot.nodes().get(step);
             boolean created = step.equals(snapshot.path()) ? dir && (node == null || !node.isDir()) : node == null;
             if (created) {
-                List<RequestOp> deletions = tree.below(api, step, snapshot.revision()).stream()
-                        .map(orphan -> DeleteRangeRequest.newBuilder().setKey(paths.key(orphan.path())))
-                        .map(range -> delete(range).build())
-                        .toList();
-                for (int from = 0; from < deletions.size(); from += ORPHANS_PER_TRANSACTION) {
-                    int to = Math.min(deletions.size(), from + ORPHANS_PER_TRANSACTION);
-                    TxnRequest txn = TxnRequest.newBuilder()
-                            .addCompare(paths.writtenAt(step, node == null ? 0 : node.revision()))
-                            .addAllSuccess(deletions.subList(from, to))
-                            .build();
-                    api.call(EtcdMethods.KV_TXN, txn, TxnResponse.class);
-                }
-                return !deletions.isEmpty();
+                // A key without a v2 header is never replaced by a directory.
+                boolean foreign = node == null && snapshot.values().containsKey(step);
+                Compare unchanged = paths.writtenAt(step, node == null ? 0 : node.revision());
+                return !foreign && deleteBelow(api, step, unchanged);
             }
         }
         return false;
+    }
+
+    /** Deletes the nodes below a path in batches while a condition holds, and returns true if there were any. */
+    private boolean deleteBelow(Api api, String path, Compare condition) {
+        RangeRequest.Builder range = paths.rangeBelow(path);
+        range.setSerializable(true).setLimit(ORPHANS_PER_TRANSACTION);
+        boolean found = false;
+        while (true) {
+            RangeResponse batch = api.call(EtcdMethods.KV_RANGE, range.build(), RangeResponse.class);
+            TxnRequest.Builder txn = TxnRequest.newBuilder().addCompare(condition);
+            for (KeyValue stored : batch.getKvsList()) {
+                if (Node.of(paths, stored) != null) {
+                    txn.addSuccess(delete(DeleteRangeRequest.newBuilder().setKey(stored.getKey())));
+                }
+                range.setKey(stored.getKey().concat(ByteString.copyFrom(new byte[1])));
+            }
+            if (txn.getSuccessCount() > 0) {
+                found = true;
+                TxnResponse response = api.call(EtcdMethods.KV_TXN, txn.build(), TxnResponse.class);
+                if (!response.getSucceeded()) {
+                    return true;
+                }
+            }
+            if (!batch.getMore()) {
+                return found;
+            }
+            api.releaseMemory();
+        }
     }
 
     private Event retry(Api api, String path, Attempt attempt) {
