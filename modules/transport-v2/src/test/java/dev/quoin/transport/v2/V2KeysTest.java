@@ -260,7 +260,10 @@ class V2KeysTest {
         send("PUT", "/shortened/sub/key", "value=1&ttl=3000");
         assertThat(lease("/shortened/sub/key")).isNotEqualTo(lease("/shortened"));
         send("PUT", "/shortened", "dir=true&prevExist=true&ttl=1000");
-        assertThat(lease("/shortened/sub/key")).isEqualTo(lease("/shortened"));
+        expire("/shortened");
+        assertThat(send("GET", "/shortened/sub/key", "").toString()).contains("Key not found");
+        send("PUT", "/shortened/sub", "dir=true");
+        assertThat(send("GET", "/shortened/sub", "").toString()).doesNotContain("/sub/key", "errorCode");
     }
 
     @Test

@@ -121,15 +121,14 @@ public final class Changes {
         if (parent != null) {
             // A consumer may already have deleted such a node. The directory's revision still shows that POST, so
             // its name is not used twice.
-            write.rewrite(parent, parent.entry().ownsLease(), parent.lease());
+            write.touch(parent);
         }
         return write.send(api, grants);
     }
 
     /**
-     * Deletes the former contents of a directory that a write would create, and returns true if there were any. Leases
-     * can expire out of order, for example after a leader change. The remaining nodes are unreachable, but would
-     * reappear in the new directory.
+     * Deletes the former contents of a directory that a write would create, and returns true if there were any. A node
+     * with its own lease can outlast its directory. It is then unreachable, but would reappear in the new directory.
      *
      * @param dir whether the written node itself is a directory
      */
@@ -141,7 +140,15 @@ public final class Changes {
                 // A key without a v2 header is never replaced by a directory.
                 boolean foreign = node == null && snapshot.values().containsKey(step);
                 Compare unchanged = paths.writtenAt(step, node == null ? 0 : node.revision());
-                return !foreign && deleteBelow(api, step, unchanged);
+                try {
+                    return !foreign && deleteBelow(api, step, unchanged);
+                } catch (ApiException e) {
+                    if (!e.is(EtcdError.PERMISSION_DENIED)) {
+                        throw e;
+                    }
+                    // Creating a directory requires no permission on its contents.
+                    return false;
+                }
             }
         }
         return false;

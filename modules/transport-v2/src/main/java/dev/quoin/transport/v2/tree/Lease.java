@@ -1,7 +1,7 @@
 package dev.quoin.transport.v2.tree;
 
 /**
- * The v3 lease that deletes a node. A node uses the lease of the TTL that ends first, among its own and its ancestors'.
+ * The v3 lease that deletes a node. A write chooses the TTL that ends first, among the node's and its ancestors'.
  *
  * @param expires the end of that TTL in epoch milliseconds
  */

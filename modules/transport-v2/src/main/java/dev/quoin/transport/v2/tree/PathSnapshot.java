@@ -74,11 +74,18 @@ record PathSnapshot(
                 .toList();
     }
 
-    /** Returns the lease of the ancestor whose TTL ends first. */
-    Lease inheritedLease() {
+    /**
+     * Returns the lease of the ancestor whose TTL ends first.
+     *
+     * @param restricted true to ignore the directories below the first one that inherits a lease
+     */
+    Lease inheritedLease(boolean restricted) {
         Lease first = Lease.NONE;
         for (String step : steps.subList(0, steps.size() - 1)) {
             Node node = nodes.get(step);
+            if (restricted && node != null && node.lease() != 0 && !node.entry().ownsLease()) {
+                break;
+            }
             if (node != null && node.entry().ownsLease() && node.entry().expires() < first.expires()) {
                 first = new Lease(node.lease(), node.entry().expires());
             }

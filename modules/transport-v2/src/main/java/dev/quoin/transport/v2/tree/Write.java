@@ -1,6 +1,7 @@
 package dev.quoin.transport.v2.tree;
 
 import com.google.protobuf.ByteString;
+import dev.quoin.protocol.error.EtcdError;
 import dev.quoin.protocol.method.EtcdMethods;
 import dev.quoin.protocol.rpc.Compare;
 import dev.quoin.protocol.rpc.PutRequest;
@@ -12,10 +13,13 @@ import dev.quoin.transport.v2.answer.Event;
 import dev.quoin.transport.v2.answer.ShownNode;
 import dev.quoin.transport.v2.answer.V2Error;
 import dev.quoin.transport.v2.api.Api;
+import dev.quoin.transport.v2.api.ApiException;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
@@ -35,7 +39,7 @@ final class Write {
     private final long created;
     private final @Nullable Node before;
     private final List<Compare> conditions = new ArrayList<>();
-    private final List<RequestOp> rewrites = new ArrayList<>();
+    private @Nullable Node touched;
     private List<Node> descendants = List.of();
     private boolean replacesAnyFile;
 
@@ -141,10 +145,10 @@ final class Write {
         conditions.add(condition);
     }
 
-    /** Stores another node again, on the condition that it has not been modified or deleted since it was read. */
-    void rewrite(Node node, boolean ownsLease, long lease) {
-        require(snapshot.paths().writtenAt(node.path(), node.revision()));
-        rewrites.add(put(node.path(), node.rewritten(ownsLease), lease));
+    /** Requires that a directory is unchanged, and advances its revision if the caller may write it. */
+    void touch(Node directory) {
+        require(snapshot.paths().writtenAt(directory.path(), directory.revision()));
+        touched = directory;
     }
 
     /** Extends this write to the descendants, in key order, because their leases depend on the directory's TTL. */
@@ -163,20 +167,36 @@ final class Write {
     /** Executes the write, and returns its event, or null on a conflict. */
     @Nullable
     Event send(Api api, Grants grants) {
-        Lease inherited = snapshot.inheritedLease();
+        try {
+            return execute(api, grants, false);
+        } catch (ApiException e) {
+            boolean sameLease = snapshot.inheritedLease(true).equals(snapshot.inheritedLease(false));
+            if (!e.is(EtcdError.PERMISSION_DENIED) || sameLease && touched == null && descendants.isEmpty()) {
+                throw e;
+            }
+            return execute(api, grants, true);
+        }
+    }
+
+    /**
+     * Sends one transaction.
+     *
+     * @param restricted true to avoid touching the directory and using the leases of nested directories. Both require
+     *     write permission on keys that the request does not change.
+     */
+    private @Nullable Event execute(Api api, Grants grants, boolean restricted) {
+        Lease inherited = snapshot.inheritedLease(restricted);
         Lease lease = inherited;
         long expires = 0;
         Long ttl = writeRequest.ttl();
         if (ttl != null) {
             long seconds = Math.max(1, ttl);
             expires = System.currentTimeMillis() + TimeUnit.SECONDS.toMillis(seconds);
-            if (expires < inherited.expires()) {
-                Lease own = grants.forRequest(seconds);
-                expires = own.expires();
-                lease = expires < inherited.expires() ? own : inherited;
+            if (expires <= inherited.expires()) {
+                lease = grants.forRequest(seconds);
+                expires = lease.expires();
             }
         }
-        moveDescendants(lease, grants);
         boolean ownsLease = !lease.equals(inherited);
         Entry entry = new Entry(dir, action, created, 0, expires, ownsLease, writeRequest.refresh(), value);
         TxnRequest.Builder txn = TxnRequest.newBuilder().addAllCompare(conditions);
@@ -184,7 +204,12 @@ final class Write {
             txn.addSuccess(put(missing, new Entry(true, "create", 0, 0, 0, false, true, ""), inherited.id()));
         }
         int position = txn.getSuccessCount();
-        txn.addSuccess(put(writeRequest.path(), entry, lease.id())).addAllSuccess(rewrites);
+        txn.addSuccess(put(writeRequest.path(), entry, lease.id()));
+        moveDescendants(txn, lease, grants, restricted);
+        if (touched != null && !restricted) {
+            Entry same = touched.rewritten(touched.entry().ownsLease());
+            txn.addSuccess(put(touched.path(), same, touched.lease()));
+        }
         TxnResponse response = api.call(EtcdMethods.KV_TXN, txn.build(), TxnResponse.class);
         if (!response.getSucceeded()) {
             return null;
@@ -196,23 +221,39 @@ final class Write {
         return new Event(action, written.shown(), replaced == null ? null : replaced.shown(), revision);
     }
 
-    /** Attaches each descendant to its parent's lease, or to a lease of its own if its own TTL ends earlier. */
-    private void moveDescendants(Lease top, Grants grants) {
+    /**
+     * Attaches each descendant to its parent's lease, or to a new lease if its own TTL ends earlier. A lease that a
+     * descendant already owns keeps its keys. Moving them would require write permission on them, from this caller and
+     * from every later user of the directory's lease.
+     */
+    private void moveDescendants(TxnRequest.Builder txn, Lease top, Grants grants, boolean restricted) {
         Map<String, Lease> directories = new HashMap<>();
+        Set<Long> kept = new HashSet<>();
+        int moved = 0;
         for (Node node : descendants) {
             Lease lease = directories.getOrDefault(Paths.parent(node.path()), top);
             long expires = node.entry().expires();
-            boolean ownsLease = expires != 0 && expires < lease.expires();
-            if (ownsLease) {
-                lease = node.entry().ownsLease() ? new Lease(node.lease(), expires) : grants.forRestOf(node);
+            boolean endsFirst = expires != 0 && expires < lease.expires();
+            if (node.entry().ownsLease()) {
+                kept.add(node.lease());
+                if (endsFirst && !restricted) {
+                    lease = new Lease(node.lease(), expires);
+                }
+            } else if (!kept.contains(node.lease())) {
+                if (endsFirst) {
+                    lease = grants.forRestOf(node);
+                }
+                if (lease.id() != node.lease()) {
+                    // Without this comparison, the put would restore a concurrently deleted node.
+                    txn.addCompare(snapshot.paths().writtenAt(node.path(), node.revision()));
+                    txn.addSuccess(put(node.path(), node.rewritten(endsFirst), lease.id()));
+                    moved++;
+                }
             }
             if (node.isDir()) {
                 directories.put(node.path(), lease);
             }
-            if (lease.id() != node.lease()) {
-                rewrite(node, ownsLease, lease.id());
-            }
-            if (rewrites.size() > MAX_DESCENDANTS) {
+            if (moved > MAX_DESCENDANTS) {
                 String problem = " holds more than " + MAX_DESCENDANTS + " nodes: its TTL cannot be changed";
                 throw new V2Error(V2Error.INVALID_FIELD, writeRequest.path() + problem, snapshot.revision());
             }
