@@ -15,8 +15,7 @@ import java.util.regex.Pattern;
 
 /** Replays one concurrent history on etcd, in the order of its indexes, and requires the same responses and events. */
 final class V2Replay {
-    private static final Pattern INDEX =
-            Pattern.compile("(?<=Index\":)\\d+|(?<=\\[)\\d+(?= != )|(?<= != )\\d+(?=])");
+    private static final Pattern INDEX = Pattern.compile("(?<=Index\":)\\d+|(?<=\\[)\\d+(?= != )|(?<= != )\\d+(?=])");
     private static final Pattern NAME = Pattern.compile("/[\\w/]+/\\d{20}");
     private static final Pattern TTL = Pattern.compile("(?<=\"ttl\":)\\d+");
     private static final Pattern EXPIRATION = Pattern.compile("(?<=\"expiration\":\")[^\"]+");
