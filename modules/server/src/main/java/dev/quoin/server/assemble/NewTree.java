@@ -6,8 +6,10 @@ import java.io.IOException;
 import java.nio.file.FileVisitOption;
 import java.nio.file.FileVisitResult;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.SimpleFileVisitor;
+import java.nio.file.attribute.BasicFileAttributeView;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.nio.file.attribute.FileTime;
 import java.nio.file.attribute.PosixFilePermission;
@@ -184,13 +186,14 @@ final class NewTree {
         return from.resolve("licences").equals(dir.getParent());
     }
 
-    /** Sets the fixed timestamp on all files, and permissions that do not depend on the umask. */
+    /** Sets the fixed timestamp on all files and links, and permissions that do not depend on the umask. */
     void stamp() throws IOException {
         try (Stream<Path> files = Files.walk(to)) {
-            for (Path file : files.filter(f -> !Files.isSymbolicLink(f)).toList()) {
-                Files.setLastModifiedTime(file, TIME);
+            for (Path file : files.toList()) {
+                Files.getFileAttributeView(file, BasicFileAttributeView.class, LinkOption.NOFOLLOW_LINKS)
+                        .setTimes(TIME, null, null);
                 // The root keeps its permissions, so that the umask still decides who can read the distribution.
-                if (!file.equals(to)) {
+                if (!file.equals(to) && !Files.isSymbolicLink(file)) {
                     boolean executable =
                             Files.getPosixFilePermissions(file).contains(PosixFilePermission.OWNER_EXECUTE);
                     Files.setPosixFilePermissions(

@@ -35,7 +35,8 @@ final class BackupCommand {
                                         "",
                                         "Replays the archive and compares it with the cluster's hashes.",
                                         BackupVerification::run)
-                                .flags(ScratchStore.flags()),
+                                .flags(ScratchStore.flags())
+                                .flags(BackendSettings.flags(with.plugins())),
                         tool(
                                         with,
                                         "restore",
@@ -46,6 +47,7 @@ final class BackupCommand {
                                 .flags(Flag.bool("dry-run", "shows the point, and only reads its objects"))
                                 .flags(NewCluster.flags())
                                 .flags(NewMember.flags())
+                                .flags(BackendSettings.flags(with.plugins()))
                                 .flags(MemberFlags.encryption()),
                         tool(
                                         with,
@@ -54,7 +56,8 @@ final class BackupCommand {
                                         "Saves a point as an unencrypted etcd snapshot.",
                                         BackupCommand::save)
                                 .flags(TargetFlags.flags())
-                                .flags(ScratchStore.flags()),
+                                .flags(ScratchStore.flags())
+                                .flags(BackendSettings.flags(with.plugins())),
                         tool(
                                         with,
                                         "get",
@@ -65,7 +68,8 @@ final class BackupCommand {
                                 .flags(Flag.string(
                                         DIRECTORY_ID, "", "reads only the history of this data directory ID"))
                                 .flags(TargetFlags.flags())
-                                .flags(ScratchStore.flags()));
+                                .flags(ScratchStore.flags())
+                                .flags(BackendSettings.flags(with.plugins())));
     }
 
     private static Command tool(ToolContext with, String name, String argument, String summary, BackupInput.Tool tool) {
@@ -88,7 +92,7 @@ final class BackupCommand {
             showPlan(input, true);
             return;
         }
-        try (NewMember member = new NewMember(input.with().plugins(), cluster.dataDir(), given)) {
+        try (NewMember member = new NewMember(input.with(), cluster.dataDir(), given)) {
             create(input, showPlan(input, false), cluster, member);
         }
     }

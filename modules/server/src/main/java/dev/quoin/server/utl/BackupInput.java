@@ -1,8 +1,6 @@
 package dev.quoin.server.utl;
 
 import dev.quoin.api.archive.Archive;
-import dev.quoin.api.config.ConfigKey;
-import dev.quoin.api.config.ConfigType;
 import dev.quoin.api.host.DiskFile;
 import dev.quoin.api.host.Host;
 import dev.quoin.api.host.Sealing;
@@ -35,7 +33,6 @@ import dev.quoin.server.host.FileDisk;
 import dev.quoin.server.host.ThreadHost;
 import dev.quoin.server.node.ArchiveChoice;
 import dev.quoin.server.node.StartSettings;
-import dev.quoin.server.plugin.FoundProvider;
 import dev.quoin.server.plugin.Kind;
 import dev.quoin.server.plugin.PluginCalls;
 import dev.quoin.server.plugin.PluginCatalog;
@@ -97,14 +94,6 @@ final class BackupInput {
         void run(BackupInput input) throws IOException;
     }
 
-    /** Loads the bundled plugins that declare the flags on a command line. */
-    static void loadPlugins(List<String> words, PluginCatalog plugins) {
-        if (words.contains("--help") || words.contains("-h")) {
-            plugins.complete();
-        }
-        words.stream().filter(word -> word.startsWith("--")).forEach(word -> plugins.loadOwner(word.substring(2)));
-    }
-
     /** Returns the flags that locate the archive and a timeline in it. */
     static Flag[] flags(PluginCatalog plugins) {
         return Stream.concat(
@@ -118,17 +107,7 @@ final class BackupInput {
                 Flag.string(BackupKeys.URL, "", "the archive: s3://BUCKET/PATH or file:///PATH"),
                 Flag.string(BackupKeys.KEY_FILE, "", "file with the keys that encrypt the archive"),
                 MemberSettings.CONFIG_FILE));
-        for (FoundProvider plugin : plugins.found()) {
-            if (plugin.kind() == Kind.ARCHIVE) {
-                for (ConfigKey key : plugin.provider().configSpec().keys()) {
-                    String name = key.flag(plugin.name());
-                    flags.add(
-                            key.type() == ConfigType.FLAG
-                                    ? Flag.bool(name, key.description())
-                                    : Flag.string(name, "", key.description()));
-                }
-            }
-        }
+        flags.addAll(MemberFlags.ofPlugins(plugins, Kind.ARCHIVE));
         return flags;
     }
 

@@ -9,6 +9,7 @@ import dev.quoin.cli.print.Progress;
 import dev.quoin.node.Node;
 import dev.quoin.server.data.DataDirectory;
 import dev.quoin.server.data.MemberFile;
+import dev.quoin.server.data.StoreOpener;
 import dev.quoin.server.plugin.Kind;
 import dev.quoin.server.tool.ToolArguments;
 import java.nio.file.Files;
@@ -22,6 +23,8 @@ final class DefragCommand {
         return new Command("defrag", "--data-dir DIR", "Returns unused space of a stopped member to the file system.")
                 .flags(MemberFlags.DATA_DIR)
                 .flags(MemberFlags.encryption())
+                .flags(BackendSettings.CONFIG_FILE)
+                .flags(BackendSettings.flags(with.plugins()))
                 .does(arguments -> run(with, new ToolArguments(arguments).upTo(0)));
     }
 
@@ -41,8 +44,9 @@ final class DefragCommand {
                 with.messages().println("the backend " + backend.name() + " cannot return disk space on request");
                 return;
             }
-            try (StorageBackend store =
-                            NewMember.open(directory, backend, MemberFlags.sealing(given), member.identity());
+            StoreOpener opener =
+                    new BackendSettings(with, given).opener(backend, MemberFlags.sealing(given), member.identity());
+            try (StorageBackend store = NewMember.open(directory, opener);
                     Progress _ = Progress.elapsed(with.messages(), "defragmenting " + dataDir)) {
                 Node.defragment(store);
             }

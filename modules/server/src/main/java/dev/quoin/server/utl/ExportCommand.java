@@ -16,6 +16,7 @@ import dev.quoin.server.config.UsageException;
 import dev.quoin.server.data.DataDirectory;
 import dev.quoin.server.data.DurableDirectories;
 import dev.quoin.server.data.MemberFile;
+import dev.quoin.server.data.StoreOpener;
 import dev.quoin.server.host.FileDisk;
 import dev.quoin.server.plugin.Kind;
 import dev.quoin.server.tool.ToolArguments;
@@ -53,6 +54,8 @@ final class ExportCommand {
                         Flag.string(
                                 "etcd-version", "3.6", "the oldest etcd version that must be able to read the result"))
                 .flags(MemberFlags.encryption())
+                .flags(BackendSettings.CONFIG_FILE)
+                .flags(BackendSettings.flags(with.plugins()))
                 .does(arguments -> new ExportCommand(with, new ToolArguments(arguments).upTo(0)).run());
     }
 
@@ -92,8 +95,9 @@ final class ExportCommand {
         DurableDirectories.create(target.path().resolve("member").resolve("snap"));
         DurableDirectories.create(target.path().resolve("member").resolve("wal"));
         Sealing sealing = MemberFlags.sealing(given);
+        StoreOpener opener = new BackendSettings(with, given).opener(backend, sealing, member.identity());
         try (Progress progress = Progress.elapsed(with.messages(), "exporting " + dataDir);
-                StorageBackend store = NewMember.openForReading(source, backend, sealing, member.identity());
+                StorageBackend store = NewMember.openForReading(source, opener);
                 LogReader entries =
                         elsewhere ? new EmptyLogReader() : consensus.openLog(new FileDisk(true, sealing), log)) {
             entries.damage().ifPresent(damage -> {

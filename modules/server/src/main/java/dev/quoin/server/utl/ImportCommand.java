@@ -33,6 +33,7 @@ final class ImportCommand {
                         Flag.string("data-dir", "", "the new data directory"),
                         MemberSettings.CONFIG_FILE)
                 .flags(NewMember.flags())
+                .flags(BackendSettings.flags(with.plugins()))
                 .flags(MemberFlags.encryption())
                 .does(arguments -> run(with, new ToolArguments(arguments).upTo(0)));
     }
@@ -41,7 +42,7 @@ final class ImportCommand {
         MemberSettings.applyLikeEtcdutl(with, given, System.getenv());
         Path from = given.required("from-etcd");
         Path dataDir = given.required("data-dir");
-        try (NewMember member = new NewMember(with.plugins(), dataDir, given)) {
+        try (NewMember member = new NewMember(with, dataDir, given)) {
             convert(with, given, from, dataDir, member);
         }
     }

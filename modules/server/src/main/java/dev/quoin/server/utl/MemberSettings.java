@@ -97,12 +97,17 @@ final class MemberSettings {
         try {
             member = new MemberSettings(with, given, kept);
         } catch (ConfigException | UsageException e) {
-            if (mentionsEncryption(kept.getOrDefault(ETCD_CONFIG_FILE, "").strip())) {
+            String file = kept.getOrDefault(ETCD_CONFIG_FILE, "").strip();
+            if (mentions(file, List.of("encryption-key"))) {
                 throw e;
             }
             // If the error has another cause, this attempt throws it again.
             kept.remove(ETCD_CONFIG_FILE);
             member = new MemberSettings(with, given, kept);
+            if (isUnreadable(file) && !member.decidesEncryption()) {
+                throw new ConfigException(ETCD_CONFIG_FILE + " may name encryption keys, but " + file
+                        + " cannot be read: grant access, pass --" + KEY_FILE + ", or unset the variable");
+            }
             with.messages()
                     .println("warning: taking no backend or encryption keys from " + ETCD_CONFIG_FILE + ": "
                             + e.getMessage());
@@ -113,9 +118,23 @@ final class MemberSettings {
         }
     }
 
-    private static boolean mentionsEncryption(String file) {
+    /** Returns true if a flag or a setting supplies keys, or turns encryption off. */
+    private boolean decidesEncryption() {
+        return isSet(ENCRYPTION) || Stream.of(KEY_FILE, KEY_COMMAND).anyMatch(key -> flags.isGiven(key) || isSet(key));
+    }
+
+    /** Returns true if this user cannot read the file, but a member might. */
+    private static boolean isUnreadable(String file) {
+        Path path = Path.of(file);
+        return !Files.isReadable(path) && !Files.notExists(path) && !Files.isDirectory(path);
+    }
+
+    /** Returns true if a line of the file, other than a comment, contains one of the keys. */
+    static boolean mentions(String file, List<String> keys) {
         try {
-            return Files.readString(Path.of(file), StandardCharsets.ISO_8859_1).contains("encryption-key");
+            return Files.readAllLines(Path.of(file), StandardCharsets.ISO_8859_1).stream()
+                    .filter(line -> !line.strip().startsWith("#"))
+                    .anyMatch(line -> keys.stream().anyMatch(line::contains));
         } catch (IOException e) {
             return false;
         }
@@ -137,7 +156,7 @@ final class MemberSettings {
         return kept;
     }
 
-    private static String variableName(String key) {
+    static String variableName(String key) {
         return key.replace('-', '_').toUpperCase(Locale.ROOT);
     }
 

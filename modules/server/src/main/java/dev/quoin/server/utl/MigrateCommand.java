@@ -36,6 +36,8 @@ final class MigrateCommand {
                         Flag.string("data-dir", "", "accepted with --target-version, as in etcdutl; has no effect"),
                         Flag.string("target-version", "", "the etcd version to migrate --data-dir to; has no effect"))
                 .flags(MemberFlags.encryption())
+                .flags(BackendSettings.CONFIG_FILE)
+                .flags(BackendSettings.flags(with.plugins()))
                 .does(arguments -> run(with, new ToolArguments(arguments).upTo(0)));
     }
 
@@ -52,7 +54,7 @@ final class MigrateCommand {
             given.require("to-backend");
         }
         with.plugins().complete();
-        new Migration(with, MemberFlags.sealing(given))
+        new Migration(with, new BackendSettings(with, given), MemberFlags.sealing(given))
                 .run(source, given.path("wal-dir"), target, given.text("to-backend"), consensus);
     }
 

@@ -13,6 +13,7 @@ import dev.quoin.server.data.DataDirectory;
 import dev.quoin.server.data.DurableDirectories;
 import dev.quoin.server.data.FileOwner;
 import dev.quoin.server.data.MemberFile;
+import dev.quoin.server.data.StoreOpener;
 import dev.quoin.server.plugin.Kind;
 import dev.quoin.server.plugin.PluginCatalog;
 import java.io.IOException;
@@ -30,12 +31,14 @@ import org.jspecify.annotations.Nullable;
  */
 final class Migration {
     private final PluginCatalog plugins;
+    private final BackendSettings settings;
     private final Sealing sealing;
     private final PrintStream out;
     private final PrintStream messages;
 
-    Migration(ToolContext with, Sealing sealing) {
+    Migration(ToolContext with, BackendSettings settings, Sealing sealing) {
         this.plugins = with.plugins();
+        this.settings = settings;
         this.sealing = sealing;
         this.out = with.out();
         this.messages = with.messages();
@@ -68,13 +71,15 @@ final class Migration {
                 if (walDir != null || !keepsLog) {
                     requireLog(from, log, member.consensus());
                 }
-                long rows = copyStore(source, provider(member.backend()), copy, provider(backend), member.identity());
+                StoreOpener oldStore = opener(member.backend(), member.identity());
+                StoreOpener newStore = opener(backend, member.identity());
+                long rows = copyStore(source, oldStore, copy, newStore);
                 if (keepsLog) {
                     long files = copyLog(DataDirectory.logAt(from), copy.log());
                     report = "copied %d rows and %d files of the log from %s (%s) to %s (%s)"
                             .formatted(rows, files, from, member.backend(), to, backend);
                 } else {
-                    long index = new NewLog(plugins, sealing).begin(log, copy, member, backend, consensus);
+                    long index = new NewLog(plugins, sealing).begin(log, copy, member, newStore, consensus);
                     report = "copied %d rows from %s (%s, %s) to %s (%s, %s); its log begins with the state at entry %d"
                             .formatted(rows, from, member.backend(), member.consensus(), to, backend, consensus, index);
                 }
@@ -112,18 +117,13 @@ final class Migration {
                 .contains(ConsensusCapability.LOG_VIEW);
     }
 
-    private StorageBackendProvider provider(String name) {
-        return plugins.choose(Kind.BACKEND, StorageBackendProvider.class, name);
+    private StoreOpener opener(String backend, MemberIdentity owner) {
+        return settings.opener(plugins.choose(Kind.BACKEND, StorageBackendProvider.class, backend), sealing, owner);
     }
 
-    private long copyStore(
-            DataDirectory source,
-            StorageBackendProvider from,
-            DataDirectory copy,
-            StorageBackendProvider to,
-            MemberIdentity owner) {
-        try (StorageBackend old = NewMember.openForReading(source, from, sealing, owner);
-                StorageBackend fresh = NewMember.open(copy, to, sealing, owner);
+    private long copyStore(DataDirectory source, StoreOpener from, DataDirectory copy, StoreOpener to) {
+        try (StorageBackend old = NewMember.openForReading(source, from);
+                StorageBackend fresh = NewMember.open(copy, to);
                 Progress progress = Progress.bytes(messages, "copying the store")) {
             return StoreCopy.copy(old, fresh, bytes -> progress.show(bytes, 0));
         } catch (IOException e) {

@@ -9,10 +9,10 @@ import dev.quoin.api.consensus.LoggedEntry;
 import dev.quoin.api.host.Disk;
 import dev.quoin.api.host.Sealing;
 import dev.quoin.api.storage.StorageBackend;
-import dev.quoin.api.storage.StorageBackendProvider;
 import dev.quoin.core.etcdformat.Restored;
 import dev.quoin.server.data.DataDirectory;
 import dev.quoin.server.data.MemberFile;
+import dev.quoin.server.data.StoreOpener;
 import dev.quoin.server.host.FileDisk;
 import dev.quoin.server.plugin.Kind;
 import dev.quoin.server.plugin.PluginCatalog;
@@ -24,12 +24,10 @@ import java.nio.file.Path;
  */
 final class NewLog {
     private final PluginCatalog plugins;
-    private final Sealing sealing;
     private final Disk disk;
 
     NewLog(PluginCatalog plugins, Sealing sealing) {
         this.plugins = plugins;
-        this.sealing = sealing;
         this.disk = new FileDisk(true, sealing);
     }
 
@@ -39,11 +37,10 @@ final class NewLog {
      * @param copy the new data directory, which already holds the state
      * @return the applied index of the state
      */
-    long begin(Path oldLog, DataDirectory copy, MemberFile member, String backend, String consensus) {
+    long begin(Path oldLog, DataDirectory copy, MemberFile member, StoreOpener opener, String consensus) {
         ConsensusProvider target = plugins.choose(Kind.CONSENSUS, ConsensusProvider.class, consensus);
-        StorageBackendProvider keeper = plugins.choose(Kind.BACKEND, StorageBackendProvider.class, backend);
         LogSeed seed;
-        try (StorageBackend store = NewMember.open(copy, keeper, sealing, member.identity())) {
+        try (StorageBackend store = NewMember.open(copy, opener)) {
             seed = Restored.emptyLog(store);
         }
         long index = seed.state().index();

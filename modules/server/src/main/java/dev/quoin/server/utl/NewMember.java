@@ -19,7 +19,6 @@ import dev.quoin.server.plugin.PluginCatalog;
 import dev.quoin.server.tool.ToolArguments;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.Map;
 import java.util.function.Function;
 
 /** Atomically and durably creates a member's data directory from imported state. */
@@ -28,12 +27,13 @@ final class NewMember implements AutoCloseable {
     private final UnfinishedMember files;
 
     /** Selects the member's backend, consensus engine and encryption, and marks its data directory as unfinished. */
-    NewMember(PluginCatalog plugins, Path dataDir, ToolArguments given) {
+    NewMember(ToolContext with, Path dataDir, ToolArguments given) {
+        PluginCatalog plugins = with.plugins();
         Sealing sealing = MemberFlags.sealing(given);
         StorageBackendProvider backend =
                 plugins.choose(Kind.BACKEND, StorageBackendProvider.class, given.text("backend"));
         ConsensusProvider consensus = plugins.choose(Kind.CONSENSUS, ConsensusProvider.class, given.text("consensus"));
-        this.writer = new MemberWriter(backend, backend.configSpec().read(Map.of()), consensus, sealing);
+        this.writer = new MemberWriter(backend, new BackendSettings(with, given).of(backend), consensus, sealing);
         this.files = UnfinishedMember.begin(dataDir, given.path("wal-dir"), NewDirectory::notEmpty);
     }
 
@@ -65,15 +65,11 @@ final class NewMember implements AutoCloseable {
         files.close();
     }
 
-    static StorageBackend open(
-            DataDirectory directory, StorageBackendProvider provider, Sealing sealing, MemberIdentity owner) {
-        StoreOpener opener = new StoreOpener(provider, provider.configSpec().read(Map.of()), sealing, owner);
+    static StorageBackend open(DataDirectory directory, StoreOpener opener) {
         return new StoreHome(directory.store(), opener::open).open();
     }
 
-    static StorageBackend openForReading(
-            DataDirectory directory, StorageBackendProvider provider, Sealing sealing, MemberIdentity owner) {
-        StoreOpener opener = new StoreOpener(provider, provider.configSpec().read(Map.of()), sealing, owner);
+    static StorageBackend openForReading(DataDirectory directory, StoreOpener opener) {
         StorageBackend readOnly = new StoreHome(directory.store(), opener::openForReading).openWithoutCleanup();
         try {
             Restored.recover(readOnly);
@@ -81,7 +77,7 @@ final class NewMember implements AutoCloseable {
         } catch (StorageException e) {
             // A recovery or a conversion must write. Any other error occurs again.
             readOnly.close();
-            return open(directory, provider, sealing, owner);
+            return open(directory, opener);
         }
     }
 }

@@ -46,6 +46,7 @@ final class RestoreCommand {
                         SnapshotInput.FLAG,
                         MemberSettings.CONFIG_FILE)
                 .flags(NewMember.flags())
+                .flags(BackendSettings.flags(with.plugins()))
                 .flags(MemberFlags.encryption())
                 .does(arguments -> new RestoreCommand(with, new ToolArguments(arguments)).run());
     }
@@ -57,7 +58,7 @@ final class RestoreCommand {
             with.messages().println("--initial-memory-map-size has no effect: no bbolt file is mapped");
         }
         Path target = cluster.dataDir();
-        try (NewMember member = new NewMember(with.plugins(), target, given)) {
+        try (NewMember member = new NewMember(with, target, given)) {
             restore(cluster, member);
         }
         with.out().println("restored " + file + " to " + target + " (" + given.text("backend") + ")");

@@ -13,6 +13,7 @@ import dev.quoin.seal.KeySource;
 import dev.quoin.seal.SealedOutput;
 import dev.quoin.server.data.DataDirectory;
 import dev.quoin.server.data.MemberFile;
+import dev.quoin.server.data.StoreOpener;
 import dev.quoin.server.host.FileDisk;
 import dev.quoin.server.plugin.Kind;
 import dev.quoin.server.tool.ToolArguments;
@@ -41,6 +42,8 @@ final class SaveCommand {
                         Flag.string("encrypt-with", "", "file with keys; the first one encrypts the snapshot"))
                 .flags(ReplayedStore.flags())
                 .flags(MemberFlags.encryption())
+                .flags(BackendSettings.CONFIG_FILE)
+                .flags(BackendSettings.flags(with.plugins()))
                 .does(arguments -> run(with, new ToolArguments(arguments)));
     }
 
@@ -50,10 +53,11 @@ final class SaveCommand {
         MemberFile member = DataDirectory.identityAt(dataDir);
         StorageBackendProvider backend =
                 with.plugins().choose(Kind.BACKEND, StorageBackendProvider.class, member.backend());
+        StoreOpener opener =
+                new BackendSettings(with, given).opener(backend, MemberFlags.sealing(given), member.identity());
         FileWork.done(() -> {
             try (DataDirectory directory = DataDirectory.openForTool(dataDir);
-                    StorageBackend store = NewMember.openForReading(
-                            directory, backend, MemberFlags.sealing(given), member.identity());
+                    StorageBackend store = NewMember.openForReading(directory, opener);
                     ReplayedStore replayed = new ReplayedStore(with, given, member, store, file)) {
                 save(
                         replayed.state(),

@@ -5,7 +5,6 @@ import dev.quoin.api.storage.StorageBackend;
 import dev.quoin.api.storage.StorageBackendProvider;
 import dev.quoin.cli.command.Flag;
 import dev.quoin.core.cluster.InitialMembers;
-import dev.quoin.server.data.StoreOpener;
 import dev.quoin.server.plugin.Kind;
 import dev.quoin.server.tool.ToolArguments;
 import java.io.IOException;
@@ -46,8 +45,8 @@ final class ScratchStore implements AutoCloseable {
         directory = NewDirectory.at("--scratch-dir", parent.resolve("quoin-" + UUID.randomUUID()));
         try {
             Files.setPosixFilePermissions(directory.path(), PosixFilePermissions.fromString("rwx------"));
-            backend = new StoreOpener(
-                            provider, provider.configSpec().read(Map.of()), sealing, FOUNDERS.identity("default"))
+            backend = new BackendSettings(with, given)
+                    .opener(provider, sealing, FOUNDERS.identity("default"))
                     .open(Files.createDirectory(directory.path().resolve("store")));
         } catch (IOException | RuntimeException e) {
             directory.close();

@@ -14,8 +14,8 @@ public final class Utl {
 
     /** Runs a tool. */
     public static void run(List<String> words, PluginCatalog plugins, PrintStream out) {
-        if (words.contains("backup")) {
-            BackupInput.loadPlugins(words, plugins);
+        if (words.size() > 1) {
+            loadPlugins(words, plugins);
         }
         Command root = commands(plugins, out);
         String program = ExitStyle.name();
@@ -25,6 +25,14 @@ public final class Utl {
             return;
         }
         ExitStyle.run(() -> run(ToolArguments.read(root, program, words), out), System.err);
+    }
+
+    /** Loads the bundled plugins that declare the flags on a command line. */
+    private static void loadPlugins(List<String> words, PluginCatalog plugins) {
+        if (words.contains("--help") || words.contains("-h")) {
+            plugins.complete();
+        }
+        words.stream().filter(word -> word.startsWith("--")).forEach(word -> plugins.loadOwner(word.substring(2)));
     }
 
     /** The tree of all tools. */

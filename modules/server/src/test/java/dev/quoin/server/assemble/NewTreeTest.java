@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import org.junit.jupiter.api.Test;
@@ -12,6 +13,17 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class NewTreeTest {
+    @Test
+    void stampsALinkButNotItsTarget(@TempDir Path directory) throws IOException {
+        Path target = Files.createFile(directory.resolve("target"));
+        Path home = Files.createDirectory(directory.resolve("tree"));
+        Path link = Files.createSymbolicLink(home.resolve("link"), target);
+        new NewTree(directory.resolve("source"), home, false).stamp();
+        assertThat(Files.getLastModifiedTime(link, LinkOption.NOFOLLOW_LINKS))
+                .isEqualTo(Files.getLastModifiedTime(home))
+                .isNotEqualTo(Files.getLastModifiedTime(target));
+    }
+
     @ParameterizedTest
     @CsvSource({"plugin, rw-------, rw-------", "plugin, rw-rw-r--, rw-r--r--", "staging/download, rw-------, rw-r--r--"
     })

@@ -116,6 +116,30 @@ class MemberSettingsTest {
     }
 
     @Test
+    void snapshotRestoreNeedsAnUnreadableEtcdConfigFileOnlyForEncryption(@TempDir Path directory) throws IOException {
+        // Root can read a file with any permissions, but not a link to itself.
+        String file = Files.createSymbolicLink(directory.resolve("loop"), Path.of("loop"))
+                .toString();
+        Map<String, String> variables = Map.of("ETCD_CONFIG_FILE", file);
+        assertThatThrownBy(() -> restoredKeys(variables, "--name=m1")).hasMessageContaining(file + " cannot be read");
+
+        assertThat(restoredKeys(variables, "--encryption-key-file=/keys")).isEqualTo("/keys");
+        assertThat(restoredKeys(variables, "--encryption-key-file=")).isEmpty();
+        assertThat(restoredKeys(Map.of("ETCD_CONFIG_FILE", file, "ETCD_ENCRYPTION_KEY_FILE", "/keys"), "--name=m1"))
+                .isEqualTo("/keys");
+        assertThat(restoredKeys(Map.of("ETCD_CONFIG_FILE", directory.toString()), "--name=m1"))
+                .isEmpty();
+        Path other = Files.writeString(directory.resolve("quoin.yaml"), "name: m1\n");
+        assertThat(restoredKeys(variables, "--config-file=" + other)).isEmpty();
+    }
+
+    private String restoredKeys(Map<String, String> variables, String flag) {
+        ToolArguments given = read("snapshot", "restore", "file", flag);
+        MemberSettings.applyLikeEtcdutl(with, given, variables);
+        return given.text("encryption-key-file");
+    }
+
+    @Test
     void importTakesTheDirectoriesFromTheFile(@TempDir Path directory) throws IOException {
         Path file = Files.writeString(
                 directory.resolve("quoin.yaml"),

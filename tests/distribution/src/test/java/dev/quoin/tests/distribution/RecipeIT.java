@@ -87,6 +87,7 @@ class RecipeIT {
         assertThat(second.exitCode()).as(second.errors()).isZero();
         Map<String, String> files = describe(one);
         assertThat(describe(two)).isEqualTo(files);
+        assertThat(tar(two)).as("the hash of the tar file").isEqualTo(tar(one));
 
         assertThat(Files.readAllLines(one.resolve("SHA256SUMS")))
                 .hasSize(files.size() - 1)
@@ -162,6 +163,17 @@ class RecipeIT {
                 .command("assemble", "--tools=" + directory.resolve("tools"), "--recipe=" + file, "--output=" + output);
         command.command().addAll(0, List.of("sh", "-c", setup + "; exec \"$0\" \"$@\""));
         return Outcome.of(command, 300);
+    }
+
+    /** Returns the hash of a tar file. It omits the root, whose permissions come from the umask. */
+    private static String tar(Path home) throws Exception {
+        Path file = home.resolveSibling("tree.tar");
+        ProcessBuilder tar = new ProcessBuilder("sh", "-c", "tar --sort=name --format=gnu -cf ../tree.tar *");
+        Outcome outcome = Outcome.of(tar.directory(home.toFile()), 300);
+        assertThat(outcome.exitCode()).as(outcome.errors()).isZero();
+        String hash = hash("SHA-256", file);
+        Files.delete(file);
+        return hash;
     }
 
     /** Returns the hash, permissions and time of each file. */
