@@ -2,6 +2,7 @@ package dev.quoin.tools.check;
 
 import dev.quoin.tools.kit.KitRunner;
 import dev.quoin.tools.kit.Kits;
+import dev.quoin.tools.kit.ProjectKits;
 import dev.quoin.tools.kit.Subject;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -14,6 +15,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -60,6 +62,14 @@ public final class CheckCommand implements Callable<Integer> {
     String page = "";
 
     @Option(
+            names = "--tests",
+            paramLabel = "PATH",
+            split = ":",
+            description = "The class path of your kit subclasses for authentication and transports, with their"
+                    + " libraries (default: the project's test classes beside DIRECTORY).")
+    List<String> tests = new ArrayList<>();
+
+    @Option(
             names = "--work-dir",
             paramLabel = "DIRECTORY",
             description = "The parent of the tests' files (default: ${DEFAULT-VALUE}).")
@@ -68,7 +78,7 @@ public final class CheckCommand implements Callable<Integer> {
     @Option(
             names = "--timeout-minutes",
             paramLabel = "N",
-            description = "The limit for each plugin (default: ${DEFAULT-VALUE}).")
+            description = "The limit for each run of a kit (default: ${DEFAULT-VALUE}).")
     int timeoutMinutes = 20;
 
     /** Creates the command for an unpacked server archive. */
@@ -99,18 +109,7 @@ public final class CheckCommand implements Callable<Integer> {
                         "the storage kit needs a server that has raft, and http among its default transports: pass the full server archive as --server");
             }
             for (Plugin plugin : plugins) {
-                List<Class<?>> kits = kits(plugin);
-                if (!kits.isEmpty()) {
-                    String location = plugin.kind().equals("archive") ? archiveUrl : page;
-                    List<String> options = new ArrayList<>(Subject.options(
-                            installation.server(), installation.plugins(), plugin.name(), location, flags));
-                    options.add("-D" + KitRunner.QUICK + "=" + quick);
-                    new KitProcess(plugin.name(), report)
-                            .run(
-                                    installation.kitJvm(plugin, options, kits, work),
-                                    Duration.ofMinutes(timeoutMinutes),
-                                    log);
-                }
+                check(installation, plugin, work, log);
             }
             return report.finish();
         } finally {
@@ -122,6 +121,36 @@ public final class CheckCommand implements Callable<Integer> {
         }
     }
 
+    private void check(Installation installation, Plugin plugin, Path work, Path log) throws IOException {
+        String location = plugin.kind().equals("archive") ? archiveUrl : page;
+        List<String> options = new ArrayList<>(
+                Subject.options(installation.server(), installation.plugins(), plugin.name(), location, flags));
+        options.add("-D" + KitRunner.QUICK + "=" + quick);
+        Duration timeout = Duration.ofMinutes(timeoutMinutes);
+        List<Class<?>> kits = kits(plugin);
+        if (!kits.isEmpty()) {
+            new KitProcess(plugin.name(), report).run(installation.kitJvm(plugin, options, kits, work), timeout, log);
+        }
+        if (needsProjectTests(plugin)) {
+            String wanted = ProjectKits.of(plugin.kind()).stream()
+                    .map(Class::getSimpleName)
+                    .collect(Collectors.joining(" or "));
+            String reason = "no subclass of " + wanted + " ran for this plugin: compile one, and see --tests";
+            List<String> classPath = tests.isEmpty() ? installation.projectTests() : tests;
+            new KitProcess(plugin.name(), report, reason)
+                    .run(installation.projectJvm(plugin, options, classPath, work), timeout, log);
+        }
+    }
+
+    private boolean needsProjectTests(Plugin plugin) {
+        return plugin.kind().equals("auth") || (plugin.kind().equals("transport") && page.isEmpty());
+    }
+
+    private boolean takesFlags(Plugin plugin) {
+        return List.of("backend", "archive", "log").contains(plugin.kind())
+                || (plugin.kind().equals("transport") && page.isEmpty());
+    }
+
     private void refuseUnusedOptions(List<Plugin> plugins) {
         List<String> kinds = plugins.stream().map(Plugin::kind).toList();
         require(
@@ -129,16 +158,17 @@ public final class CheckCommand implements Callable<Integer> {
                 "--small-heap and --full-volume need a backend");
         require(archiveUrl.isEmpty() || kinds.contains("archive"), "--archive-url needs a backup archive");
         require(page.isEmpty() || kinds.contains("transport"), "--page needs an HTTP endpoint");
+        require(
+                tests.isEmpty() || plugins.stream().anyMatch(this::needsProjectTests),
+                "--tests needs an authentication provider or a transport");
         for (String flag : flags.keySet()) {
             require(
-                    plugins.stream()
-                            .anyMatch(plugin -> plugin.hasFlag(flag)
-                                    && List.of("backend", "archive", "log").contains(plugin.kind())),
-                    "--flag: no backend, archive or shared log in " + directory + " has the flag " + flag);
+                    plugins.stream().anyMatch(plugin -> plugin.hasFlag(flag) && takesFlags(plugin)),
+                    "--flag: no backend, transport, archive or shared log in " + directory + " has the flag " + flag);
         }
     }
 
-    /** Returns the kits that can run, and reports the others. */
+    /** Returns the kits that run without the project's tests, and reports those that cannot run. */
     private List<Class<?>> kits(Plugin plugin) {
         String ownTests = "needs fixtures that only the author can supply, so run it with mvn test in the project";
         return switch (plugin.kind()) {
@@ -153,10 +183,8 @@ public final class CheckCommand implements Callable<Integer> {
                                         && flag.getValue().contains(Subject.ID))
                         ? List.of(Kits.Log.class)
                         : none(plugin, "needs an empty log for each test: add --flag with {id} in the log's name");
-            case "transport" ->
-                !page.isEmpty()
-                        ? List.of(Kits.Pages.class)
-                        : none(plugin, "for an HTTP endpoint, add --page; a transport's kit " + ownTests);
+            case "transport" -> page.isEmpty() ? List.of(Kits.Listening.class) : List.of(Kits.Pages.class);
+            case "auth" -> List.of();
             default -> none(plugin, ownTests);
         };
     }

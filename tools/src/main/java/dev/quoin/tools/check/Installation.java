@@ -2,6 +2,7 @@ package dev.quoin.tools.check;
 
 import com.google.gson.Gson;
 import dev.quoin.tools.kit.KitRunner;
+import dev.quoin.tools.kit.ProjectKits;
 import dev.quoin.tools.kit.ServerLoader;
 import dev.quoin.tools.kit.Subject;
 import java.io.File;
@@ -53,8 +54,7 @@ record Installation(Path server, Path plugins) {
      * environment.
      */
     ProcessBuilder kitJvm(Plugin plugin, List<String> options, List<Class<?>> kits, Path work) throws IOException {
-        Path home = plugins.resolve(
-                plugins.relativize(server.resolve(plugin.where())).getName(0));
+        Path home = home(plugin);
         Path runtime = server.resolve("runtime/bin/java");
         List<String> command = new ArrayList<>();
         command.add(Files.isExecutable(runtime) ? runtime.toString() : System.getProperty("java.home") + "/bin/java");
@@ -62,26 +62,72 @@ record Installation(Path server, Path plugins) {
                 .filter(option -> option.startsWith("--"))
                 .forEach(command::add);
         command.addAll(List.of(
+                "--module-path=" + server.resolve("lib"),
+                "--add-modules=ALL-MODULE-PATH,ALL-DEFAULT",
+                "--enable-native-access=" + ServerLoader.MODULE));
+        // The JVM does not know the plugin's modules, so the server passes the access on.
+        command.addAll(jvmOptions(home, ServerLoader.MODULE, work));
+        command.addAll(Subject.loaderOptions(home, plugin.kind()));
+        command.addAll(options);
+        command.addAll(List.of("-cp", System.getProperty("java.class.path"), KitRunner.class.getName()));
+        kits.forEach(kit -> command.add(kit.getName()));
+        return withEnvironment(home, command);
+    }
+
+    /**
+     * Returns the command that runs the project's kit subclasses on a plugin's jars. They use the plugin's classes and
+     * any JDK module, so they run on the class path of the full JDK.
+     */
+    ProcessBuilder projectJvm(Plugin plugin, List<String> options, List<String> tests, Path work) throws IOException {
+        Path home = home(plugin);
+        List<String> classPath = new ArrayList<>();
+        classPath.add(Files.isDirectory(home) ? home + "/*" : home.toString());
+        classPath.addAll(tests);
+        classPath.add(System.getProperty("java.class.path"));
+        List<String> command = new ArrayList<>();
+        command.add(System.getProperty("java.home") + "/bin/java");
+        command.addAll(jvmOptions(home, "ALL-UNNAMED", work));
+        command.addAll(options);
+        command.addAll(
+                List.of("-cp", String.join(File.pathSeparator, classPath), ProjectKits.class.getName(), plugin.kind()));
+        command.addAll(tests);
+        return withEnvironment(home, command);
+    }
+
+    /** Returns the directories of compiled tests that Maven or Gradle has put beside the plugin directory. */
+    List<String> projectTests() {
+        return Stream.of("test-classes", "classes/java/test", "resources/test")
+                .map(plugins::resolveSibling)
+                .filter(Files::isDirectory)
+                .map(Path::toString)
+                .toList();
+    }
+
+    private Path home(Plugin plugin) {
+        return plugins.resolve(
+                plugins.relativize(server.resolve(plugin.where())).getName(0));
+    }
+
+    /** Returns the options of a kit's JVM. The given module gets the access that the plugin requests. */
+    private List<String> jvmOptions(Path home, String module, Path work) throws IOException {
+        List<String> options = new ArrayList<>(List.of(
                 "-ea",
                 "-XX:+UseSerialGC",
                 "-XX:TieredStopAtLevel=1",
-                "--module-path=" + server.resolve("lib"),
-                "--add-modules=ALL-MODULE-PATH,ALL-DEFAULT",
-                "--enable-native-access=ALL-UNNAMED," + ServerLoader.MODULE,
+                "--enable-native-access=ALL-UNNAMED",
                 "--sun-misc-unsafe-memory-access=allow",
                 "-Dslf4j.provider=org.slf4j.helpers.NOP_FallbackServiceProvider",
                 "-Dslf4j.internal.verbosity=WARN",
                 "-Djava.io.tmpdir=" + work,
                 LIBRARY_PATH + libraryPath(home)));
-        // The JVM does not know the plugin's modules, so the server passes the access on.
         settings(home.resolve("jvm.options"))
                 .filter(option -> !option.startsWith(LIBRARY_PATH) && !option.startsWith("--enable-native-access"))
-                .forEach(option -> command.add(option.replaceFirst("^(--[a-z-]+) +", "$1=")
-                        .replaceFirst("^--add-(?:opens|exports)=([^=]+)=.*", "--add-opens=$1=" + ServerLoader.MODULE)));
-        command.addAll(Subject.loaderOptions(home, plugin.kind()));
-        command.addAll(options);
-        command.addAll(List.of("-cp", System.getProperty("java.class.path"), KitRunner.class.getName()));
-        kits.forEach(kit -> command.add(kit.getName()));
+                .forEach(option -> options.add(option.replaceFirst("^(--[a-z-]+) +", "$1=")
+                        .replaceFirst("^--add-(?:opens|exports)=([^=]+)=.*", "--add-opens=$1=" + module)));
+        return options;
+    }
+
+    private static ProcessBuilder withEnvironment(Path home, List<String> command) throws IOException {
         ProcessBuilder jvm = isolated(command);
         settings(home.resolve("environment"))
                 .map(line -> line.split("=", 2))

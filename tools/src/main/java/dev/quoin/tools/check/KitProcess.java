@@ -17,13 +17,20 @@ import java.util.concurrent.TimeUnit;
 final class KitProcess {
     private final String plugin;
     private final Report report;
+    private final String ifUntested;
     private String running = "startup";
     private boolean tested;
     private boolean finished;
 
     KitProcess(String plugin, Report report) {
+        this(plugin, report, "no test ran");
+    }
+
+    /** Creates a process that reports the given reason if no test runs. */
+    KitProcess(String plugin, Report report, String ifUntested) {
         this.plugin = plugin;
         this.report = report;
+        this.ifUntested = ifUntested;
     }
 
     /** Starts a {@link KitRunner}, reports its results, and appends its other output to the log. */
@@ -55,7 +62,7 @@ final class KitProcess {
             report.failed(plugin + ": " + running, end);
             report.notChecked(plugin + ": the rest of the kit", end);
         } else if (!tested) {
-            report.kitNotRun(plugin, "no test ran");
+            report.kitNotRun(plugin, ifUntested);
         }
     }
 

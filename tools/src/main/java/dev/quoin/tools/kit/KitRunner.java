@@ -89,7 +89,8 @@ public final class KitRunner implements TestExecutionListener {
 
     private static @Nullable String reason(Throwable failure) {
         if (failure instanceof NoClassDefFoundError && failure.getCause() instanceof ClassNotFoundException) {
-            return failure + ": add the jar that contains this class to the plugin's directory";
+            return failure + ": add the jar that contains this class to the plugin's directory,"
+                    + " or to --tests if only a test needs it";
         }
         return failure instanceof AssertionError ? failure.getMessage() : failure.toString();
     }

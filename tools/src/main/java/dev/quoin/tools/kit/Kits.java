@@ -1,8 +1,10 @@
 package dev.quoin.tools.kit;
 
+import dev.quoin.api.Provider;
 import dev.quoin.api.archive.ArchiveProvider;
 import dev.quoin.api.log.SharedLogProvider;
 import dev.quoin.api.storage.StorageBackendProvider;
+import dev.quoin.api.transport.ClientTransportProvider;
 import dev.quoin.api.transport.PagesProvider;
 import dev.quoin.testkit.archive.ArchiveConformance;
 import dev.quoin.testkit.log.SharedLogConformance;
@@ -10,12 +12,15 @@ import dev.quoin.testkit.storage.FullVolumeTests;
 import dev.quoin.testkit.storage.HeapTests;
 import dev.quoin.testkit.storage.StorageBackendConformance;
 import dev.quoin.testkit.storage.StorageFixture;
+import dev.quoin.testkit.transport.ListenerConformance;
 import dev.quoin.testkit.transport.PagesConformance;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Assumptions;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The kits that need only a provider and its settings, bound to the {@link Subject}. */
@@ -97,6 +102,27 @@ public final class Kits {
         @Override
         protected Map<String, String> newLog() {
             return Subject.config(provider());
+        }
+    }
+
+    /** The part of the transport kits that needs no client of the protocol. */
+    public static final class Listening extends ListenerConformance {
+        private final Map<String, String> config = Subject.config(provider());
+
+        @BeforeAll
+        static void requireOwnPorts() {
+            Assumptions.assumeFalse(
+                    Subject.provider(Provider.class) instanceof PagesProvider, "for an HTTP endpoint, add --page");
+        }
+
+        @Override
+        protected ClientTransportProvider provider() {
+            return Subject.provider(ClientTransportProvider.class);
+        }
+
+        @Override
+        protected Map<String, String> settings() {
+            return config;
         }
     }
 

@@ -13,7 +13,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
-import org.junit.jupiter.api.Assumptions;
 
 /** Starts the kits' members from the server archive. */
 public final class ServerLauncher implements NodeLauncher {
@@ -27,7 +26,6 @@ public final class ServerLauncher implements NodeLauncher {
 
     @Override
     public LaunchedNode start(Path dataFolder, Provider plugin, List<String> flags, Set<String> users) {
-        Assumptions.assumeTrue(users.isEmpty(), "members with users start only in the project's own tests");
         try {
             URI url = freeUrl();
             List<String> command = new ArrayList<>(List.of(
@@ -46,7 +44,16 @@ public final class ServerLauncher implements NodeLauncher {
             BufferedReader log = process.inputReader();
             awaitReady(log);
             Thread.ofPlatform().daemon().start(() -> log.lines().forEach(System.err::println));
-            return new Member(process, url);
+            Member member = new Member(process, url);
+            try {
+                if (!users.isEmpty()) {
+                    MemberUsers.create(url, users);
+                }
+            } catch (RuntimeException e) {
+                member.close();
+                throw e;
+            }
+            return member;
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

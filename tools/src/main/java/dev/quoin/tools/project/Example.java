@@ -7,6 +7,10 @@ enum Example {
     BACKEND_MEMORY("com.example.memory", "memory"),
     BACKEND_SQLITE("com.example.sqlite", "sqlite"),
     AUTH_TOKENS("com.example.tokens", "tokens"),
+    AUTH_LDAP("com.example.ldap", "ldap"),
+    TRANSPORT_REDIS("com.example.redis", "redis"),
+    LOG_FILES("com.example.files", "files"),
+    ARCHIVE_FLAT("com.example.flat", "flat"),
     PAGE("com.example.page", "cluster-page");
 
     final String javaPackage;
