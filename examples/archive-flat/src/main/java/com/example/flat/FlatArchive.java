@@ -2,16 +2,15 @@ package com.example.flat;
 
 import dev.quoin.api.archive.Archive;
 import dev.quoin.api.archive.Upload;
+import dev.quoin.api.support.Fsync;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
-import java.nio.channels.FileChannel;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -87,17 +86,8 @@ final class FlatArchive implements Archive {
     /** Also syncs the name of an existing root, because its creator may have crashed before it did. */
     private void createRoot() throws IOException {
         if (!rootSynced) {
-            Path real = Files.createDirectories(root).toRealPath();
-            for (Path up = real.getParent(); up != null && Files.isWritable(up); up = up.getParent()) {
-                sync(up);
-            }
+            Fsync.ancestors(Files.createDirectories(root));
             rootSynced = true;
-        }
-    }
-
-    private static void sync(Path path) throws IOException {
-        try (FileChannel channel = FileChannel.open(path)) {
-            channel.force(true);
         }
     }
 
@@ -120,14 +110,13 @@ final class FlatArchive implements Archive {
 
         @Override
         public void commit() throws IOException {
-            sync(hidden);
-            Files.move(hidden, target, StandardCopyOption.ATOMIC_MOVE);
-            sync(root);
+            Fsync.file(hidden);
+            Fsync.rename(hidden, target);
         }
 
         /** Creates a hard link, which fails atomically if the name exists. */
         boolean commitIfAbsent() throws IOException {
-            sync(hidden);
+            Fsync.file(hidden);
             try {
                 Files.createLink(target, hidden);
                 return true;
@@ -135,7 +124,7 @@ final class FlatArchive implements Archive {
                 return false;
             } finally {
                 // The caller also builds on an existing object, whose writer may have crashed before this sync.
-                sync(root);
+                Fsync.directory(root);
             }
         }
 

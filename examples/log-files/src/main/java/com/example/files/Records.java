@@ -3,6 +3,7 @@ package com.example.files;
 import dev.quoin.api.log.LogBatch;
 import dev.quoin.api.peer.ClusterException;
 import dev.quoin.api.peer.ClusterException.Reason;
+import dev.quoin.api.support.Fsync;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -10,7 +11,6 @@ import java.nio.channels.FileChannel;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.StandardWatchEventKinds;
 import java.nio.file.WatchKey;
@@ -40,9 +40,7 @@ final class Records implements Closeable {
     Records(Path path) throws IOException {
         directory = Files.createDirectories(path).toRealPath();
         // Even an existing directory needs this, because its creator may have crashed before it synced the name.
-        for (Path up = directory.getParent(); up != null && Files.isWritable(up); up = up.getParent()) {
-            sync(up);
-        }
+        Fsync.ancestors(directory);
         changes = directory.getFileSystem().newWatchService();
         directory.register(changes, StandardWatchEventKinds.ENTRY_CREATE);
     }
@@ -51,9 +49,9 @@ final class Records implements Closeable {
         return locked(known, bounds -> {
             long last = bounds.last();
             for (byte[] record : records) {
-                sync(Files.write(file(++last), record));
+                Fsync.file(Files.write(file(++last), record));
             }
-            sync(directory);
+            Fsync.directory(directory);
             commit(bounds.first(), last);
             return last;
         });
@@ -66,7 +64,7 @@ final class Records implements Closeable {
                 return Optional.empty();
             }
             // A record that was read must not be lost, and its writer may have crashed before its last sync.
-            sync(directory);
+            Fsync.directory(directory);
             long first = Math.max(after + 1, bounds.first());
             List<byte[]> records = new ArrayList<>();
             long bytes = 0;
@@ -133,19 +131,12 @@ final class Records implements Closeable {
     private void commit(long first, long last) throws IOException {
         ByteBuffer content = ByteBuffer.allocate(2 * Long.BYTES).putLong(first).putLong(last);
         Path next = Files.write(directory.resolve("bounds.next"), content.array());
-        sync(next);
-        Files.move(next, directory.resolve("bounds"), StandardCopyOption.ATOMIC_MOVE);
-        sync(directory);
+        Fsync.file(next);
+        Fsync.rename(next, directory.resolve("bounds"));
     }
 
     private Path file(long position) {
         return directory.resolve(Long.toString(position));
-    }
-
-    private static void sync(Path path) throws IOException {
-        try (FileChannel channel = FileChannel.open(path)) {
-            channel.force(true);
-        }
     }
 
     @Override

@@ -35,6 +35,20 @@ class CheckCommandIT {
             }
             """;
 
+    private static final String OTHER_PROVIDER = """
+            package example;
+
+            import dev.quoin.api.auth.*;
+            import dev.quoin.api.config.*;
+
+            public class Other implements AuthProvider {
+                public String name() { return "other"; }
+                public String description() { return "Has no tests."; }
+                public ConfigSpec configSpec() { return ConfigSpec.none(); }
+                public Authenticator open(ConfigValues config, AuthContext context) { return null; }
+            }
+            """;
+
     @TempDir
     Path directory;
 
@@ -48,7 +62,7 @@ class CheckCommandIT {
         run("javac", "-proc:none", "-d", classes.toString(), source.toString());
         run("jar", "--create", "--file=" + plugin.resolve("late.jar"), "-C", classes.toString(), ".");
 
-        assertThat(check(1)).contains("passed       the server loads", "NoClassDefFoundError: picocli/", "add the jar");
+        assertThat(check(1, "--page=/late")).contains("passed       the server loads", "NoClassDefFoundError: picocli/", "add the jar");
 
         Path library = Path.of(CommandLine.class
                 .getProtectionDomain()
@@ -56,14 +70,38 @@ class CheckCommandIT {
                 .getLocation()
                 .toURI());
         Files.copy(library, plugin.resolve("picocli.jar"));
-        assertThat(check(0)).contains(" 0 failed, 0 not checked");
+        assertThat(check(0, "--page=/late")).contains(" 0 failed, 0 not checked");
+        assertThat(check(3, "--quick")).contains("add --page");
     }
 
-    private String check(int exitCode) throws IOException {
+    @Test
+    void doesNotCountTheTestsOfAnotherProvider() throws IOException {
+        Path example = Path.of("../examples/auth-tokens/src");
+        Path classes = directory.resolve("test-classes");
+        Path other = Files.writeString(directory.resolve("Other.java"), OTHER_PROVIDER);
+        run(
+                "javac",
+                "-proc:none",
+                "-d",
+                classes.toString(),
+                other.toString(),
+                example + "/main/java/com/example/tokens/Tokens.java",
+                example + "/main/java/com/example/tokens/TokensProvider.java",
+                example + "/test/java/com/example/tokens/TokensConformanceTest.java");
+        Path services = Files.createDirectories(classes.resolve("META-INF/services"));
+        Files.writeString(services.resolve("dev.quoin.api.auth.AuthProvider"), "example.Other");
+        Path jar = Files.createDirectory(directory.resolve("plugins")).resolve("other.jar");
+        run("jar", "--create", "--file=" + jar, "-C", classes.toString(), ".");
+
+        assertThat(check(3, "--tests=" + classes))
+                .contains("no subclass of AuthProviderConformance ran", "1 passed, 0 failed, 1 not checked");
+    }
+
+    private String check(int exitCode, String option) throws IOException {
         StringWriter output = new StringWriter();
         int actual = new CommandLine(new CheckCommand(server(), new PrintWriter(output)))
                 .execute(
-                        "--page=/late",
+                        option,
                         "--work-dir=" + directory,
                         directory.resolve("plugins").toString());
         assertThat(actual).as("%s", output).isEqualTo(exitCode);
