@@ -62,7 +62,8 @@ class CheckCommandIT {
         run("javac", "-proc:none", "-d", classes.toString(), source.toString());
         run("jar", "--create", "--file=" + plugin.resolve("late.jar"), "-C", classes.toString(), ".");
 
-        assertThat(check(1, "--page=/late")).contains("passed       the server loads", "NoClassDefFoundError: picocli/", "add the jar");
+        assertThat(check(1, "--page=/late"))
+                .contains("passed       the server loads", "NoClassDefFoundError: picocli/", "add the jar");
 
         Path library = Path.of(CommandLine.class
                 .getProtectionDomain()
