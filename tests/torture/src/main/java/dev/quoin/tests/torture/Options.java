@@ -5,6 +5,7 @@ import dev.quoin.tests.torture.drill.Drill;
 import dev.quoin.tests.torture.fault.Fault;
 import dev.quoin.tests.torture.traffic.Workload;
 import dev.quoin.tests.torture.validator.PlantedBug;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -99,9 +100,17 @@ final class Options {
     @Option(
             names = "--log",
             paramLabel = "NAME",
-            defaultValue = "raft",
-            description = "raft, or the shared log postgres or folder" + DEFAULT)
-    Setup.Log log = Setup.Log.RAFT;
+            description = "raft, or a shared log: postgres, folder or a plugin (default: the distribution's engine).")
+    @Nullable
+    String logName;
+
+    @Option(
+            names = "--log-server",
+            paramLabel = "COMMAND",
+            description = "Shell command that runs the log's server. {address}, {port} and {directory} are replaced"
+                    + " here and in --flag.")
+    @Nullable
+    String logServer;
 
     @Option(names = "--encrypted", description = "Encrypts the members' data.")
     boolean encrypted;
@@ -225,8 +234,7 @@ final class Options {
                 .registerConverter(Fault.class, name -> constant(Fault.values(), name))
                 .registerConverter(Drill.class, name -> constant(Drill.values(), name))
                 .registerConverter(PlantedBug.class, name -> constant(PlantedBug.values(), name))
-                .registerConverter(Workload.class, name -> constant(Workload.values(), name))
-                .registerConverter(Setup.Log.class, name -> constant(Setup.Log.values(), name));
+                .registerConverter(Workload.class, name -> constant(Workload.values(), name));
     }
 
     /** Throws {@link IllegalArgumentException} if a value is invalid. */
@@ -247,9 +255,10 @@ final class Options {
         require(!noFaults || faults.isEmpty(), "--faults and --no-faults exclude each other");
         require(!allDrills || drills.isEmpty(), "--drills and --all-drills exclude each other");
         require(!tls || hasDrills(), "--tls needs --drills or --all-drills");
+        require(logServer == null || log() != Setup.Log.RAFT, "--log-server needs --log with a shared log");
         validateFeatures(given);
         if (hasDrills()) {
-            require(log == Setup.Log.RAFT, "drills need --log raft");
+            require(log() == Setup.Log.RAFT, "drills need --log raft");
             require(previous == null, "drills and --upgrade-from exclude each other");
             require(flags.keySet().stream().noneMatch(name -> name.endsWith("backup-url")), "drills set backup-url");
             require(
@@ -257,7 +266,7 @@ final class Options {
                     "the drill partial-restore needs 3 or 5 members");
         }
         if (etcdValidator) {
-            require(log == Setup.Log.RAFT, "--etcd-validator needs --log raft");
+            require(log() == Setup.Log.RAFT, "--etcd-validator needs --log raft");
             for (String option : OWN_TRAFFIC_OPTIONS) {
                 require(!given.hasMatchedOption(option), "--etcd-validator and " + option + " exclude each other");
             }
@@ -283,9 +292,52 @@ final class Options {
                 "the traffic users needs --auth");
         for (String option : List.of("--auth", "--replicas", "--etcd-members")) {
             if (given.hasMatchedOption(option)) {
-                require(log == Setup.Log.RAFT, option + " needs --log raft");
+                require(log() == Setup.Log.RAFT, option + " needs --log raft");
                 require(!hasDrills() && !etcdValidator, option + " excludes drills and --etcd-validator");
             }
+        }
+    }
+
+    /** Returns the member flags that {@code --log} and {@code --flag} set. The latter takes precedence. */
+    Map<String, String> memberFlags() {
+        Map<String, String> all = new LinkedHashMap<>();
+        flags.forEach((name, value) -> all.put(name.replaceFirst("^-*", "--"), value));
+        String name = logName;
+        if (name != null) {
+            all.putIfAbsent("--consensus", name.equals("raft") ? "raft" : "shared-log");
+            if (!name.equals("raft") && !"raft".equals(all.get("--consensus"))) {
+                all.putIfAbsent("--log", name);
+            }
+        }
+        return all;
+    }
+
+    /** Returns the engine and the log that the members finally select. */
+    Setup.Log log() {
+        Map<String, String> selected = memberFlags();
+        String engine = selected.getOrDefault("--consensus", defaultEngine());
+        if (!engine.equals("shared-log")) {
+            return engine.equals("raft") ? Setup.Log.RAFT : Setup.Log.OTHER_ENGINE;
+        }
+        return switch (selected.getOrDefault("--log", "")) {
+            case "postgres" -> logServer == null ? Setup.Log.POSTGRES : Setup.Log.OTHER_LOG;
+            case "folder" -> Setup.Log.FOLDER;
+            default -> Setup.Log.OTHER_LOG;
+        };
+    }
+
+    private String defaultEngine() {
+        Path file = distribution.resolve("lib/defaults");
+        String prefix = "consensus=";
+        try {
+            List<String> lines = Files.exists(file) ? Files.readAllLines(file) : List.of();
+            return lines.stream()
+                    .filter(line -> line.startsWith(prefix))
+                    .map(line -> line.substring(prefix.length()))
+                    .findFirst()
+                    .orElse("raft");
+        } catch (IOException e) {
+            throw new IllegalArgumentException("cannot read " + file, e);
         }
     }
 

@@ -38,7 +38,7 @@ final class Plan {
         network = sandboxed && Network.isSupported();
         volumes = sandboxed && Volume.isSupported();
         Options.require(
-                options.log != Setup.Log.POSTGRES || PostgresPrograms.find().isPresent(), PostgresPrograms.missing());
+                options.log() != Setup.Log.POSTGRES || PostgresPrograms.find().isPresent(), PostgresPrograms.missing());
         Options.require(
                 options.skipFsync == null || SkippedFsync.isSupported(), "--skip-fsync needs a C compiler (cc)");
         etcd = options.etcdMembers == 0
@@ -76,7 +76,7 @@ final class Plan {
     /** Returns the setup of a cluster that has further flags, which {@code --flag} overrides. */
     Setup setup(Path directory, boolean encrypted, Map<String, String> defaults) {
         Map<String, String> flags = new LinkedHashMap<>(defaults);
-        options.flags.forEach((name, value) -> flags.put(name.replaceFirst("^-*", "--"), value));
+        flags.putAll(options.memberFlags());
         return new Setup(
                 directory,
                 options.distribution,
@@ -87,13 +87,14 @@ final class Plan {
                 options.etcdMembers,
                 options.auth,
                 options.backends,
-                options.log,
+                options.log(),
+                options.logServer,
                 encrypted,
                 options.tls,
                 flags,
                 options.javaOptions,
-                needs(Fault.Need.POWER_SWITCH, Fault.Need.LINKS, Fault.Need.PEER_LINKS),
-                needs(Fault.Need.POWER_SWITCH, Fault.Need.VOLUMES) ? options.volumeMegabytes : 0,
+                needs(Fault.Need.POWER_SWITCH, Fault.Need.LOG_POWER, Fault.Need.LINKS, Fault.Need.PEER_LINKS),
+                needs(Fault.Need.POWER_SWITCH, Fault.Need.LOG_POWER, Fault.Need.VOLUMES) ? options.volumeMegabytes : 0,
                 needs(Fault.Need.CLOCKS),
                 options.skipFsync);
     }
@@ -126,17 +127,20 @@ final class Plan {
         Optional<String> noNetwork = unless(network, "root, iproute2, util-linux and /dev/net/tun");
         Optional<String> noVolumes = unless(volumes, "root, iproute2, util-linux, e2fsprogs and loop devices");
         Optional<String> noPeers = unless(options.members > 1, "3 or 5 members");
-        boolean postgres = options.log == Setup.Log.POSTGRES;
+        boolean postgres = options.log() == Setup.Log.POSTGRES;
+        Optional<String> noServer = unless(options.logServer != null, "--log-server");
         return switch (need) {
             case NOTHING -> Optional.empty();
             case PREVIOUS_VERSION -> unless(options.previous != null, "--upgrade-from");
             case POWER_SWITCH -> noVolumes.or(() -> noNetwork);
-            case LINKS -> postgres ? noNetwork : noPeers.or(() -> noNetwork);
+            case LINKS -> postgres || noServer.isEmpty() ? noNetwork : noPeers.or(() -> noNetwork);
             case PEER_LINKS -> noPeers.or(() -> noNetwork);
             case VOLUMES -> noVolumes;
             case CLOCKS -> unless(WallClock.library().isPresent(), "libfaketime");
             case REPLICAS -> noPeers;
             case POSTGRES -> unless(postgres, "--log postgres");
+            case LOG_SERVER -> noServer;
+            case LOG_POWER -> noServer.or(() -> noVolumes).or(() -> noNetwork);
         };
     }
 

@@ -58,7 +58,7 @@ final class Run {
             journal.guard(() -> runCluster(plan.setup(directory), this::test));
         }
         if (journal.failure().isEmpty()) {
-            Shell.run("cd \"$1\" && rm -rf m?.img m?.volume m?.data m?.clock log.data", directory);
+            Shell.run("cd \"$1\" && rm -rf m?.img m?.volume m?.data m?.clock log.data log.img log.volume", directory);
         }
         journal.close();
         Report report = new Report(journal, options.seed, arguments, directory);

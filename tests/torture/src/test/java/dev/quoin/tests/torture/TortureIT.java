@@ -79,6 +79,25 @@ class TortureIT {
         assertThat(directory).isEmptyDirectory();
     }
 
+    @Test
+    void runsLogThatFlagsSelect() {
+        // The command's words are separated by tabs, because spaces separate the arguments.
+        CommandResult result = torture("--members 1 --flag consensus=shared-log --flag log=folder"
+                + " --flag folder-path={directory} --log-server echo\t{directory};sleep\t1200"
+                + " --faults log-crash --traffic keys --rate 20 --duration 0s --pause 0s");
+
+        assertThat(result.expectSuccess().text()).contains("fault log-crash", "no violation");
+        assertThat(directory.resolve("log-server.log")).content().contains("/log.data");
+    }
+
+    @Test
+    void refusedFlagIsNoViolation() {
+        CommandResult result = torture("--members 1 --no-faults --log missing");
+
+        assertThat(result.exitCode()).as(result.toString()).isEqualTo(2);
+        assertThat(result.text()).contains("ABORTED: the members do not start with these flags");
+    }
+
     private CommandResult torture(String arguments) {
         return TortureCommand.run(directory, arguments);
     }

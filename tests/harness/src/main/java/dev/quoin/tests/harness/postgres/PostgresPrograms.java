@@ -1,11 +1,13 @@
 package dev.quoin.tests.harness.postgres;
 
+import dev.quoin.tests.harness.Command;
 import dev.quoin.tests.harness.Programs;
 import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -46,6 +48,20 @@ public record PostgresPrograms(Path bin) {
     public static String missing() {
         return "PostgreSQL was not found: install it, or set -D" + PROPERTY + " to the directory that contains "
                 + String.join(", ", NEEDED);
+    }
+
+    /**
+     * Runs SQL with {@code psql}, and returns one line for each row.
+     *
+     * @param connection a libpq connection string
+     * @throws AssertionError if the SQL fails, or takes more than 2 minutes
+     */
+    public String sql(String connection, String sql) {
+        return new Command(List.of(bin.resolve("psql").toString(), "-XAtqw", "-d", connection, "-c", sql))
+                .run("", Duration.ofMinutes(2))
+                .expectSuccess()
+                .text()
+                .strip();
     }
 
     /** Returns the {@code bin} directory of each installed version, newest first. */

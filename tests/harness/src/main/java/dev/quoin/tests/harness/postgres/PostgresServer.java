@@ -106,6 +106,11 @@ public final class PostgresServer implements AutoCloseable {
         directory.configure(settings);
     }
 
+    /** Runs SQL as the superuser, and returns one line for each row. */
+    public String sql(String sql) {
+        return directory.programs().sql(connection("psql") + " dbname=postgres", sql);
+    }
+
     /** Changes a setting that needs no restart. */
     public void set(String name, String value) {
         directory.configure(Map.of(name, value));

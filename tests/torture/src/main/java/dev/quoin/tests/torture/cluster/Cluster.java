@@ -6,11 +6,13 @@ import dev.quoin.protocol.rpc.StatusResponse;
 import dev.quoin.tests.harness.NodeSpec;
 import dev.quoin.tests.harness.ProcessCluster;
 import dev.quoin.tests.harness.ServerProgram;
-import dev.quoin.tests.harness.postgres.PostgresPrograms;
 import dev.quoin.tests.harness.postgres.PostgresServer;
 import dev.quoin.tests.torture.machine.Network;
 import dev.quoin.tests.torture.machine.SkippedFsync;
 import dev.quoin.tests.torture.machine.WallClock;
+import dev.quoin.tests.torture.service.LogServer;
+import dev.quoin.tests.torture.service.LogService;
+import dev.quoin.tests.torture.service.SinglePostgres;
 import io.grpc.StatusRuntimeException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -58,7 +60,7 @@ public final class Cluster implements AutoCloseable {
     private final List<Member> machines = new CopyOnWriteArrayList<>();
     private final List<Member> members = new CopyOnWriteArrayList<>();
     private final List<Member> replicas = new CopyOnWriteArrayList<>();
-    private @Nullable PostgresServer postgres;
+    private @Nullable LogService service;
     private volatile boolean closed;
 
     /** Creates a cluster that has no machines until {@link #start}. */
@@ -76,7 +78,12 @@ public final class Cluster implements AutoCloseable {
 
     /** Creates the machines, without members. */
     public void createMachines() {
-        Map<String, String> flags = commonFlags();
+        LogService created = createService();
+        service = created;
+        if (created != null) {
+            created.start();
+        }
+        Map<String, String> flags = created == null ? commonFlags() : created.complete(commonFlags());
         Map<String, String> environment = environment();
         Certificates certificates = setup.tls() ? new Certificates() : null;
         if (certificates != null) {
@@ -108,6 +115,9 @@ public final class Cluster implements AutoCloseable {
      */
     public void bootstrap() {
         machines.forEach(Member::kill);
+        if (service != null && !members.isEmpty()) {
+            service.reset();
+        }
         members.clear();
         members.addAll(machines.subList(0, setup.size()));
         for (Member member : members) {
@@ -144,7 +154,7 @@ public final class Cluster implements AutoCloseable {
 
     /** Returns the number of healthy members that the cluster needs to serve requests. */
     public int quorum() {
-        return setup.log() == Setup.Log.RAFT ? setup.size() / 2 + 1 : 1;
+        return setup.log().isShared() ? 1 : setup.size() / 2 + 1;
     }
 
     /** Returns true if the members run with {@code --auto-repair}. */
@@ -186,9 +196,14 @@ public final class Cluster implements AutoCloseable {
         return Objects.requireNonNull(network);
     }
 
-    /** Returns the server that stores the log. The cluster must use PostgreSQL. */
-    public PostgresServer postgres() {
-        return Objects.requireNonNull(postgres);
+    /** Returns the service that stores the log. The cluster must have one of this type. */
+    public <S extends LogService> S service(Class<S> type) {
+        return type.cast(Objects.requireNonNull(service));
+    }
+
+    /** Returns the hosts of the log service, if there is one. */
+    public Set<Integer> serviceHosts() {
+        return service == null ? Set.of() : service.hosts();
     }
 
     /** Returns the member that considers itself the leader, if there is one. */
@@ -220,8 +235,8 @@ public final class Cluster implements AutoCloseable {
     public void close() {
         closed = true;
         machines.forEach(member -> journal.guard(member::close));
-        if (postgres != null) {
-            postgres.close();
+        if (service != null) {
+            service.close();
         }
     }
 
@@ -265,17 +280,11 @@ public final class Cluster implements AutoCloseable {
     private Map<String, String> commonFlags() {
         Map<String, String> flags = new HashMap<>(FREQUENT_MAINTENANCE);
         flags.put("--initial-cluster-token", TOKEN);
-        flags.putAll(
-                switch (setup.log()) {
-                    case RAFT -> Map.of("--raft-segment-bytes", "4MiB");
-                    case FOLDER ->
-                        Map.of(
-                                "--consensus", "shared-log",
-                                "--log", "folder",
-                                "--folder-path",
-                                        setup.directory().resolve("log.data").toString());
-                    case POSTGRES -> startPostgres();
-                });
+        if (setup.log() == Setup.Log.RAFT) {
+            flags.put("--raft-segment-bytes", "4MiB");
+        } else if (setup.log() == Setup.Log.FOLDER) {
+            flags.put("--folder-path", setup.directory().resolve("log.data").toString());
+        }
         if (setup.encrypted()) {
             flags.put("--encryption-key-file", secretFile(KEY_FILE, newKey("torture")));
         }
@@ -305,17 +314,16 @@ public final class Cluster implements AutoCloseable {
         return flags;
     }
 
-    private Map<String, String> startPostgres() {
+    private @Nullable LogService createService() {
+        String command = setup.logServer();
+        if (command != null) {
+            return new LogServer(command, setup.directory(), network, setup.volumeMegabytes());
+        }
+        if (setup.log() != Setup.Log.POSTGRES) {
+            return null;
+        }
         String address = network == null ? "127.0.0.1" : Network.address(Network.LOG_SERVICE);
-        PostgresServer server =
-                PostgresServer.primary(PostgresPrograms.find().orElseThrow(), Map.of(), address, List.of());
-        postgres = server;
-        return Map.of(
-                "--consensus", "shared-log",
-                "--log", "postgres",
-                "--postgres-url", "postgresql://" + PostgresServer.USER + "@" + server.endpoint() + "/postgres",
-                "--postgres-password-file", secretFile("postgres-password", PostgresServer.PASSWORD),
-                "--postgres-one-copy", "true");
+        return new SinglePostgres(address, secretFile("postgres-password", PostgresServer.PASSWORD));
     }
 
     private Map<String, String> environment() {

@@ -39,6 +39,8 @@ public final class Member {
     private final MemberLog log;
     private volatile @Nullable Incarnation process;
     private boolean mayFail;
+    private int starts;
+    private boolean hasServed;
 
     Member(int host, Setup setup, @Nullable Network network, @Nullable SslContext tls, Journal journal) {
         this.host = host;
@@ -157,6 +159,7 @@ public final class Member {
         }
         List<String> wrapper = new ArrayList<>(log.redirectNextProcess());
         wrapper.addAll(enterHost);
+        starts++;
         process = new Incarnation(
                 toString(), address, tls, volume, spec.through(wrapper).launch(), isEtcd(), auth, mayFail);
     }
@@ -197,10 +200,9 @@ public final class Member {
     /** Reports an exit that no fault justifies, and any {@code OutOfMemoryError}. */
     synchronized void checkProcess() {
         Incarnation running = process;
-        if (running != null && !running.mayFail() && hasExited()) {
-            journal.found(describeExit());
-        }
+        boolean exited = running != null && !running.mayFail() && hasExited();
         for (String line : log.newLines()) {
+            hasServed |= line.contains("ready to serve client requests");
             if (line.contains("receiving the files of another member's store")) {
                 journal.count("file transfers begun", 1);
             } else if (line.contains("installed the received files")) {
@@ -208,6 +210,16 @@ public final class Member {
             }
             journal.require(!line.contains("OutOfMemoryError"), () -> this + " ran out of memory: " + line);
         }
+        if (exited && hasRefusedFlags()) {
+            journal.abort("the members do not start with these flags: " + describeExit());
+        } else if (exited) {
+            journal.found(describeExit());
+        }
+    }
+
+    /** Returns true if the machine's first process ended with a usage error or an error at startup. */
+    private boolean hasRefusedFlags() {
+        return starts == 1 && !hasServed && (exitCode() == 1 || exitCode() == 2);
     }
 
     /** Returns the exit code. The member must {@linkplain #hasExited have exited}. */

@@ -16,6 +16,7 @@ import org.jspecify.annotations.Nullable;
  * @param etcd the etcd installation of the first {@code etcdMembers} machines, or null
  * @param auth true if the clients log in with passwords
  * @param backends the backends, which are assigned to the machines in turn
+ * @param logServer the shell command that runs the log's server, or null
  * @param tls true to require certificates from clients and peers. It excludes {@code network}.
  * @param flags member flags, which override all others
  * @param network true to give each machine its own network namespace
@@ -34,6 +35,7 @@ public record Setup(
         boolean auth,
         List<String> backends,
         Log log,
+        @Nullable String logServer,
         boolean encrypted,
         boolean tls,
         Map<String, String> flags,
@@ -47,6 +49,15 @@ public record Setup(
     public enum Log {
         RAFT,
         POSTGRES,
-        FOLDER
+        FOLDER,
+        /** A shared log that gets all its flags from the user. */
+        OTHER_LOG,
+        /** An engine that gets all its flags from the user, and needs a majority of the voters. */
+        OTHER_ENGINE;
+
+        /** Returns true if the members use the shared-log engine. */
+        public boolean isShared() {
+            return this != RAFT && this != OTHER_ENGINE;
+        }
     }
 }

@@ -26,7 +26,10 @@ public enum Fault {
     CLOCK_JUMP(Layer.CLOCK, Need.CLOCKS, true, ProcessFaults::jumpClock),
     FLIPPED_BYTES(Layer.MEMBERSHIP, Need.REPLICAS, false, MembershipFaults::flipBytes),
     MEMBERSHIP(Layer.MEMBERSHIP, Need.NOTHING, false, MembershipFaults::replace),
-    POSTGRES_CRASH(Layer.LOG_SERVICE, Need.POSTGRES, true, ProcessFaults::crashPostgres);
+    POSTGRES_CRASH(Layer.LOG_SERVICE, Need.POSTGRES, true, LogFaults::crash),
+    LOG_CRASH(Layer.LOG_SERVICE, Need.LOG_SERVER, true, LogFaults::crash),
+    LOG_PAUSE(Layer.LOG_SERVICE, Need.LOG_SERVER, true, LogFaults::pause),
+    LOG_POWER_LOSS(Layer.LOG_SERVICE, Need.LOG_POWER, true, LogFaults::cutPower);
 
     /** The part of the system that a fault affects. */
     enum Layer {
@@ -52,7 +55,10 @@ public enum Fault {
         CLOCKS,
         /** Other members, from which a damaged member can be restored. */
         REPLICAS,
-        POSTGRES
+        POSTGRES,
+        LOG_SERVER,
+        /** A log server with a volume and a network. */
+        LOG_POWER
     }
 
     private final Layer layer;
@@ -87,6 +93,11 @@ public enum Fault {
         }
         // The operator runs one procedure at a time, and there is one log service.
         return layer != second.layer || (layer != Layer.MEMBERSHIP && layer != Layer.LOG_SERVICE);
+    }
+
+    /** Returns true if the fault is aimed at one member. */
+    boolean hasVictim() {
+        return this != BLACKOUT && layer != Layer.LOG_SERVICE;
     }
 
     /** Returns the members that this fault can hit. */

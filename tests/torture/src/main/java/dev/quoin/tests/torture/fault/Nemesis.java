@@ -59,9 +59,7 @@ public final class Nemesis {
     private record Injection(Fault fault, Member victim) {
         @Override
         public String toString() {
-            return fault == Fault.BLACKOUT || fault == Fault.POSTGRES_CRASH
-                    ? fault.toString()
-                    : fault + " of " + victim;
+            return fault.hasVictim() ? fault + " of " + victim : fault.toString();
         }
     }
 

@@ -69,7 +69,7 @@ final class NetworkFaults {
 
     private static Set<Integer> servers(Round round) {
         Set<Integer> servers = new HashSet<>(hosts(round.cluster.machines()));
-        servers.add(Network.LOG_SERVICE);
+        servers.addAll(round.cluster.serviceHosts());
         return servers;
     }
 

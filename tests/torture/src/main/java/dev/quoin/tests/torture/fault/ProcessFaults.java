@@ -41,10 +41,4 @@ final class ProcessFaults {
         victim.clock().setOffset(seconds);
         return () -> victim.clock().setOffset(0);
     }
-
-    static Runnable crashPostgres(Round round, Member unused) {
-        round.impaired.addAll(round.cluster.members());
-        round.cluster.postgres().kill();
-        return round.cluster.postgres()::start;
-    }
 }

@@ -92,6 +92,12 @@ public final class Network {
         return () -> List.of(added).forEach(rules::remove);
     }
 
+    /** Drops all packets from and to a host, and returns the action that reconnects it. */
+    public Runnable unplug(int host) {
+        Set<Integer> all = Set.copyOf(devices.keySet());
+        return apply(new Rule(Set.of(host), all, 1, 0), new Rule(all, Set.of(host), 1, 0));
+    }
+
     private static String deviceName(int host) {
         return "torture" + host;
     }
