@@ -112,6 +112,28 @@ final class Options {
     @Nullable
     String logServer;
 
+    @Option(
+            names = "--postgres",
+            paramLabel = "NAME",
+            defaultValue = "single",
+            description = "Servers of --log postgres: single, standbys, pgbouncer or patroni" + DEFAULT)
+    Setup.Topology postgres = Setup.Topology.SINGLE;
+
+    @Option(
+            names = "--postgres-bin",
+            paramLabel = "DIR",
+            description = "Directory of PostgreSQL's programs (default: PATH, or the newest package).")
+    String postgresBin = System.getProperty("quoin.postgres", "");
+
+    @Option(
+            names = "--lossy-failovers",
+            paramLabel = "N",
+            description = "Runs only N promotions of a standby that lacks writes, each with new members.")
+    int lossyFailovers;
+
+    @Option(names = "--vacuum-soak", description = "Runs only puts and VACUUM FREEZE, and prints size and latency.")
+    boolean vacuumSoak;
+
     @Option(names = "--encrypted", description = "Encrypts the members' data.")
     boolean encrypted;
 
@@ -232,6 +254,7 @@ final class Options {
                 .setOverwrittenOptionsAllowed(true)
                 .registerConverter(Duration.class, Options::duration)
                 .registerConverter(Fault.class, name -> constant(Fault.values(), name))
+                .registerConverter(Setup.Topology.class, name -> constant(Setup.Topology.values(), name))
                 .registerConverter(Drill.class, name -> constant(Drill.values(), name))
                 .registerConverter(PlantedBug.class, name -> constant(PlantedBug.values(), name))
                 .registerConverter(Workload.class, name -> constant(Workload.values(), name));
@@ -257,6 +280,7 @@ final class Options {
         require(!tls || hasDrills(), "--tls needs --drills or --all-drills");
         require(logServer == null || log() != Setup.Log.RAFT, "--log-server needs --log with a shared log");
         validateFeatures(given);
+        validatePostgres(given);
         if (hasDrills()) {
             require(log() == Setup.Log.RAFT, "drills need --log raft");
             require(previous == null, "drills and --upgrade-from exclude each other");
@@ -266,7 +290,10 @@ final class Options {
                     "the drill partial-restore needs 3 or 5 members");
         }
         if (etcdValidator) {
-            require(log() == Setup.Log.RAFT, "--etcd-validator needs --log raft");
+            require(
+                    log() == Setup.Log.RAFT || (log() == Setup.Log.POSTGRES && !encrypted),
+                    "--etcd-validator needs --log raft, or --log postgres without --encrypted");
+            require(plant != PlantedBug.LOST_WRITE || log() == Setup.Log.RAFT, "--plant lost-write needs --log raft");
             for (String option : OWN_TRAFFIC_OPTIONS) {
                 require(!given.hasMatchedOption(option), "--etcd-validator and " + option + " exclude each other");
             }
@@ -279,6 +306,28 @@ final class Options {
         Stream.concat(Stream.of(distribution), Stream.ofNullable(previous))
                 .forEach(home -> require(
                         Files.isExecutable(home.resolve("bin/quoin")), "no bin/quoin in " + home.toAbsolutePath()));
+    }
+
+    private void validatePostgres(ParseResult given) {
+        for (String option : List.of("--postgres", "--postgres-bin", "--lossy-failovers", "--vacuum-soak")) {
+            require(!given.hasMatchedOption(option) || log() == Setup.Log.POSTGRES, option + " needs --log postgres");
+        }
+        if (given.hasMatchedOption("--lossy-failovers")) {
+            require(lossyFailovers > 0, "--lossy-failovers must be at least 1, not " + lossyFailovers);
+            require(members > 1, "--lossy-failovers needs 3 or 5 members");
+            require(postgres.isManual(), "--lossy-failovers needs --postgres standbys or pgbouncer");
+            require(!vacuumSoak, "--lossy-failovers and --vacuum-soak exclude each other");
+        }
+        for (String option : List.of("--faults", "--traffic", "--etcd-validator")) {
+            require(
+                    !hasScript() || !given.hasMatchedOption(option),
+                    option + " excludes --lossy-failovers and --vacuum-soak");
+        }
+    }
+
+    /** Returns true if the run has fixed steps instead of random traffic and faults. */
+    boolean hasScript() {
+        return lossyFailovers > 0 || vacuumSoak;
     }
 
     private void validateFeatures(ParseResult given) {

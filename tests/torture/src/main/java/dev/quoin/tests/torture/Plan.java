@@ -1,6 +1,7 @@
 package dev.quoin.tests.torture;
 
 import dev.quoin.tests.harness.Peer;
+import dev.quoin.tests.harness.Programs;
 import dev.quoin.tests.harness.postgres.PostgresPrograms;
 import dev.quoin.tests.torture.cluster.Setup;
 import dev.quoin.tests.torture.drill.Drill;
@@ -14,6 +15,7 @@ import java.util.EnumMap;
 import java.util.EnumSet;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -25,6 +27,7 @@ final class Plan {
     private final Options options;
     private final boolean network;
     private final boolean volumes;
+    private final boolean replicated;
     private final @Nullable Peer etcd;
     private final Set<Fault> faults = EnumSet.noneOf(Fault.class);
     private final Map<Fault, String> omitted = new EnumMap<>(Fault.class);
@@ -41,11 +44,19 @@ final class Plan {
                 options.log() != Setup.Log.POSTGRES || PostgresPrograms.find().isPresent(), PostgresPrograms.missing());
         Options.require(
                 options.skipFsync == null || SkippedFsync.isSupported(), "--skip-fsync needs a C compiler (cc)");
+        replicated = options.postgres != Setup.Topology.SINGLE;
+        Options.require(
+                !replicated || (network && volumes),
+                "PostgreSQL standbys need root, iproute2, util-linux, e2fsprogs, /dev/net/tun and loop devices");
+        if (options.postgres == Setup.Topology.PATRONI || options.postgres == Setup.Topology.PGBOUNCER) {
+            String program = options.postgres.name().toLowerCase(Locale.ROOT);
+            Options.require(Programs.onPath(program).isPresent(), program + " is not on the PATH");
+        }
         etcd = options.etcdMembers == 0
                 ? null
                 : Peer.findNewest().orElseThrow(() -> new IllegalArgumentException(Peer.missing()));
         Options.require(options.replicas == 0 || !hasOldEtcd(), "--replicas with --etcd-members needs etcd 3.7");
-        boolean all = options.faults.isEmpty() && !options.noFaults;
+        boolean all = options.faults.isEmpty() && !options.noFaults && !options.hasScript();
         for (Fault fault : all ? EnumSet.allOf(Fault.class) : options.faults) {
             missing(fault).ifPresentOrElse(what -> omitted.put(fault, what), () -> faults.add(fault));
         }
@@ -77,6 +88,7 @@ final class Plan {
     Setup setup(Path directory, boolean encrypted, Map<String, String> defaults) {
         Map<String, String> flags = new LinkedHashMap<>(defaults);
         flags.putAll(options.memberFlags());
+        boolean power = replicated || needs(Fault.Need.POWER_SWITCH, Fault.Need.LOG_POWER);
         return new Setup(
                 directory,
                 options.distribution,
@@ -89,12 +101,13 @@ final class Plan {
                 options.backends,
                 options.log(),
                 options.logServer,
+                options.postgres,
                 encrypted,
                 options.tls,
                 flags,
                 options.javaOptions,
-                needs(Fault.Need.POWER_SWITCH, Fault.Need.LOG_POWER, Fault.Need.LINKS, Fault.Need.PEER_LINKS),
-                needs(Fault.Need.POWER_SWITCH, Fault.Need.LOG_POWER, Fault.Need.VOLUMES) ? options.volumeMegabytes : 0,
+                power || needs(Fault.Need.LINKS, Fault.Need.PEER_LINKS),
+                power || needs(Fault.Need.VOLUMES) ? options.volumeMegabytes : 0,
                 needs(Fault.Need.CLOCKS),
                 options.skipFsync);
     }
@@ -113,6 +126,10 @@ final class Plan {
             // During a NOSPACE alarm, the log has requests that took no effect, which etcd's model does not allow.
             return Optional.of("a run without --etcd-validator");
         }
+        if (options.etcdValidator && options.log().isShared() && fault.changesMembership()) {
+            // The dump of a shared log cannot tell which records come from a removed member.
+            return Optional.of("a run without --etcd-validator");
+        }
         if (etcd != null && fault == Fault.FULL_DISK) {
             // etcd exits if its disk is full.
             return Optional.of("a run without --etcd-members");
@@ -124,6 +141,10 @@ final class Plan {
         if (options.hasDrills()) {
             return unless(need == Fault.Need.NOTHING, "a run without drills");
         }
+        return missing(need);
+    }
+
+    private Optional<String> missing(Fault.Need need) {
         Optional<String> noNetwork = unless(network, "root, iproute2, util-linux and /dev/net/tun");
         Optional<String> noVolumes = unless(volumes, "root, iproute2, util-linux, e2fsprogs and loop devices");
         Optional<String> noPeers = unless(options.members > 1, "3 or 5 members");
@@ -139,6 +160,11 @@ final class Plan {
             case CLOCKS -> unless(WallClock.library().isPresent(), "libfaketime");
             case REPLICAS -> noPeers;
             case POSTGRES -> unless(postgres, "--log postgres");
+            case STANDBYS -> unless(replicated, "--postgres standbys, pgbouncer or patroni");
+            case MANUAL_FAILOVER -> unless(options.postgres.isManual(), "--postgres standbys or pgbouncer");
+            case FENCING ->
+                unless(options.log().isShared() && options.previous == null, "a shared log, without --upgrade-from")
+                        .or(() -> noPeers);
             case LOG_SERVER -> noServer;
             case LOG_POWER -> noServer.or(() -> noVolumes).or(() -> noNetwork);
         };

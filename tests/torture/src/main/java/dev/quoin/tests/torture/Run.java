@@ -8,6 +8,8 @@ import dev.quoin.tests.torture.cluster.Setup;
 import dev.quoin.tests.torture.drill.Archive;
 import dev.quoin.tests.torture.drill.Drill;
 import dev.quoin.tests.torture.drill.Episode;
+import dev.quoin.tests.torture.drill.LossyFailover;
+import dev.quoin.tests.torture.drill.VacuumSoak;
 import dev.quoin.tests.torture.fault.Nemesis;
 import dev.quoin.tests.torture.machine.Shell;
 import dev.quoin.tests.torture.traffic.Health;
@@ -54,11 +56,13 @@ final class Run {
             journal.guard(this::runDrills);
         } else if (options.etcdValidator) {
             journal.guard(this::runHistories);
+        } else if (options.hasScript()) {
+            journal.guard(() -> runCluster(plan.setup(directory), this::runScript));
         } else {
             journal.guard(() -> runCluster(plan.setup(directory), this::test));
         }
         if (journal.failure().isEmpty()) {
-            Shell.run("cd \"$1\" && rm -rf m?.img m?.volume m?.data m?.clock log.data log.img log.volume", directory);
+            Shell.run("cd \"$1\" && rm -rf *.img *.volume *.data m?.clock", directory);
         }
         journal.close();
         Report report = new Report(journal, options.seed, arguments, directory);
@@ -73,6 +77,18 @@ final class Run {
             if (journal.failure().isPresent()) {
                 Diagnostics.save(cluster, setup.directory(), journal);
             }
+        }
+    }
+
+    private void runScript(Cluster cluster) {
+        if (options.vacuumSoak) {
+            new VacuumSoak(cluster, journal, options.rate).run(options.duration);
+            return;
+        }
+        cluster.createMachines();
+        SplittableRandom seed = new SplittableRandom(options.seed);
+        for (int i = 0; i < options.lossyFailovers; i++) {
+            new LossyFailover(cluster, journal, options.availability, seed.split()).run();
         }
     }
 

@@ -31,6 +31,7 @@ public final class Torture {
                 return;
             }
             options.validate(given);
+            System.setProperty("quoin.postgres", options.postgresBin);
             System.exit(
                     System.getProperty(CHILD_DIRECTORY) != null
                             ? runHere(options, arguments)

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import dev.quoin.tests.harness.CommandResult;
 import dev.quoin.tests.harness.Peer;
 import dev.quoin.tests.harness.Sampled;
+import dev.quoin.tests.harness.postgres.PostgresPrograms;
 import dev.quoin.tests.torture.machine.Network;
 import dev.quoin.tests.torture.machine.Sandbox;
 import dev.quoin.tests.torture.machine.SkippedFsync;
@@ -88,6 +89,18 @@ class TortureIT {
 
         assertThat(result.expectSuccess().text()).contains("fault log-crash", "no violation");
         assertThat(directory.resolve("log-server.log")).content().contains("/log.data");
+    }
+
+    @Test
+    void failoverKeepsWritesAlthoughFormerPrimaryReturns() {
+        assumeTrue(Sandbox.isSupported() && Volume.isSupported() && Network.isSupported(), "requires root");
+        assumeTrue(PostgresPrograms.find().isPresent(), PostgresPrograms.missing());
+
+        CommandResult result = torture("--log postgres --postgres standbys --faults former-primary --duration 0s"
+                + " --pause 1s --traffic keys --rate 50 --seed 1");
+
+        assertThat(result.expectSuccess().text())
+                .contains("db1 is back as a primary", "longest pause after a promotion", "no violation");
     }
 
     @Test

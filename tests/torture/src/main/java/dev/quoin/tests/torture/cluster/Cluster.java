@@ -8,10 +8,13 @@ import dev.quoin.tests.harness.ProcessCluster;
 import dev.quoin.tests.harness.ServerProgram;
 import dev.quoin.tests.harness.postgres.PostgresServer;
 import dev.quoin.tests.torture.machine.Network;
+import dev.quoin.tests.torture.machine.Shell;
 import dev.quoin.tests.torture.machine.SkippedFsync;
 import dev.quoin.tests.torture.machine.WallClock;
 import dev.quoin.tests.torture.service.LogServer;
 import dev.quoin.tests.torture.service.LogService;
+import dev.quoin.tests.torture.service.ManualPostgres;
+import dev.quoin.tests.torture.service.PatroniPostgres;
 import dev.quoin.tests.torture.service.SinglePostgres;
 import io.grpc.StatusRuntimeException;
 import java.io.IOException;
@@ -130,6 +133,34 @@ public final class Cluster implements AutoCloseable {
             journal.history(member + ": " + spec.command());
             member.start();
         }
+    }
+
+    /** Makes later processes sync their stores and trim the log as rarely as in production. */
+    public void useDefaultMaintenance() {
+        FREQUENT_MAINTENANCE.keySet().stream()
+                .filter(name -> !setup.flags().containsKey(name))
+                .forEach(name -> machines.forEach(member -> member.spec().without(name)));
+    }
+
+    /** Starts a copy of a running member on the spare machine, as from a snapshot of its volume. */
+    public Member startClone(Member original) {
+        Member copy = spare();
+        copy.wipe();
+        original.signal("STOP");
+        Shell.run("cp -a \"$1\" \"$2\"", original.dataDirectory(), copy.dataDirectory());
+        original.signal("CONT");
+        copy.setMayFail(true);
+        copy.flag("--initial-cluster", initialCluster(members));
+        identify(copy, original);
+        copy.start();
+        identify(copy, copy);
+        return copy;
+    }
+
+    private void identify(Member machine, Member identity) {
+        machine.flag("--name", identity.toString());
+        machine.flag("--backend", backend(identity));
+        machine.flag("--initial-advertise-peer-urls", identity.peerUrl());
     }
 
     /** Returns all machines, including the spare one. */
@@ -323,7 +354,13 @@ public final class Cluster implements AutoCloseable {
             return null;
         }
         String address = network == null ? "127.0.0.1" : Network.address(Network.LOG_SERVICE);
-        return new SinglePostgres(address, secretFile("postgres-password", PostgresServer.PASSWORD));
+        int megabytes = setup.volumeMegabytes();
+        return switch (setup.postgres()) {
+            case SINGLE -> new SinglePostgres(address, secretFile("postgres-password", PostgresServer.PASSWORD));
+            case STANDBYS -> new ManualPostgres(setup.directory(), network(), megabytes, false);
+            case PGBOUNCER -> new ManualPostgres(setup.directory(), network(), megabytes, true);
+            case PATRONI -> new PatroniPostgres(setup.directory(), network(), megabytes, setup.distribution());
+        };
     }
 
     private Map<String, String> environment() {

@@ -1,5 +1,12 @@
 package dev.quoin.tests.torture.cluster;
 
+import com.google.protobuf.ByteString;
+import com.google.protobuf.Message;
+import dev.quoin.protocol.method.EtcdMethods;
+import dev.quoin.protocol.rpc.PutRequest;
+import dev.quoin.protocol.rpc.PutResponse;
+import dev.quoin.protocol.rpc.RangeRequest;
+import dev.quoin.protocol.rpc.RangeResponse;
 import dev.quoin.tests.harness.Metrics;
 import dev.quoin.tests.harness.Node;
 import dev.quoin.tests.harness.NodeSpec;
@@ -9,6 +16,7 @@ import dev.quoin.tests.torture.machine.Network;
 import dev.quoin.tests.torture.machine.Shell;
 import dev.quoin.tests.torture.machine.Volume;
 import dev.quoin.tests.torture.machine.WallClock;
+import io.grpc.StatusRuntimeException;
 import io.netty.handler.ssl.SslContext;
 import java.io.IOException;
 import java.io.InputStream;
@@ -16,6 +24,7 @@ import java.net.URI;
 import java.net.URLConnection;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -193,7 +202,7 @@ public final class Member {
     }
 
     /** Deletes the data directory, so that a power loss cannot bring it back. */
-    void wipe() {
+    public void wipe() {
         Shell.run("rm -rf \"$1\" && sync \"$(dirname \"$1\")\"", dataDirectory());
     }
 
@@ -229,6 +238,37 @@ public final class Member {
 
     String describeExit() {
         return this + " exited with code " + exitCode() + ". Its last output:\n" + log.tail();
+    }
+
+    /** Returns the last lines that the latest process has written. */
+    public String lastOutput() {
+        return log.tail();
+    }
+
+    /** Returns the response to a linearizable read, or empty if the member does not give one in time. */
+    public Optional<RangeResponse> tryRead(String key, Duration timeout) {
+        RangeRequest read =
+                RangeRequest.newBuilder().setKey(ByteString.copyFromUtf8(key)).build();
+        return tryCall(EtcdMethods.KV_RANGE, read, RangeResponse.class, timeout);
+    }
+
+    /** Returns the response to a put that no checker knows of, or empty if the member does not give one in time. */
+    public Optional<PutResponse> tryPut(String key, String value, Duration timeout) {
+        PutRequest put = PutRequest.newBuilder()
+                .setKey(ByteString.copyFromUtf8(key))
+                .setValue(ByteString.copyFromUtf8(value))
+                .build();
+        return tryCall(EtcdMethods.KV_PUT, put, PutResponse.class, timeout);
+    }
+
+    private <R extends Message> Optional<R> tryCall(
+            EtcdMethods method, Message request, Class<R> response, Duration timeout) {
+        try {
+            return process().map(running -> running.call(null, timeout, method, request, response));
+        } catch (StatusRuntimeException e) {
+            journal.history(this + ": " + method + " failed: " + e.getMessage());
+            return Optional.empty();
+        }
     }
 
     MemberLog log() {

@@ -130,10 +130,36 @@ public final class Operator {
         } else {
             journal.count("damaged members that kept serving", 1);
         }
-        damaged.kill();
-        List<Member> others = without(cluster.members(), damaged);
-        remove(damaged, others);
-        add(damaged, others, Joining.VOTER);
+        replace(damaged);
+    }
+
+    /** Waits until a member or its clone has exited, and then replaces the member. */
+    public void resolveClone(Member original, Member copy) {
+        progress = "see " + original + " or its clone on " + copy + " exit";
+        while (!original.hasExited() && !copy.hasExited()) {
+            journal.sleep(RETRY_INTERVAL);
+        }
+        journal.count(original.hasExited() ? "cloned members that exited" : "clones that exited", 1);
+        copy.kill();
+        replace(original);
+    }
+
+    /** Waits until a member that has restarted without data serves or exits, and then replaces it. */
+    public void resolveWipe(Member wiped) {
+        retry("wait for " + wiped + " to serve or exit", () -> {
+            if (!wiped.hasExited()) {
+                read(wiped);
+            }
+        });
+        journal.count(wiped.hasExited() ? "wiped members that exited" : "wiped members that served", 1);
+        replace(wiped);
+    }
+
+    private void replace(Member member) {
+        member.kill();
+        List<Member> others = without(cluster.members(), member);
+        remove(member, others);
+        add(member, others, Joining.VOTER);
     }
 
     /** Lists the current members in a member's flags, as the manual recommends for automatic repair. */

@@ -36,6 +36,7 @@ public record Setup(
         List<String> backends,
         Log log,
         @Nullable String logServer,
+        Topology postgres,
         boolean encrypted,
         boolean tls,
         Map<String, String> flags,
@@ -44,6 +45,19 @@ public record Setup(
         int volumeMegabytes,
         boolean clocks,
         @Nullable String skipFsync) {
+
+    /** The PostgreSQL servers. All but {@link #SINGLE} need a network and volumes. */
+    public enum Topology {
+        SINGLE,
+        STANDBYS,
+        PGBOUNCER,
+        PATRONI;
+
+        /** Returns true if the test itself promotes standbys. */
+        public boolean isManual() {
+            return this == STANDBYS || this == PGBOUNCER;
+        }
+    }
 
     /** The consensus engine and the place of its log. */
     public enum Log {

@@ -29,7 +29,13 @@ public enum Fault {
     POSTGRES_CRASH(Layer.LOG_SERVICE, Need.POSTGRES, true, LogFaults::crash),
     LOG_CRASH(Layer.LOG_SERVICE, Need.LOG_SERVER, true, LogFaults::crash),
     LOG_PAUSE(Layer.LOG_SERVICE, Need.LOG_SERVER, true, LogFaults::pause),
-    LOG_POWER_LOSS(Layer.LOG_SERVICE, Need.LOG_POWER, true, LogFaults::cutPower);
+    LOG_POWER_LOSS(Layer.LOG_SERVICE, Need.LOG_POWER, true, LogFaults::cutPower),
+    POSTGRES_POWER_LOSS(Layer.LOG_SERVICE, Need.STANDBYS, true, PostgresFaults::cutPower),
+    STANDBY_LOSS(Layer.LOG_SERVICE, Need.STANDBYS, true, PostgresFaults::loseStandby),
+    FAILOVER(Layer.LOG_SERVICE, Need.STANDBYS, true, PostgresFaults::failOver),
+    FORMER_PRIMARY(Layer.LOG_SERVICE, Need.MANUAL_FAILOVER, false, PostgresFaults::bringBackPrimary),
+    CLONE(Layer.MEMBERSHIP, Need.FENCING, false, MembershipFaults::cloneMember),
+    WIPE(Layer.MEMBERSHIP, Need.FENCING, false, MembershipFaults::wipe);
 
     /** The part of the system that a fault affects. */
     enum Layer {
@@ -56,6 +62,10 @@ public enum Fault {
         /** Other members, from which a damaged member can be restored. */
         REPLICAS,
         POSTGRES,
+        STANDBYS,
+        MANUAL_FAILOVER,
+        /** Several members of the current version on a shared log. */
+        FENCING,
         LOG_SERVER,
         /** A log server with a volume and a network. */
         LOG_POWER
@@ -93,6 +103,11 @@ public enum Fault {
         }
         // The operator runs one procedure at a time, and there is one log service.
         return layer != second.layer || (layer != Layer.MEMBERSHIP && layer != Layer.LOG_SERVICE);
+    }
+
+    /** Returns true if the fault or its repair adds and removes members. */
+    public boolean changesMembership() {
+        return layer == Layer.MEMBERSHIP;
     }
 
     /** Returns true if the fault is aimed at one member. */

@@ -29,6 +29,26 @@ final class MembershipFaults {
         return () -> {};
     }
 
+    /** Runs a copy of a member beside it. One of them must exit, and the original must give no stale response. */
+    static Runnable cloneMember(Round round, Member victim) {
+        round.impaired.add(victim);
+        victim.setMayFail(true);
+        Member copy = round.cluster.startClone(victim);
+        round.repairs.add(() -> round.operator.resolveClone(victim, copy));
+        return () -> {};
+    }
+
+    /** Restarts a member on an empty volume. It must exit or give correct responses. */
+    static Runnable wipe(Round round, Member victim) {
+        round.impaired.add(victim);
+        victim.kill();
+        victim.wipe();
+        victim.setMayFail(true);
+        victim.start();
+        round.repairs.add(() -> round.operator.resolveWipe(victim));
+        return () -> {};
+    }
+
     /** Moves a member to the spare machine. The steps run concurrently with the round's other fault. */
     static Runnable replace(Round round, Member victim) {
         round.impaired.add(victim);

@@ -76,7 +76,7 @@ public final class Nemesis {
 
     /** Runs one round on a healthy cluster, and returns its faults. */
     public List<Fault> runRound() {
-        Round round = new Round(cluster, operator, journal, seed.split());
+        Round round = new Round(cluster, operator, monitor, journal, seed.split());
         boolean brief = round.random.nextInt(5) == 0 && pace.hasBriefRounds;
         Optional<Member> leader = cluster.leader();
         List<Injection> injections = plan(round, leader);

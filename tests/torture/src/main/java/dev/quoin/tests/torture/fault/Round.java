@@ -3,6 +3,7 @@ package dev.quoin.tests.torture.fault;
 import dev.quoin.tests.torture.cluster.Cluster;
 import dev.quoin.tests.torture.cluster.Journal;
 import dev.quoin.tests.torture.cluster.Member;
+import dev.quoin.tests.torture.cluster.Monitor;
 import dev.quoin.tests.torture.cluster.Operator;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -15,6 +16,7 @@ import java.util.SplittableRandom;
 final class Round {
     final Cluster cluster;
     final Operator operator;
+    final Monitor monitor;
     final Journal journal;
     final SplittableRandom random;
 
@@ -29,9 +31,10 @@ final class Round {
 
     boolean diskIsFull;
 
-    Round(Cluster cluster, Operator operator, Journal journal, SplittableRandom random) {
+    Round(Cluster cluster, Operator operator, Monitor monitor, Journal journal, SplittableRandom random) {
         this.cluster = cluster;
         this.operator = operator;
+        this.monitor = monitor;
         this.journal = journal;
         this.random = random;
     }

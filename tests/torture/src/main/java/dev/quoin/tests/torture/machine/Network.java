@@ -3,6 +3,7 @@ package dev.quoin.tests.torture.machine;
 import static java.lang.foreign.ValueLayout.JAVA_BYTE;
 
 import dev.quoin.tests.harness.BackgroundCommand;
+import java.io.IOException;
 import java.lang.foreign.Arena;
 import java.lang.foreign.MemorySegment;
 import java.nio.ByteBuffer;
@@ -12,6 +13,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -20,6 +22,7 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.locks.LockSupport;
 
 /**
  * A switch that can drop and delay the IP packets between hosts. Each host is a network namespace with a TUN device,
@@ -44,7 +47,7 @@ public final class Network {
 
     private final Map<Integer, Integer> devices = new ConcurrentHashMap<>();
     private final List<Rule> rules = new CopyOnWriteArrayList<>();
-    private final List<BackgroundCommand> namespaces = new CopyOnWriteArrayList<>();
+    private final Map<Integer, BackgroundCommand> namespaces = new ConcurrentHashMap<>();
     private final AtomicLong delayedBytes = new AtomicLong();
     private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor(
             Thread.ofPlatform().daemon().name("delay").factory());
@@ -77,13 +80,39 @@ public final class Network {
     public List<String> addHost(int host) {
         BackgroundCommand namespace =
                 Shell.command("exec unshare --net sh -c 'echo ready; exec cat'").background();
-        namespaces.add(namespace);
+        namespaces.put(host, namespace);
         namespace.output().awaitCount(1, Shell.TIMEOUT);
         createDevice(host);
         Shell.run("ip link set \"$1\" netns \"$2\"", deviceName(host), namespace.pid());
         String enter = "nsenter --net --target " + namespace.pid();
         configure(enter, host);
         return List.of(enter.split(" "));
+    }
+
+    /**
+     * Kills the processes that the run has started on a host, and waits until they have exited. This includes daemons
+     * that have left their parent.
+     */
+    public void killProcesses(int host) {
+        long holder = Objects.requireNonNull(namespaces.get(host)).pid();
+        List<ProcessHandle> running;
+        do {
+            running = ProcessHandle.allProcesses()
+                    .filter(process -> process.pid() != holder && shareNamespace(process.pid(), holder))
+                    .toList();
+            running.forEach(ProcessHandle::destroyForcibly);
+            LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(20));
+        } while (!running.isEmpty());
+    }
+
+    private static boolean shareNamespace(long one, long other) {
+        try {
+            return Files.readSymbolicLink(Path.of("/proc/" + one + "/ns/net"))
+                    .equals(Files.readSymbolicLink(Path.of("/proc/" + other + "/ns/net")));
+        } catch (IOException e) {
+            // The process has exited.
+            return false;
+        }
     }
 
     /** Applies rules, and returns the action that removes them. */

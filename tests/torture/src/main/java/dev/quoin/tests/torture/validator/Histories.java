@@ -8,6 +8,7 @@ import dev.quoin.tests.torture.cluster.Setup;
 import dev.quoin.tests.torture.fault.Fault;
 import dev.quoin.tests.torture.fault.Nemesis;
 import dev.quoin.tests.torture.machine.Shell;
+import dev.quoin.tests.torture.service.Postgres;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -85,7 +86,7 @@ public final class Histories {
     public void run(int histories, Set<Fault> faults, SplittableRandom seed) {
         Stream.of(Outcome.values()).forEach(outcome -> journal.count("histories " + outcome.text, 0));
         cluster.createMachines();
-        if (setup.size() > 1) {
+        if (setup.size() > 1 && !setup.log().isShared()) {
             // One member trims its log, so that it sends snapshots to lagging members when it is the leader.
             cluster.machines().getFirst().flag("--snapshot-catchup-entries", "30");
         }
@@ -157,14 +158,7 @@ public final class Histories {
     /** Saves the log of a member that still has its first entry. */
     private Optional<Path> dumpCompleteLog(Path directory) {
         for (Member member : cluster.members().reversed()) {
-            List<String> words = new ArrayList<>(List.of(
-                    setup.distribution().resolve("bin/quoinutl").toString(),
-                    "log",
-                    "dump",
-                    "--data-dir=" + member.dataDirectory()));
-            cluster.keyFile().ifPresent(file -> words.add("--encryption-key-file=" + file));
-            String dump =
-                    new Command(words).run("", DUMP_TIMEOUT).expectSuccess().text();
+            String dump = setup.log().isShared() ? SharedLogDump.of(cluster.service(Postgres.class)) : dump(member);
             if (dump.contains("{\"index\":1,")) {
                 try {
                     return Optional.of(Files.writeString(directory.resolve(member + ".jsonl"), dump));
@@ -175,6 +169,16 @@ public final class Histories {
             journal.count("logs without their first entry", 1);
         }
         return Optional.empty();
+    }
+
+    private String dump(Member member) {
+        List<String> words = new ArrayList<>(List.of(
+                setup.distribution().resolve("bin/quoinutl").toString(),
+                "log",
+                "dump",
+                "--data-dir=" + member.dataDirectory()));
+        cluster.keyFile().ifPresent(file -> words.add("--encryption-key-file=" + file));
+        return new Command(words).run("", DUMP_TIMEOUT).expectSuccess().text();
     }
 
     /** Plants lost writes: the members acknowledge writes, and then restart with the files that they had before. */
