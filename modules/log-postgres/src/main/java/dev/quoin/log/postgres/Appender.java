@@ -4,6 +4,7 @@ import dev.quoin.api.peer.ClusterException;
 import dev.quoin.api.peer.ClusterException.Reason;
 import dev.quoin.log.postgres.connection.Database;
 import dev.quoin.log.postgres.connection.Link;
+import dev.quoin.log.postgres.connection.Primaries;
 import dev.quoin.log.postgres.connection.SqlStates;
 import dev.quoin.log.postgres.connection.WriteTimeout;
 import java.sql.Connection;
@@ -37,7 +38,7 @@ final class Appender {
             SELECT (SELECT position FROM tail), (SELECT count(*) FROM added), (SELECT tableoid FROM tail);
             COMMIT""";
 
-    private static final String ANNOUNCE = "SELECT pg_notify('%s', ?)";
+    private static final String ANNOUNCE = "SELECT pg_notify('%s', ?), %s";
 
     /** The number of results to skip before that of the insert. */
     private static final int RESULTS_BEFORE = 2;
@@ -46,6 +47,7 @@ final class Appender {
     private static final int LENGTH_BYTES = 4;
 
     private final Database database;
+    private final Primaries primaries;
     private final Link link;
     private final Durability durability;
     private final Tuning tuning;
@@ -53,13 +55,14 @@ final class Appender {
     private final String announce;
     private final ArrayDeque<Append> waiting = new ArrayDeque<>();
 
-    Appender(Database database, Link link, LogTable table, Durability durability, Tuning tuning) {
+    Appender(Database database, Primaries primaries, Link link, LogTable table, Durability durability, Tuning tuning) {
         this.database = database;
+        this.primaries = primaries;
         this.link = link;
         this.durability = durability;
         this.sql = APPEND.formatted(table.name(), durability.condition(), table.lock());
         this.tuning = tuning;
-        this.announce = ANNOUNCE.formatted(table.name());
+        this.announce = ANNOUNCE.formatted(table.name(), Durability.NO_WAIT);
     }
 
     void add(Append append) {
@@ -83,6 +86,7 @@ final class Appender {
     private void append(List<Append> group) {
         Connection connection;
         Announcement before;
+        primaries.appendWaits();
         try {
             connection = connection();
             before = insert(connection, group);
@@ -91,6 +95,7 @@ final class Appender {
             group.forEach(append -> append.done().failed(e));
             return;
         }
+        primaries.appendSucceeded();
         long last = before.position();
         for (Append append : group) {
             last += append.records().size();

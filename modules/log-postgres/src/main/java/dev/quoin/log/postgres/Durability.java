@@ -15,6 +15,12 @@ import java.util.concurrent.ConcurrentHashMap;
 /** Checks that the database is configured for durable commits, and waits for commits to become durable. */
 final class Durability {
     /**
+     * The SQL expression that lets the current transaction commit without waiting for the disk or a standby. It is not
+     * a session setting, so that no other client of a pooler can inherit it.
+     */
+    static final String NO_WAIT = "set_config('synchronous_commit', 'off', true)";
+
+    /**
      * The SQL that waits until earlier commits are durable. A commit waits only if its transaction has written to the
      * WAL, so the SQL emits a logical message to create a WAL record. The wait also ends if an operator removes the
      * standbys from the settings, so the SQL checks the durability settings again after the commit.

@@ -18,7 +18,7 @@ record LogTable(String name) {
     /** Identifiers that need no quoting. PostgreSQL truncates longer names. */
     private static final Pattern NAME = Pattern.compile("[a-z_][a-z0-9_]{0,62}");
 
-    private static final String LOCK = "SELECT pg_advisory_xact_lock(hashtextextended('%s', 0))";
+    private static final String LOCK = "SELECT pg_advisory_xact_lock(hashtextextended('%s', 0)), %s";
 
     /** The catalog shows a 64-bit advisory lock key as two halves. */
     private static final String TERMINATE_STALLED = """
@@ -56,9 +56,12 @@ record LogTable(String name) {
         }
     }
 
-    /** Returns the statement that takes the log's advisory lock until the transaction ends. */
+    /**
+     * Returns the statement that takes the log's advisory lock until the transaction ends. The transaction commits
+     * without waiting, so that it holds the lock only briefly.
+     */
     String lock() {
-        return LOCK.formatted(name);
+        return LOCK.formatted(name, Durability.NO_WAIT);
     }
 
     /**
@@ -72,6 +75,16 @@ record LogTable(String name) {
     void terminateStalledLockHolder(Connection connection, long seconds) throws SQLException {
         try (Statement terminate = connection.createStatement()) {
             terminate.execute(String.format(Locale.ROOT, TERMINATE_STALLED, name, seconds));
+        }
+    }
+
+    /** Returns the table's size on disk, including its index and its dead rows. */
+    long bytes(Connection connection) throws SQLException {
+        try (PreparedStatement size = connection.prepareStatement("SELECT pg_total_relation_size(to_regclass(?))")) {
+            size.setString(1, name);
+            try (ResultSet row = size.executeQuery()) {
+                return row.next() ? row.getLong(1) : 0;
+            }
         }
     }
 

@@ -9,6 +9,8 @@ import dev.quoin.api.peer.ClusterException.Reason;
 import dev.quoin.api.peer.Completion;
 import dev.quoin.log.postgres.connection.Database;
 import dev.quoin.log.postgres.connection.Link;
+import dev.quoin.log.postgres.connection.PoolerCheck;
+import dev.quoin.log.postgres.connection.Primaries;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
@@ -21,6 +23,7 @@ final class PostgresLog implements SharedLog {
     private final Database database;
     private final LogTable table;
     private final Durability durability;
+    private final Primaries primaries;
     private final Link writing;
     private final Link reading;
     private final Appender appender;
@@ -41,17 +44,20 @@ final class PostgresLog implements SharedLog {
                         context.identity().clusterId(),
                         context.identity().memberId(),
                         (table.name() + database.url().parameters()).hashCode());
-        writing = new Link(database, client + "appends", this::prepare);
-        reading = new Link(database, client + "reads", connection -> {
+        primaries = new Primaries(database);
+        PoolerCheck pooler = new PoolerCheck(database);
+        writing = new Link(database, primaries, pooler, client + "appends", this::prepare);
+        reading = new Link(database, primaries, pooler, client + "reads", connection -> {
             prepare(connection);
             listen(connection);
         });
-        appender = new Appender(
-                database, writing, table, durability, Tuning.of(context.host().knobs()));
+        Tuning tuning = Tuning.of(context.host().knobs());
+        appender = new Appender(database, primaries, writing, table, durability, tuning);
         trimmer = new Trimmer(writing, table);
-        reader = new Reader(database, reading, table, durability);
+        reader = new Reader(database, reading, table, durability, context.host().meters());
         writer = context.host().startAgent("log-append", MAX_PENDING, appender::flush);
         listener = context.host().startAgent("log-read", 2, () -> {});
+        primaries.watch(client + "polls");
     }
 
     private void prepare(Connection connection) throws SQLException {
@@ -74,6 +80,8 @@ final class PostgresLog implements SharedLog {
 
     @Override
     public void append(long known, List<byte[]> records, Completion<Long> done) {
+        // The writer may be stuck in a trim or a notification.
+        primaries.appendWaits();
         if (!writer.offer(() -> appender.add(new Append(known, records, done)))) {
             done.failed(refusal());
         }
@@ -137,6 +145,7 @@ final class PostgresLog implements SharedLog {
         closed = true;
         writing.close();
         reading.close();
+        primaries.close();
         writer.close();
         listener.close();
     }

@@ -1,5 +1,6 @@
 package dev.quoin.log.postgres;
 
+import dev.quoin.api.host.Meters;
 import dev.quoin.api.log.LogBatch;
 import dev.quoin.log.postgres.connection.Database;
 import dev.quoin.log.postgres.connection.Link;
@@ -7,6 +8,7 @@ import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -20,23 +22,32 @@ final class Reader {
               FROM %s WHERE position > ? AND position <= ? ORDER BY position LIMIT 1000) AS next
             WHERE bytes <= ? OR bytes = octet_length(record) ORDER BY position""";
 
+    private static final long MEASURE_NANOS = Duration.ofSeconds(10).toNanos();
+
     private final Database database;
     private final Link link;
     private final LogTable table;
     private final String read;
     private final Durability durability;
+    private final Meters.Gauge tableBytes;
     private @Nullable DurableEnd end;
+    private long measuredAt = System.nanoTime() - MEASURE_NANOS;
 
-    Reader(Database database, Link link, LogTable table, Durability durability) {
+    Reader(Database database, Link link, LogTable table, Durability durability, Meters meters) {
         this.database = database;
         this.link = link;
         this.table = table;
         this.read = READ.formatted(table.name());
         this.durability = durability;
+        this.tableBytes = meters.gauge("quoin_postgres_table_bytes", "The size of the shared log's table on disk.");
     }
 
     LogBatch read(long after, int maxBytes) throws SQLException {
         Connection connection = link.connection();
+        if (System.nanoTime() - measuredAt >= MEASURE_NANOS) {
+            measuredAt = System.nanoTime();
+            tableBytes.set((double) table.bytes(connection));
+        }
         DurableEnd durable = end;
         if (durable == null || !durable.isOf(connection)) {
             durable = new DurableEnd(database, connection, table, durability);

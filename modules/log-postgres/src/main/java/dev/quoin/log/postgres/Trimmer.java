@@ -59,18 +59,23 @@ final class Trimmer {
     Rest deleteBatch(Rest rest) throws SQLException {
         long next = Math.min(rest.first + ROWS, rest.upTo);
         Connection connection = link.connection();
-        try (PreparedStatement remove = connection.prepareStatement(REMOVE.formatted(table.name()))) {
+        try (PreparedStatement remove = connection.prepareStatement(withoutWait(REMOVE.formatted(table.name())))) {
             remove.setLong(1, rest.first);
             remove.setLong(2, next);
-            remove.executeUpdate();
+            remove.execute();
         }
         if (next < rest.upTo) {
             return new Rest(next, rest.upTo);
         }
-        try (PreparedStatement mark = connection.prepareStatement(MARK.formatted(table.name()))) {
+        try (PreparedStatement mark = connection.prepareStatement(withoutWait(MARK.formatted(table.name())))) {
             mark.setLong(1, next);
-            mark.executeUpdate();
+            mark.execute();
         }
         return Rest.NOTHING;
+    }
+
+    /** A lost trim is harmless, so it must not delay appends by waiting for a standby. */
+    private static String withoutWait(String statement) {
+        return "BEGIN; SELECT " + Durability.NO_WAIT + "; " + statement + "; COMMIT";
     }
 }

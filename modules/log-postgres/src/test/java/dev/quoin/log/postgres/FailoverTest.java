@@ -11,6 +11,8 @@ import dev.quoin.api.peer.ClusterException.Reason;
 import dev.quoin.tests.harness.postgres.PostgresPrograms;
 import dev.quoin.tests.harness.postgres.PostgresServer;
 import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -76,6 +78,54 @@ class FailoverTest {
             client.append(2, "perhaps").exceptionally(lost -> 0L).join();
             long last = untilReached(() -> client.append(2, "c"));
             assertThat(untilReached(() -> client.read(last - 1))).containsExactly("c");
+        }
+    }
+
+    @Test
+    void restartedClientIgnoresFormerPrimary() {
+        try (Client client = client(1)) {
+            replicateFirstRecord(client);
+        }
+        standby.promote();
+        try (Client client = new Client(1, Client.config(folder, standby.endpoint()))) {
+            result(client.append(1, "b"));
+        }
+        try (Client restarted = client(1)) {
+            assertThat(result(restarted.append(2, "c"))).isEqualTo(3);
+            standby.kill();
+            // The reader has not connected before, so only the appender has seen the later timeline.
+            assertThat(failure(restarted.read(0))).hasMessageContaining("former primary");
+        }
+    }
+
+    /** The timeout exceeds that of the test, so only the discovery of the promotion can end the waits. */
+    @Test
+    void leavesStuckPrimaryBeforeTimeout() {
+        Map<String, String> config =
+                new HashMap<>(Client.config(folder, primary.endpoint() + "," + standby.endpoint()));
+        config.put("timeout", "10m");
+        try (Client client = new Client(1, config);
+                Sql blocker = new Sql(primary)) {
+            replicateFirstRecord(client);
+            assertThat(result(client.read(0))).containsExactly("a");
+            CompletableFuture<List<String>> read = client.read(1);
+            blocker.run("BEGIN; " + new LogTable("quoin_log").lock());
+            CompletableFuture<Long> stuck = client.append(1, "stuck");
+            blocker.awaitTrue("SELECT count(*) = 1 FROM pg_locks WHERE NOT granted");
+
+            standby.promote();
+
+            assertThat(failure(stuck).reason()).isEqualTo(Reason.TIMEOUT);
+            assertThat(failure(read).reason()).isEqualTo(Reason.IO);
+            assertThat(result(client.append(1, "b"))).isEqualTo(2);
+            assertThat(result(client.read(1))).containsExactly("b");
+        }
+    }
+
+    private void replicateFirstRecord(Client client) {
+        result(client.append(0, "a"));
+        try (Sql sql = new Sql(primary)) {
+            sql.awaitTrue("SELECT count(*) = 1 FROM pg_stat_replication WHERE replay_lsn = pg_current_wal_lsn()");
         }
     }
 

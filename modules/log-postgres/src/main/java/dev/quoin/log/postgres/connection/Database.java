@@ -39,7 +39,7 @@ public record Database(
     }
 
     /**
-     * Connects to one host, and fails unless it is the primary.
+     * Connects to one host.
      *
      * @param client the connection's application name
      */
@@ -50,7 +50,6 @@ public record Database(
         how.setProperty("connectTimeout", seconds);
         how.setProperty("socketTimeout", seconds);
         how.setProperty("tcpKeepAlive", "true");
-        how.setProperty("targetServerType", "primary");
         // Keep the server's error details out of exceptions, because they include row values, which are client
         // commands.
         how.setProperty("logServerErrorDetail", "false");

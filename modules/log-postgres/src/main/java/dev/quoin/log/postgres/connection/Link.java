@@ -7,9 +7,6 @@ import java.sql.PreparedStatement;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
-import java.util.List;
-import java.util.Map;
-import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,7 +20,6 @@ public final class Link implements AutoCloseable {
      */
     private static final String SESSION = """
             SET default_transaction_isolation = 'read committed';
-            SET synchronous_commit = off;
             SET client_min_messages = warning;
             SET lock_timeout = '%ds';
             SET tcp_keepalives_idle = 3;
@@ -43,13 +39,12 @@ public final class Link implements AutoCloseable {
     private static final long IDLE_NANOS = Duration.ofMillis(10).toNanos();
 
     private final Database database;
+    private final Primaries primaries;
+    private final PoolerCheck pooler;
     private final String client;
     private final Preparation preparation;
-    private volatile @Nullable Connection connection;
+    private volatile @Nullable Session current;
     private volatile boolean closed;
-    /** The index of the connected host, or of the host to try first. */
-    private int host;
-
     private long idleSince = System.nanoTime();
 
     /** Initializes each new connection. */
@@ -63,24 +58,27 @@ public final class Link implements AutoCloseable {
      *
      * @param client the connection's application name, which must be unique
      */
-    public Link(Database database, String client, Preparation preparation) {
+    public Link(Database database, Primaries primaries, PoolerCheck pooler, String client, Preparation preparation) {
         this.database = database;
+        this.primaries = primaries;
+        this.pooler = pooler;
         this.client = client;
         this.preparation = preparation;
     }
 
     /** Returns the open connection. Opens a new one on first use and after a failure. */
     public Connection connection() throws SQLException {
-        Connection open = connection;
+        Session open = current;
         if (open != null) {
-            return open;
+            return open.connection();
         }
-        open = findPrimary();
-        connection = open;
+        requireOpen();
+        open = primaries.connect(client);
+        current = open;
         // A concurrent close may have missed this connection.
         requireOpen();
         begin(open);
-        return open;
+        return open.connection();
     }
 
     /**
@@ -89,9 +87,9 @@ public final class Link implements AutoCloseable {
      * could therefore not be retried.
      */
     public Connection testedConnection() throws SQLException {
-        Connection open = connection;
+        Session open = current;
         if (open != null && System.nanoTime() - idleSince > IDLE_NANOS) {
-            try (Statement ping = open.createStatement()) {
+            try (Statement ping = open.connection().createStatement()) {
                 ping.execute("");
             } catch (SQLException e) {
                 dropAfter(e);
@@ -105,30 +103,6 @@ public final class Link implements AutoCloseable {
         idleSince = System.nanoTime();
     }
 
-    /**
-     * Connects to the primary by trying the hosts one by one, each with its own timeout. If the driver received all
-     * hosts at once, it would share one timeout among them. A host that drops packets would then leave no time for the
-     * others.
-     */
-    private Connection findPrimary() throws SQLException {
-        List<String> hosts = database.url().hosts();
-        Map<String, SQLException> failures = new TreeMap<>();
-        for (int i = 0; i < hosts.size(); i++) {
-            requireOpen();
-            try {
-                return database.connect(hosts.get(host), client);
-            } catch (SQLException e) {
-                failures.put(hosts.get(host), e);
-                skipHost();
-            }
-        }
-        throw SqlStates.combine(failures);
-    }
-
-    private void skipHost() {
-        host = (host + 1) % database.url().hosts().size();
-    }
-
     private void requireOpen() throws SQLException {
         if (closed) {
             drop();
@@ -136,9 +110,11 @@ public final class Link implements AutoCloseable {
         }
     }
 
-    private void begin(Connection open) throws SQLException {
+    private void begin(Session opened) throws SQLException {
+        Connection open = opened.connection();
         try (Statement session = open.createStatement();
                 PreparedStatement terminate = open.prepareStatement(TERMINATE_PREVIOUS)) {
+            pooler.require(opened, client);
             session.execute(SESSION.formatted(database.lockTimeoutSeconds()));
             terminate.setString(1, client);
             terminate.execute();
@@ -152,25 +128,21 @@ public final class Link implements AutoCloseable {
         }
     }
 
-    /** Aborts a failed connection. If the host did not respond, the next connection tries it last. */
+    /** Aborts a failed connection. If the host did not respond, the next connection prefers the others. */
     public void dropAfter(SQLException failure) {
-        if (connection != null && SqlStates.isTimeout(failure)) {
-            skipHost();
+        Session open = current;
+        if (open != null && SqlStates.isTimeout(failure)) {
+            primaries.preferOthers(open.host());
         }
         drop();
     }
 
     /** Aborts the connection. */
     private void drop() {
-        Connection open = connection;
-        connection = null;
+        Session open = current;
+        current = null;
         if (open != null) {
-            try {
-                // close() would block while another thread waits for a response.
-                open.abort(Runnable::run);
-            } catch (SQLException e) {
-                // The connection is discarded either way.
-            }
+            primaries.release(open);
         }
     }
 

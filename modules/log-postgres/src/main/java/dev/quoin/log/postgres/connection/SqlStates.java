@@ -31,6 +31,11 @@ public final class SqlStates {
         return failure instanceof SQLTimeoutException || failure.getCause() instanceof SocketTimeoutException;
     }
 
+    /** Returns the transient failure of a connection to a server that cannot store the log now. */
+    static SQLException unavailable(String message) {
+        return new SQLException(message, "08001");
+    }
+
     /** Combines the failures of all hosts into one exception, which is transient only if every failure is transient. */
     static SQLException combine(Map<String, SQLException> failures) {
         SQLException decisive = failures.values().stream()

@@ -1,0 +1,34 @@
+package dev.quoin.log.postgres.connection;
+
+import java.sql.Connection;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+
+/** A connection to a server that was a primary when the connection was opened. */
+record Session(String host, Connection connection, Timeline timeline) {
+    /** Connects to one host, and fails unless it is a primary. */
+    static Session open(Database database, String host, String client) throws SQLException {
+        Connection connection = database.connect(host, client);
+        // Ask the server, because a pooler may repeat the startup parameters that it cached before a promotion.
+        try (Statement statement = connection.createStatement();
+                ResultSet row = statement.executeQuery("SHOW transaction_read_only")) {
+            if (!row.next() || !"off".equals(row.getString(1))) {
+                throw SqlStates.unavailable("the server is a standby or read-only");
+            }
+            return new Session(host, connection, Timeline.of(connection));
+        } catch (SQLException e) {
+            connection.abort(Runnable::run);
+            throw e;
+        }
+    }
+
+    /** Closes the socket, which ends a blocked call. {@link Connection#close} would wait for that call. */
+    void abort() {
+        try {
+            connection.abort(Runnable::run);
+        } catch (SQLException e) {
+            // The connection is discarded either way.
+        }
+    }
+}
