@@ -76,14 +76,44 @@ class TlsTest {
         "sslmode=verify-full&sslrootcert=DIR/right, false"
     })
     void connectsOnlyIfPsqlDoes(String query, boolean connects) {
+        assertThat(psqlConnects(query)).isEqualTo(connects);
+        assertThat(logConnects(query)).isEqualTo(connects);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"off", "on"})
+    void everyModeAndAuthorityAgreesWithPsql(String serverTls) {
+        setServerTls(serverTls);
+        try {
+            for (String mode : List.of("disable", "allow", "prefer", "require", "verify-ca", "verify-full")) {
+                for (String authority : List.of("", "DIR/missing", "DIR/right", "DIR/wrong")) {
+                    String query = "sslmode=" + mode + "&sslrootcert=" + authority;
+                    assertThat(logConnects(query)).as(query).isEqualTo(psqlConnects(query));
+                }
+            }
+        } finally {
+            setServerTls("on");
+        }
+    }
+
+    private static void setServerTls(String value) {
+        server.set("ssl", value);
+        try (Sql sql = new Sql(server)) {
+            sql.awaitTrue("SELECT current_setting('ssl') = '" + value + "'");
+        }
+    }
+
+    private static boolean psqlConnects(String query) {
         Path psql = PostgresPrograms.find().orElseThrow().bin().resolve("psql");
         CommandResult result = new Command(List.of(psql.toString(), "-Xwc", "SELECT 1", url(query)))
                 .with("PGPASSWORD", PostgresServer.PASSWORD)
                 .run("", Duration.ofSeconds(60));
-        assertThat(result.exitCode() == 0).as(result.errors()).isEqualTo(connects);
+        return result.exitCode() == 0;
+    }
+
+    private static boolean logConnects(String query) {
         try (Client client = client(query)) {
-            long position = client.append(0, "a").exceptionally(refused -> 0L).join();
-            assertThat(position > 0).isEqualTo(connects);
+            return client.append(0, "a").exceptionally(refused -> 0L).join() > 0;
         }
     }
 
@@ -91,6 +121,8 @@ class TlsTest {
     @CsvSource({
         "sslrootcert=system, name the CA file",
         "sslmode=require&sslrootcert=system, name the CA file",
+        "sslmode=verify, invalid sslmode",
+        "sslnegotiation=direct, at least sslmode=require",
         "sslmode=%zz, not of the form"
     })
     void refusesParametersWithoutEquivalent(String query, String message) {

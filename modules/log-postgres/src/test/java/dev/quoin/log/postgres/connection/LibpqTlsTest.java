@@ -1,6 +1,7 @@
 package dev.quoin.log.postgres.connection;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -16,5 +17,9 @@ class LibpqTlsTest {
         assertThat(LibpqTls.translate(require, defaults)).isEqualTo(require);
         Files.createFile(defaults.resolve("root.crt"));
         assertThat(LibpqTls.translate(require, defaults)).containsExactly("sslmode=verify-ca");
+        assertThat(LibpqTls.translate(List.of("sslmode=require", "sslrootcert="), defaults))
+                .containsExactly("sslmode=verify-ca");
+        Files.createFile(defaults.resolve("root.crl"));
+        assertThatThrownBy(() -> LibpqTls.translate(require, defaults)).hasMessageContaining("root.crl");
     }
 }
