@@ -10,6 +10,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Properties;
 import java.util.Set;
+import org.apache.kafka.clients.producer.KafkaProducer;
 
 /** Reads the operator's additional client settings, including secrets that must not appear in flags. */
 final class PropertiesFile {
@@ -25,14 +26,25 @@ final class PropertiesFile {
             "isolation.level",
             "interceptor.classes");
 
+    /** A class from the library of each codec that the plugin does not bundle. */
+    private static final Map<String, String> CODECS = Map.of(
+            "lz4", "net.jpountz.lz4.LZ4Factory",
+            "snappy", "org.xerial.snappy.Snappy",
+            "zstd", "com.github.luben.zstd.Zstd");
+
     private PropertiesFile() {}
 
     /**
      * Reads the file.
      *
-     * @throws ConfigException if it is unreadable or overrides a reserved setting
+     * @throws ConfigException if it is unreadable, overrides a reserved setting, or names a missing codec
      */
     static Map<String, String> read(Path file) {
+        return read(file, KafkaProducer.class.getClassLoader());
+    }
+
+    /** Reads the file, and looks for the codec's library with the given class loader. */
+    static Map<String, String> read(Path file, ClassLoader libraries) {
         Properties properties = new Properties();
         try {
             properties.load(new StringReader(ByteOrderMark.strip(Files.readString(file))));
@@ -47,6 +59,22 @@ final class PropertiesFile {
             }
             others.put(name, properties.getProperty(name));
         }
+        String codec = others.getOrDefault("compression.type", "none").strip();
+        requireCodec(file, codec, libraries);
         return others;
+    }
+
+    /** Checks the codec now, because the producer loads it only when it sends a record. */
+    private static void requireCodec(Path file, String codec, ClassLoader libraries) {
+        String library = CODECS.get(codec);
+        if (library == null) {
+            return;
+        }
+        try {
+            Class.forName(library, false, libraries);
+        } catch (ClassNotFoundException e) {
+            throw new ConfigException("--kafka-properties: " + file + " sets compression.type=" + codec
+                    + ", whose library is not installed: use none or gzip");
+        }
     }
 }
