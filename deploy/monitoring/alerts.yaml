@@ -32,14 +32,17 @@ groups:
         expr: >-
           sum by (job) (up{job="quoin"} unless on (job, instance) etcd_server_is_learner{job="quoin"} == 1)
           or 0 * quoin:voters:count
+      # Members on a shared log need no quorum.
       - alert: QuoinQuorumAtRisk
-        expr: quoin:voters:up == floor(quoin:voters:count / 2) + 1 and quoin:voters:up < quoin:voters:count
+        expr: >-
+          quoin:voters:up == floor(quoin:voters:count / 2) + 1 and quoin:voters:up < quoin:voters:count
+          unless on (job) quoin_shared_log_reached
         for: 2m
         labels: { severity: warning }
         annotations:
           summary: "The cluster will lose quorum if one more member fails."
       - alert: QuoinQuorumAtRisk
-        expr: quoin:voters:up <= quoin:voters:count / 2 or absent(up{job="quoin"})
+        expr: (quoin:voters:up <= quoin:voters:count / 2 unless on (job) quoin_shared_log_reached) or absent(up{job="quoin"})
         for: 1m
         labels: { severity: critical }
         annotations:
@@ -202,3 +205,29 @@ groups:
         labels: { severity: warning }
         annotations:
           summary: "The backup task {{ $labels.task }} keeps failing on {{ $labels.instance }}."
+  - name: quoin-shared-log
+    rules:
+      - alert: QuoinSharedLogUnavailable
+        expr: quoin_shared_log_reached{job="quoin"} == 0
+        for: 1m
+        labels: { severity: critical }
+        annotations:
+          summary: "{{ $labels.instance }} cannot use the shared log. Its /readyz page has the cause."
+      - alert: QuoinSharedLogSlow
+        expr: histogram_quantile(0.99, rate(quoin_shared_log_append_duration_seconds_bucket{job="quoin"}[5m])) > 0.25
+        for: 10m
+        labels: { severity: warning }
+        annotations:
+          summary: "The p99 latency of appends to the shared log exceeds 250 ms on {{ $labels.instance }}."
+      - alert: QuoinSharedLogLong
+        expr: min by (job) (quoin_shared_log_records{job="quoin"}) > 5e6
+        for: 30m
+        labels: { severity: warning }
+        annotations:
+          summary: "The shared log has over 5 million records. Check for members that are down."
+      - alert: QuoinPostgresTableLarge
+        expr: max by (job) (quoin_postgres_table_bytes{job="quoin"}) > 10 * 2^30
+        for: 30m
+        labels: { severity: warning }
+        annotations:
+          summary: "The table of the shared log exceeds 10 GiB. Check trimming and vacuum."

@@ -56,6 +56,22 @@ backup:
   # A secret whose entry "keys" encrypts the backup. Keep a copy outside this Kubernetes cluster.
   keySecret: ""
 
+# Experimental: keeps the log in PostgreSQL instead of running Raft. There is then no automatic repair.
+# See docs/postgres-kafka.md.
+postgres:
+  # For example postgresql://quoin@db1,db2,db3/quoin?sslmode=verify-full. If empty, the members run Raft.
+  url: ""
+  # Each cluster needs its own table, and a restored cluster needs a new one.
+  table: quoin_log
+  # A secret with the entry "password".
+  passwordSecret: ""
+  # A secret whose entry "ca.crt" verifies the servers. The chart adds it to the URL as sslrootcert.
+  caSecret: ""
+  # Accepts a database without synchronous standbys.
+  oneCopy: false
+  # Makes a pod with an empty volume join the running cluster. Set it after the first start.
+  join: false
+
 # The pods' service account, for example one that may write to the backup bucket.
 serviceAccountName: ""
 

@@ -18,8 +18,10 @@ read the cluster, so it skips these checks.
   {{- /* The StatefulSet has 0 replicas while it is stopped, so count the members in its flags. */}}
   {{- $members := 0 }}
   {{- $hasBackup := false }}
+  {{- $hasPostgres := false }}
   {{- range $container := $live.spec.template.spec.containers }}
     {{- range $container.command }}
+      {{- $hasPostgres = or $hasPostgres (eq . "--log=postgres") }}
       {{- if and (not $current) (hasPrefix "--data-dir=/var/lib/quoin/" .) }}
         {{- $current = trimPrefix "--data-dir=/var/lib/quoin/" . }}
       {{- else if and (not $members) (hasPrefix "--initial-cluster=" .) }}
@@ -42,6 +44,15 @@ read the cluster, so it skips these checks.
 
   {{- if and (gt $wanted $members) (ne (int .Values.scaleDownTo) 0) }}
     {{- fail "scaleDownTo would also confirm a later reduction. Add --set scaleDownTo=0" }}
+  {{- end }}
+
+  {{- $wantsPostgres := or (not (empty (.Values.postgres).url)) (has "--log=postgres" (.Values.flags | default list)) }}
+  {{- if and (ne $hasPostgres $wantsPostgres) (eq $directory $current) }}
+    {{- fail (printf "postgres.url would change the consensus engine of existing data. Add --reuse-values. %s" $skip) }}
+  {{- end }}
+
+  {{- if and (.Values.postgres).url (gt $wanted $members) (not (.Values.postgres).join) }}
+    {{- fail "The new pods would not join the cluster. Add --set postgres.join=true" }}
   {{- end }}
 
   {{- if and $hasBackup (not (.Values.backup).url) }}

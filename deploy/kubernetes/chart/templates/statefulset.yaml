@@ -8,6 +8,7 @@
 #   quoinctl user grant-role {{ .Release.Name }} root
 {{- include "quoin.checkUpgrade" . }}
 {{- $directory := .Values.storage.directory | default "data" }}
+{{- $postgres := .Values.postgres | default dict }}
 apiVersion: apps/v1
 kind: StatefulSet
 metadata:
@@ -112,7 +113,25 @@ spec:
             - --listen-metrics-urls=http://0.0.0.0:2381
             - --initial-cluster={{ include "quoin.cluster" . }}
             - --initial-cluster-token={{ .Release.Name }}
-            {{- if gt (int .Values.replicas) 1 }}
+            {{- if $postgres.url }}
+            {{- $url := $postgres.url }}
+            {{- if $postgres.caSecret }}
+            {{- $url = printf "%s%ssslrootcert=/etc/quoin/postgres-ca/ca.crt" $url (ternary "&" "?" (contains "?" $url)) }}
+            {{- end }}
+            - --consensus=shared-log
+            - --log=postgres
+            - {{ printf "--postgres-url=%s" $url | quote }}
+            - --postgres-table={{ $postgres.table | default "quoin_log" }}
+            {{- if $postgres.passwordSecret }}
+            - --postgres-password-file=/etc/quoin/postgres/password
+            {{- end }}
+            {{- if $postgres.oneCopy }}
+            - --postgres-one-copy
+            {{- end }}
+            {{- if $postgres.join }}
+            - --initial-cluster-state=existing
+            {{- end }}
+            {{- else if gt (int .Values.replicas) 1 }}
             - --auto-repair
             {{- end }}
             - --cert-file=/etc/quoin/tls/tls.crt
@@ -160,7 +179,21 @@ spec:
             {{- if $backup.keySecret }}
             - { name: backup-keys, mountPath: /etc/quoin/backup, readOnly: true }
             {{- end }}
+            {{- if $postgres.passwordSecret }}
+            - { name: postgres, mountPath: /etc/quoin/postgres, readOnly: true }
+            {{- end }}
+            {{- if $postgres.caSecret }}
+            - { name: postgres-ca, mountPath: /etc/quoin/postgres-ca, readOnly: true }
+            {{- end }}
       volumes:
+        {{- with $postgres.passwordSecret }}
+        - name: postgres
+          secret: { secretName: {{ . }}, items: [{ key: password, path: password }] }
+        {{- end }}
+        {{- with $postgres.caSecret }}
+        - name: postgres-ca
+          secret: { secretName: {{ . }}, items: [{ key: ca.crt, path: ca.crt }] }
+        {{- end }}
         {{- with $backup.keySecret }}
         - name: backup-keys
           secret: { secretName: {{ . }} }

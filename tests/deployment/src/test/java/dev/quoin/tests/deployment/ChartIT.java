@@ -71,6 +71,30 @@ class ChartIT {
                         "{name=backup-keys, secret={secretName=keys}}");
     }
 
+    @Test
+    void chartSelectsPostgresWithoutRepair() {
+        String url = "postgresql://quoin@db/quoin?sslmode=verify-full";
+        String rendered = render(
+                "--set=postgres.url=" + url,
+                "--set=postgres.passwordSecret=login,postgres.caSecret=authority,postgres.join=true");
+        assertThat(Manifest.documents(rendered).toString())
+                .contains(
+                        "--consensus=shared-log, --log=postgres",
+                        "--postgres-url=" + url + "&sslrootcert=/etc/quoin/postgres-ca/ca.crt",
+                        "--postgres-password-file=/etc/quoin/postgres/password",
+                        "--initial-cluster-state=existing",
+                        "{name=postgres, mountPath=/etc/quoin/postgres,",
+                        "{name=postgres, secret={secretName=login,",
+                        "{name=postgres-ca, secret={secretName=authority,")
+                .doesNotContain("--auto-repair", "--postgres-one-copy");
+    }
+
+    /** With {@code --reuse-values}, a release of an earlier chart has no such section. */
+    @Test
+    void chartRunsRaftWithoutPostgresValues() {
+        assertThat(render("--set=postgres=null")).isEqualTo(render());
+    }
+
     /** The API server rejects an upgrade that changes these fields. */
     @Test
     void immutableFieldsMatchReleasedChart() throws IOException {

@@ -233,3 +233,41 @@ tests:
         exp_alerts:
           - exp_labels: { job: quoin, prefix: /a/, severity: warning }
             exp_annotations: { summary: "Writes to the prefix /a/ exceed its quota and are rejected." }
+  # One of three members on a shared log is up. The log is healthy for 40 minutes.
+  - interval: 1m
+    input_series:
+      - { series: 'up{job="quoin",instance="m1"}', values: '1+0x80' }
+      - { series: 'up{job="quoin",instance="m2"}', values: '0+0x80' }
+      - { series: 'up{job="quoin",instance="m3"}', values: '0+0x80' }
+      - { series: 'quoin_shared_log_reached{job="quoin",instance="m1"}', values: '1+0x40 0+0x40' }
+      - { series: 'quoin_shared_log_records{job="quoin",instance="m1"}', values: '9000+0x40 6000000+0x40' }
+      - { series: 'quoin_postgres_table_bytes{job="quoin",instance="m1"}', values: '9000000+0x40 11000000000+0x40' }
+      - { series: 'quoin_shared_log_append_duration_seconds_bucket{job="quoin",instance="m1",le="0.1"}', values: '0+60x40 2400+0x40' }
+      - { series: 'quoin_shared_log_append_duration_seconds_bucket{job="quoin",instance="m1",le="1"}', values: '0+60x81' }
+      - { series: 'quoin_shared_log_append_duration_seconds_bucket{job="quoin",instance="m1",le="+Inf"}', values: '0+60x81' }
+    alert_rule_test:
+      - { eval_time: 39m, alertname: QuoinQuorumAtRisk }
+      - { eval_time: 39m, alertname: QuoinSharedLogUnavailable }
+      - eval_time: 75m
+        alertname: QuoinSharedLogUnavailable
+        exp_alerts:
+          - exp_labels: { job: quoin, instance: m1, severity: critical }
+            exp_annotations: { summary: "m1 cannot use the shared log. Its /readyz page has the cause." }
+      - { eval_time: 39m, alertname: QuoinSharedLogSlow }
+      - eval_time: 75m
+        alertname: QuoinSharedLogSlow
+        exp_alerts:
+          - exp_labels: { job: quoin, instance: m1, severity: warning }
+            exp_annotations: { summary: "The p99 latency of appends to the shared log exceeds 250 ms on m1." }
+      - { eval_time: 39m, alertname: QuoinSharedLogLong }
+      - eval_time: 75m
+        alertname: QuoinSharedLogLong
+        exp_alerts:
+          - exp_labels: { job: quoin, severity: warning }
+            exp_annotations: { summary: "The shared log has over 5 million records. Check for members that are down." }
+      - { eval_time: 39m, alertname: QuoinPostgresTableLarge }
+      - eval_time: 75m
+        alertname: QuoinPostgresTableLarge
+        exp_alerts:
+          - exp_labels: { job: quoin, severity: warning }
+            exp_annotations: { summary: "The table of the shared log exceeds 10 GiB. Check trimming and vacuum." }

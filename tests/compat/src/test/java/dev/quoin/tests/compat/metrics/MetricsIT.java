@@ -117,7 +117,7 @@ class MetricsIT {
 
     /**
      * Returns the metrics that appear in the dashboard and alerts under deploy/. Omits the metrics that exist only with
-     * TLS certificates.
+     * TLS certificates or a shared log.
      */
     private static Set<String> readByOurs() throws IOException {
         Set<String> names = new TreeSet<>();
@@ -125,7 +125,7 @@ class MetricsIT {
             METRIC.matcher(Files.readString(Path.of("../../deploy/monitoring", file)))
                     .results()
                     .map(name -> name.group().replaceAll("_bucket$", ""))
-                    .filter(name -> !name.startsWith("quoin_tls_"))
+                    .filter(name -> !name.matches("quoin_(tls|shared_log|postgres)_.*"))
                     .forEach(names::add);
         }
         assertThat(names).hasSizeGreaterThan(15);
