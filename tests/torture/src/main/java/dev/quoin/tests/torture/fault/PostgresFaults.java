@@ -83,13 +83,8 @@ final class PostgresFaults {
 
     /** Measures the time until all members serve. A linearizable read appends a record, but changes no revision. */
     private static void measurePause(Round round) {
-        List<Member> members = round.cluster.members();
-        if (members.size() == 1) {
-            // A single member may read without the log.
-            return;
-        }
         long start = round.journal.now();
-        for (Member member : members) {
+        for (Member member : round.cluster.members()) {
             round.monitor.require(
                     () -> member.tryRead("health", PROBE_TIMEOUT).isPresent(),
                     1,
