@@ -34,14 +34,16 @@ class PostgresKubernetesIT {
     void objectsAndWatchSurviveFailover() throws IOException {
         assumeTrue(Boolean.getBoolean("quoin.postgres.kubernetes"), "requires -Dquoin.postgres.kubernetes=true");
         Map<String, String> settings = Map.of("synchronous_standby_names", "standby");
-        try (PostgresServer primary = PostgresServer.primary(PostgresPrograms.find().orElseThrow(), settings);
+        try (PostgresServer primary =
+                        PostgresServer.primary(PostgresPrograms.find().orElseThrow(), settings);
                 PostgresServer standby = primary.standby("standby");
                 ProcessCluster cluster = members(primary.endpoint() + "," + standby.endpoint());
                 KubernetesControlPlane plane =
                         new KubernetesControlPlane(KubernetesPrograms.find().orElseThrow(), directory.resolve("k8s"))) {
             cluster.launch().awaitReady(TIMEOUT);
-            List<String> endpoints =
-                    cluster.specs().stream().map(spec -> spec.ports().clientUrl()).toList();
+            List<String> endpoints = cluster.specs().stream()
+                    .map(spec -> spec.ports().clientUrl())
+                    .toList();
             KubernetesClient client = plane.startApiserver(endpoints).client();
             JsonObject before = create(client, "before");
             String version = KubernetesClient.field(before, "metadata.resourceVersion");

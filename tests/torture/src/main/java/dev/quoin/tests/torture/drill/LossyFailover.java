@@ -88,7 +88,8 @@ public final class LossyFailover {
 
     private void write(List<Member> members, String value) {
         for (Member member : members) {
-            boolean written = await(() -> member.tryPut(KEY, value, Incarnation.TIMEOUT).isPresent());
+            boolean written =
+                    await(() -> member.tryPut(KEY, value, Incarnation.TIMEOUT).isPresent());
             journal.require(written, () -> member + " is unavailable before the failover");
         }
     }
@@ -114,7 +115,9 @@ public final class LossyFailover {
 
     private boolean serves(Member member) {
         Optional<RangeResponse> response = member.tryRead(KEY, CALL_TIMEOUT);
-        response.map(range -> range.getKvsCount() == 0 ? "" : range.getKvs(0).getValue().toStringUtf8())
+        response.map(range -> range.getKvsCount() == 0
+                        ? ""
+                        : range.getKvs(0).getValue().toStringUtf8())
                 .ifPresent(value -> served.put(value, member));
         return response.isPresent();
     }
