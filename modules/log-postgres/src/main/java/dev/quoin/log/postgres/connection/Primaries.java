@@ -195,7 +195,7 @@ public final class Primaries implements AutoCloseable {
     }
 
     private void abortSuperseded() {
-        for (Session session : inUse) {
+        for (Session session : List.copyOf(inUse)) {
             if (isSuperseded(session) && inUse.remove(session)) {
                 session.abort();
             }

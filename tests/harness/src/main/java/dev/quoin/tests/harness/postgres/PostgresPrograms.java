@@ -51,7 +51,7 @@ public record PostgresPrograms(Path bin) {
     }
 
     /**
-     * Runs SQL with {@code psql}, and returns one line for each row.
+     * Runs SQL with psql, and returns one line for each row.
      *
      * @param connection a libpq connection string
      * @throws AssertionError if the SQL fails, or takes more than 2 minutes
