@@ -10,14 +10,17 @@ import org.slf4j.LoggerFactory;
 /** Options for authentication: the token type and password hashing. */
 public final class AuthOptions {
     /** The defaults: simple tokens and the default bcrypt cost. */
-    public static final AuthOptions DEFAULT = new AuthOptions(TokenOptions.SIMPLE, PasswordOptions.DEFAULT);
+    public static final AuthOptions DEFAULT =
+            new AuthOptions(TokenOptions.SIMPLE, PasswordOptions.DEFAULT, Duration.ZERO);
 
     private static final Logger LOG = LoggerFactory.getLogger(AuthOptions.class);
 
     private final TokenOptions tokens;
     private final PasswordOptions passwords;
+    private final Duration tokenTtl;
 
-    private AuthOptions(TokenOptions tokens, PasswordOptions passwords) {
+    private AuthOptions(TokenOptions tokens, PasswordOptions passwords, Duration tokenTtl) {
+        this.tokenTtl = tokenTtl;
         this.tokens = tokens;
         this.passwords = passwords;
     }
@@ -43,7 +46,8 @@ public final class AuthOptions {
         }
         return new AuthOptions(
                 TokenOptions.parse(tokens, tokenTtl),
-                new PasswordOptions(known ? (int) cost : PasswordOptions.DEFAULT_COST, threads));
+                new PasswordOptions(known ? (int) cost : PasswordOptions.DEFAULT_COST, threads),
+                tokenTtl);
     }
 
     /**
@@ -61,5 +65,10 @@ public final class AuthOptions {
 
     PasswordOptions passwords() {
         return passwords;
+    }
+
+    /** Returns how long the check of an external user stays valid. */
+    Duration sessionTtl() {
+        return tokenTtl.isPositive() ? tokenTtl : Duration.ofMinutes(5);
     }
 }

@@ -11,6 +11,8 @@ import dev.quoin.core.auth.state.LiveRules;
 import dev.quoin.core.auth.token.Tokens;
 import dev.quoin.core.cluster.StateRules;
 import dev.quoin.core.snapshot.ReplaceableBackend;
+import dev.quoin.node.auth.ExternalUsers;
+import dev.quoin.node.auth.Sessions;
 import java.time.Duration;
 
 /** The authentication and authorization components of a member. */
@@ -20,18 +22,23 @@ final class AuthParts {
     final Passwords passwords;
     final Authentication authentication;
     final PendingLogins arriving;
+    final Sessions sessions;
+    final ExternalUsers external;
 
     AuthParts(
             AuthOptions options,
             Duration timeout,
-            Host host,
+            NodeEnvironment environment,
             ReplaceableBackend backend,
             StateRules stateRules,
             CloseStack parts) {
+        Host host = environment.host();
         rules = new LiveRules();
         tokens = parts.add(options.tokens().open(host, host.secrets(), false));
         passwords = parts.add(new Passwords(host, host.secrets(), options.passwords()));
         authentication = new Authentication(rules, tokens);
+        sessions = new Sessions(host.clock(), options.sessionTtl());
+        external = new ExternalUsers(environment.providers(), authentication, rules, sessions, timeout);
         // Under etcd's rules, a token holds the index of the login entry minus 1. A token with index N therefore
         // becomes valid only when entry N + 1 is applied.
         arriving = parts.add(new PendingLogins(

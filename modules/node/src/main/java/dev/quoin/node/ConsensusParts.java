@@ -137,7 +137,11 @@ final class ConsensusParts {
                         leases,
                         storage.counts,
                         storage.auth.rules,
-                        new AuthOperations(storage.auth.rules, storage.auth.tokens, storage.headers::message),
+                        new AuthOperations(
+                                storage.auth.rules,
+                                storage.auth.tokens,
+                                storage.auth.sessions::apply,
+                                storage.headers::message),
                         storage.rules,
                         options.corruption().atCompactions().isZero() ? revision -> {} : storage::compacting),
                 new MemberChanges(options.cluster().maxLearners()),

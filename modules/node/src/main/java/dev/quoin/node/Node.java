@@ -69,7 +69,7 @@ public final class Node implements AutoCloseable {
 
     /** Returns the API for transports to serve. */
     public ApiHandler api() {
-        return services.methods;
+        return services.clientApi;
     }
 
     /** Returns the health and version endpoints. */

@@ -1,5 +1,6 @@
 package dev.quoin.node;
 
+import dev.quoin.api.auth.Authenticator;
 import dev.quoin.api.host.Host;
 import dev.quoin.api.trace.Tracing;
 import dev.quoin.backup.upload.BackupOptions;
@@ -20,6 +21,7 @@ import org.jspecify.annotations.Nullable;
  * @param audit receives every client request and its outcome
  * @param tracing traces individual requests; null disables tracing
  * @param backup the archive and options of continuous backup; null disables it
+ * @param providers checks the passwords and tokens of external users; null if there are no providers
  */
 public record NodeEnvironment(
         Host host,
@@ -28,7 +30,20 @@ public record NodeEnvironment(
         List<KnownMember> known,
         AuditHook audit,
         @Nullable Tracing tracing,
-        @Nullable BackupOptions backup) {
+        @Nullable BackupOptions backup,
+        @Nullable Authenticator providers) {
+    /** Creates an environment without authentication providers. */
+    public NodeEnvironment(
+            Host host,
+            BackendHome home,
+            PeerHub peers,
+            List<KnownMember> known,
+            AuditHook audit,
+            @Nullable Tracing tracing,
+            @Nullable BackupOptions backup) {
+        this(host, home, peers, known, audit, tracing, backup, null);
+    }
+
     /** Creates an environment without continuous backup. */
     public NodeEnvironment(
             Host host,

@@ -51,6 +51,8 @@ import dev.quoin.core.rpc.RevisionHashPage;
 import dev.quoin.core.rpc.StatusService;
 import dev.quoin.core.rpc.WritePath;
 import dev.quoin.core.watch.WatchLister;
+import dev.quoin.node.auth.ExternalGate;
+import dev.quoin.node.auth.ExternalLogins;
 import dev.quoin.node.health.HealthPages;
 import dev.quoin.protocol.method.EtcdMethods;
 import java.util.function.IntSupplier;
@@ -58,6 +60,7 @@ import java.util.function.IntSupplier;
 /** The third stage of assembly: the client services and the HTTP endpoints. */
 final class Services {
     final ApiMethods methods;
+    final ExternalGate clientApi;
     final Pages pages;
     final Pages peerPages;
     final LeaderStreams leaderStreams;
@@ -115,7 +118,7 @@ final class Services {
                 config.options().cluster().electionTimeout().toNanos());
         meters = new ApiMeters(host, config.options().metering());
         CallObservers observers = new CallObservers(
-                environment.audit(), storage.auth.authentication, environment.tracing(), host.clock());
+                environment.audit(), storage.auth.external::shownCaller, environment.tracing(), host.clock());
         Relay relay = relay(parts.add(host.startAgent("relay", Relay.INBOX, () -> {})));
         methods = new ApiMethods(
                 new CallAdmission(
@@ -142,7 +145,7 @@ final class Services {
         new ReflectionService(methods).register();
         methods.streaming(
                 EtcdMethods.RECORDER_RECORD, new RecorderService(log.recorder, log.reads, storage.store)::open);
-        WatchLister watches = new WatchLister(storage.watches, storage.auth.authentication);
+        WatchLister watches = new WatchLister(storage.watches, storage.auth.external::shownCaller);
         methods.unary(EtcdMethods.WATCHERS_LIST, (call, caller, request) -> watches.list(call));
         Contenders contenders = new Contenders(
                 new LocalApi(methods, waiting),
@@ -153,6 +156,14 @@ final class Services {
                 storage.peerVersions::mayHaveEtcd);
         new LockService(contenders).register(methods);
         new ElectionService(contenders).register(methods);
+        clientApi = new ExternalGate(
+                methods,
+                storage.auth.external,
+                log.reads,
+                () -> new HeapBudget(
+                        storage.heap.parent(),
+                        "waiting-writes",
+                        Math.max(limits.heapBytes() / 8, 3L * limits.maxBytes())));
         relay.start(methods, leaderStreams::memberStuck);
         HealthPages health = new HealthPages(
                 storage.store,
@@ -253,7 +264,13 @@ final class Services {
                 auth.passwords,
                 log.proposer,
                 requests,
-                waiting);
+                waiting,
+                new ExternalLogins(
+                        auth.external,
+                        auth.tokens,
+                        log.proposer,
+                        storage.peerVersions,
+                        environment.host().clock())::take);
         new AuthService(log.proposer, auth.passwords, logIns, auth.rules::now, storage.heap, waiting).register(methods);
     }
 

@@ -58,7 +58,7 @@ final class StorageParts {
         try (StoreView view = store.openView()) {
             rules = new StateRules(view.backend());
         }
-        auth = new AuthParts(options.auth(), options.requests().timeout(), host, backend, rules, parts);
+        auth = new AuthParts(options.auth(), options.requests().timeout(), environment, backend, rules, parts);
         long maxHashedBytes = tuning.scanAboveBytes() == 0 ? Long.MAX_VALUE : tuning.scanAboveBytes();
         hashPolicy = new HashPolicy(store, peerVersions, maxHashedBytes);
         hashes = parts.add(new HashKeeper(host, store, hashCache::keep));
@@ -69,7 +69,7 @@ final class StorageParts {
                         options.requests().maxBytes(), options.watch().heapBytes())
                 .withProgressInterval(options.watch().progressInterval());
         WatchRules rules = AuditedWatches.of(
-                auth.authentication::watchRefusal, auth.authentication, environment.audit(), host.clock());
+                auth.authentication::watchRefusal, auth.external::shownCaller, environment.audit(), host.clock());
         heap = new HeapLimit(
                 options.requests().totalHeapBytes(),
                 options.requests().storeHeapBytes(),

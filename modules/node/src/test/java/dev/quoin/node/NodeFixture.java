@@ -2,6 +2,7 @@ package dev.quoin.node;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.MessageLite;
+import dev.quoin.api.auth.Authenticator;
 import dev.quoin.api.host.Agent;
 import dev.quoin.api.peer.MemberIdentity;
 import dev.quoin.api.storage.StorageBackend;
@@ -45,6 +46,10 @@ final class NodeFixture implements AutoCloseable {
         final SimNetwork network = new SimNetwork(host.simulation());
         private final Consumer<WriteTxn> content;
         private @Nullable StorageBackend backend;
+
+        @Nullable
+        Authenticator providers;
+
         private Runnable viewOpened = () -> {};
 
         SimulatedHome() {
@@ -66,7 +71,7 @@ final class NodeFixture implements AutoCloseable {
 
         NodeEnvironment environment(AuditHook audit) {
             PeerHub peers = new PeerHub(network.connect(IDENTITY.memberId()));
-            return new NodeEnvironment(host, this, peers, List.of(), audit, null);
+            return new NodeEnvironment(host, this, peers, List.of(), audit, null, null, providers);
         }
 
         @Override

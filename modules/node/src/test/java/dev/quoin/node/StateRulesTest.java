@@ -92,7 +92,7 @@ class StateRulesTest {
     void peerVersionEndpointIdentifiesQuoin() {
         assertThat(page("/version"))
                 .contains("\"etcdserver\":\"3.7.1\"")
-                .contains("\"quoin\":{\"rules\":1,\"formats\":1}");
+                .contains("\"quoin\":{\"rules\":1,\"formats\":2}");
     }
 
     private StatusResponse status() throws Exception {

@@ -26,6 +26,24 @@ public interface Authenticator extends AutoCloseable {
     Identity identify(Credentials credentials);
 
     /**
+     * Returns the check for passwords that need a server, or empty if there is none. The result must not change.
+     *
+     * <p>Thread: any. Blocks: never.
+     */
+    default Optional<PasswordCheck> passwordCheck() {
+        return Optional.empty();
+    }
+
+    /**
+     * Returns the check for tokens that need a server, or empty if there is none. The result must not change.
+     *
+     * <p>Thread: any. Blocks: never.
+     */
+    default Optional<TokenCheck> tokenCheck() {
+        return Optional.empty();
+    }
+
+    /**
      * Admits or rejects a connection by its remote address, after a successful handshake. A transport calls this once
      * for each connection that presented a certificate, and accepts no data from the connection until the result is
      * known.

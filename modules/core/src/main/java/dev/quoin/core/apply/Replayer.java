@@ -110,7 +110,7 @@ public final class Replayer implements AutoCloseable {
                     new LeaseWrites(lessor, minTtl),
                     new KvCounts(),
                     rules,
-                    new AuthOperations(rules, tokens, headers::message),
+                    new AuthOperations(rules, tokens, _ -> {}, headers::message),
                     new StateRules(view.backend()),
                     revision -> {});
             return operations;

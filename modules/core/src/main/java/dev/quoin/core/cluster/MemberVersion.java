@@ -21,8 +21,11 @@ import org.jspecify.annotations.Nullable;
  * @param quota the member's quota, which only the peer RPC reports
  */
 public record MemberVersion(String server, String cluster, int rules, int formats, boolean etcd, QuotaReport quota) {
-    /** The format level of this release. Level 1 adds log format 3 and the RPC {@code scan-checksum}. */
-    public static final int FORMATS = 1;
+    /**
+     * The format level of this release. Level 1 adds log format 3 and the RPC {@code scan-checksum}. Level 2 adds the
+     * sessions of external users.
+     */
+    public static final int FORMATS = 2;
 
     /** The cluster version reported before one is agreed. */
     public static final String NOT_DECIDED = "not_decided";

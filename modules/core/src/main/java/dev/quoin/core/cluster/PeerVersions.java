@@ -97,4 +97,9 @@ public final class PeerVersions {
     public boolean mayScan() {
         return mayScan;
     }
+
+    /** Returns true unless some member is known to ignore the sessions of external users. */
+    public boolean acceptSessions() {
+        return reports.values().stream().allMatch(version -> version.formats() >= 2);
+    }
 }

@@ -17,11 +17,11 @@ import org.jspecify.annotations.Nullable;
  * A call that delegates to another call; subclasses override some methods. It also serves as the {@link Waiter} for the
  * request that the call proposes, which saves one allocation per put.
  */
-abstract class ForwardedCall implements Call, Waiter {
+public abstract class ForwardedCall implements Call, Waiter {
     /** The delegate. */
-    final Call call;
+    protected final Call call;
 
-    ForwardedCall(Call call) {
+    protected ForwardedCall(Call call) {
         this.call = call;
     }
 

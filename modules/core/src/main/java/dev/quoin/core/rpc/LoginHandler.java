@@ -21,6 +21,7 @@ import dev.quoin.core.response.Outcome;
 import dev.quoin.core.response.RequestException;
 import dev.quoin.core.store.Store;
 import dev.quoin.core.store.StoreView;
+import dev.quoin.core.wire.PrivateFields;
 import dev.quoin.protocol.auth.User;
 import dev.quoin.protocol.error.EtcdError;
 import dev.quoin.protocol.internal.InternalAuthenticateRequest;
@@ -28,6 +29,7 @@ import dev.quoin.protocol.internal.InternalRaftRequest;
 import dev.quoin.protocol.rpc.AuthenticateRequest;
 import dev.quoin.protocol.rpc.AuthenticateResponse;
 import java.nio.ByteBuffer;
+import java.util.function.BiPredicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -57,7 +59,9 @@ public final class LoginHandler {
     /** A separate queue, so that a login does not wait behind all others twice. */
     private final CallQueue signatures;
 
-    /** Creates the login handler. */
+    private final BiPredicate<Call, AuthenticateRequest> external;
+
+    /** Creates the login handler. After a read barrier, {@code external} returns true if it takes over a login. */
     public LoginHandler(
             Store store,
             LinearizableReads reads,
@@ -66,7 +70,9 @@ public final class LoginHandler {
             Passwords passwords,
             Proposer proposer,
             HeapBudget requests,
-            CallQueue.Limits limits) {
+            CallQueue.Limits limits,
+            BiPredicate<Call, AuthenticateRequest> external) {
+        this.external = external;
         this.checks = new CallQueue(limits, passwords.threads(), passwords::offer);
         this.signatures = new CallQueue(limits, passwords.threads(), passwords::offer);
         this.requests = requests;
@@ -78,11 +84,24 @@ public final class LoginHandler {
         this.proposer = proposer;
     }
 
+    /** Returns the login entry that carries an external user's session. It has no user name. */
+    public static Proposal sessionEntry(String session) {
+        return Proposal.own(
+                InternalRaftRequest.AUTHENTICATE_FIELD_NUMBER,
+                PrivateFields.text(InternalAuthenticateRequest.newBuilder(), session)
+                        .build()
+                        .toByteArray());
+    }
+
     void logIn(Call call, ByteBuffer message) {
         AuthenticateRequest request = Decoding.parse(() -> AuthenticateRequest.parseFrom(message));
         Call charged = ChargedCall.of(call, requests, request.getSerializedSize());
         Attempt attempt = new Attempt(charged, request);
-        reads.begin(charged, attempt::check);
+        reads.begin(charged, () -> {
+            if (!external.test(charged, request)) {
+                attempt.check();
+            }
+        });
     }
 
     private final class Attempt {

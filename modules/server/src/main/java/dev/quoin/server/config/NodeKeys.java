@@ -256,7 +256,7 @@ public final class NodeKeys {
                         "auth-token-ttl",
                         ConfigType.INTEGER,
                         "300",
-                        "Seconds after which an unused simple token expires.",
+                        "Seconds after which an unused simple token, or any external login, expires.",
                         ConfigRange.atLeast("0"))
                 .key(
                         "bcrypt-cost",

@@ -304,7 +304,7 @@ final class NodeAssembly implements AutoCloseable {
         return new Node(
                 NodeConfigs.node(
                         options, observing, plan.identity(), home.directoryId(), storeHeapBytes(), quota(home)),
-                new NodeEnvironment(componentHost, store, hub, plan.known(), audit, tracing, backup()),
+                new NodeEnvironment(componentHost, store, hub, plan.known(), audit, tracing, backup(), authenticator),
                 machine -> engine(home, hub, machine));
     }
 

@@ -3,6 +3,9 @@ package dev.quoin.testkit.auth;
 import dev.quoin.api.auth.AuthContext;
 import dev.quoin.api.auth.Authenticator;
 import dev.quoin.api.auth.Credentials;
+import dev.quoin.api.auth.Identity;
+import dev.quoin.api.auth.PasswordCheck;
+import dev.quoin.api.auth.TokenCheck;
 import dev.quoin.testkit.host.SimHost;
 import java.io.IOException;
 import java.net.URI;
@@ -12,6 +15,14 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.Assumptions;
 
 /** Runs one authenticator on a virtual-time host, with its files in a private directory. */
@@ -85,5 +96,31 @@ public final class AuthHarness implements AutoCloseable {
     @Override
     public void close() {
         authenticator.close();
+    }
+
+    /** Runs a check on another thread, and the provider's agents on this one. Fails if it takes 30 s. */
+    Identity await(Supplier<CompletionStage<Identity>> check) throws ExecutionException, InterruptedException {
+        long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(30);
+        try {
+            Future<Identity> result = CompletableFuture.supplyAsync(
+                            check, Thread.ofPlatform().daemon()::start)
+                    .get(30, TimeUnit.SECONDS)
+                    .toCompletableFuture();
+            while (!result.isDone() && System.nanoTime() - deadline < 0) {
+                host.simulation().runFor(Duration.ofMillis(1));
+                LockSupport.parkNanos(1_000_000);
+            }
+            return result.get(0, TimeUnit.SECONDS);
+        } catch (TimeoutException e) {
+            throw new AssertionError("the check did not end, long after its timeout", e);
+        }
+    }
+
+    PasswordCheck passwordCheck() {
+        return authenticator.passwordCheck().orElseThrow(() -> new AssertionError("passwordCheck() is empty"));
+    }
+
+    TokenCheck tokenCheck() {
+        return authenticator.tokenCheck().orElseThrow(() -> new AssertionError("tokenCheck() is empty"));
     }
 }

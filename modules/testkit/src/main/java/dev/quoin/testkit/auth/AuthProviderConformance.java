@@ -14,6 +14,7 @@ public abstract class AuthProviderConformance
         implements AuthSubject,
                 OpeningCases,
                 IdentityCases,
+                CheckCases,
                 MaterialCases,
                 ReloadCases,
                 RevocationCases,

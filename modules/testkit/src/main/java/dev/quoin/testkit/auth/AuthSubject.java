@@ -38,6 +38,21 @@ public interface AuthSubject {
         return List.of();
     }
 
+    /** Returns a map from user names to the passwords that the provider's {@code passwordCheck} must accept. */
+    default Map<String, String> passwords(Path folder) throws IOException {
+        return Map.of();
+    }
+
+    /** Returns a map from the tokens that the provider's {@code tokenCheck} must accept to their user names. */
+    default Map<String, String> checkedTokens(Path folder) throws IOException {
+        return Map.of();
+    }
+
+    /** Returns a configuration whose server is down or never responds; empty if no check needs a server. */
+    default Optional<Map<String, String>> unavailable(Path folder) throws IOException {
+        return Optional.empty();
+    }
+
     /** Returns a change that replaces the files with other valid TLS material; empty if the provider reloads none. */
     default Optional<FileChange> renewal(Path folder) {
         return Optional.empty();

@@ -9,6 +9,7 @@ import dev.quoin.api.auth.Credentials;
 import dev.quoin.api.auth.Identity;
 import dev.quoin.testkit.rule.Rule;
 import java.io.IOException;
+import java.lang.management.ManagementFactory;
 import java.net.InetAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -238,6 +239,44 @@ interface IdentityCases extends AuthCases {
             reads = Math.min(reads, readCalls(statistics) - before);
         }
         assertThat(reads).as("read system calls during 40 rounds of requests").isLessThan(40);
+    }
+
+    /** A cache hides a blocking call from later requests, so each round uses a new authenticator. */
+    @Test
+    @Rule(
+            "identify must not block, even on the first use of a credential. Ask a server in tokenCheck or passwordCheck.")
+    default void firstUseOfCredentialsDoesNotBlock() throws IOException {
+        long blocked = Long.MAX_VALUE;
+        // The first rounds also load classes.
+        for (int round = 0; round < 5 && blocked > 0; round++) {
+            Path folder = Files.createDirectory(harness().folder().resolveSibling("first-use-" + round));
+            try (Authenticator fresh = harness().open(harness().subject().configuration(folder))) {
+                List<Credentials> all =
+                        new ArrayList<>(harness().subject().known(folder).keySet());
+                harness()
+                        .subject()
+                        .checkedTokens(folder)
+                        .keySet()
+                        .forEach(token -> all.add(stranger(Listener.CLIENT, token)));
+                all.add(stranger(Listener.CLIENT, "unknown-" + round));
+                blockingCalls();
+                long start = blockingCalls();
+                long before = blockingCalls();
+                all.forEach(fresh::identify);
+                // Counting reads a file too.
+                blocked = Math.abs(blockingCalls() - before - (before - start));
+            }
+        }
+        assertThat(blocked).as("waits and read system calls on first use").isZero();
+    }
+
+    /** Counts how often this thread has slept or waited and, on Linux, read from a file or a socket. */
+    private static long blockingCalls() throws IOException {
+        Path statistics = Path.of("/proc/thread-self/io");
+        long waits = ManagementFactory.getThreadMXBean()
+                .getThreadInfo(Thread.currentThread().threadId())
+                .getWaitedCount();
+        return waits + (Files.isReadable(statistics) ? readCalls(statistics) : 0);
     }
 
     private static long readCalls(Path statistics) throws IOException {

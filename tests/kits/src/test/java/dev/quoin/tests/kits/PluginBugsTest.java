@@ -15,7 +15,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** Tests the conformance kits with faulty plugins. {@code -Dquoin.bugs} is {@code all}, or a pattern for bug names. */
 class PluginBugsTest {
     private static final String SELECTION = System.getProperty(
-            "quoin.bugs", "no-fsync|signed-cursor-bounds|content-not-synced|records-not-synced|static-token-map");
+            "quoin.bugs",
+            "no-fsync|signed-cursor-bounds|content-not-synced|records-not-synced|blocks-on-first-use|static-token-map");
 
     @TempDir
     Path directory;

@@ -23,6 +23,7 @@ import dev.quoin.protocol.rpc.AuthUserGrantRoleRequest;
 import dev.quoin.protocol.rpc.AuthUserRevokeRoleRequest;
 import dev.quoin.protocol.rpc.ResponseHeader;
 import java.nio.ByteBuffer;
+import java.util.function.Consumer;
 import java.util.function.LongFunction;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -40,13 +41,15 @@ public final class AuthOperations {
     /**
      * Creates the operations.
      *
+     * @param sessions receives the session of each external login
      * @param headers creates the response header for a store revision
      */
-    public AuthOperations(LiveRules rules, Tokens tokens, LongFunction<ResponseHeader> headers) {
+    public AuthOperations(
+            LiveRules rules, Tokens tokens, Consumer<String> sessions, LongFunction<ResponseHeader> headers) {
         this.rules = rules;
         this.headers = headers;
         this.authSwitch = new AuthSwitch(rules, tokens);
-        this.users = new Users(rules, tokens);
+        this.users = new Users(rules, tokens, sessions);
         this.roles = new Roles(rules);
     }
 

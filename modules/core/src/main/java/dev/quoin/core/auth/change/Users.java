@@ -9,6 +9,7 @@ import dev.quoin.core.auth.state.LiveRules;
 import dev.quoin.core.auth.token.Tokens;
 import dev.quoin.core.response.RequestException;
 import dev.quoin.core.store.StoreTxn;
+import dev.quoin.core.wire.PrivateFields;
 import dev.quoin.protocol.auth.User;
 import dev.quoin.protocol.auth.UserAddOptions;
 import dev.quoin.protocol.error.EtcdError;
@@ -31,6 +32,7 @@ import dev.quoin.protocol.rpc.ResponseHeader;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
+import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -45,8 +47,10 @@ final class Users {
 
     private final LiveRules rules;
     private final Tokens tokens;
+    private final Consumer<String> sessions;
 
-    Users(LiveRules rules, Tokens tokens) {
+    Users(LiveRules rules, Tokens tokens, Consumer<String> sessions) {
+        this.sessions = sessions;
         this.rules = rules;
         this.tokens = tokens;
     }
@@ -55,6 +59,10 @@ final class Users {
     byte[] authenticate(StoreTxn txn, InternalAuthenticateRequest request, long index, ResponseHeader header) {
         if (!rules.now().enabled()) {
             throw new RequestException(EtcdError.AUTH_NOT_ENABLED);
+        }
+        if (PrivateFields.isIn(request)) {
+            sessions.accept(PrivateFields.text(request));
+            return AuthenticateResponse.newBuilder().setHeader(header).build().toByteArray();
         }
         User user = AuthRows.user(txn.backend(), request.getName());
         if (user == null || user.getOptions().getNoPassword()) {

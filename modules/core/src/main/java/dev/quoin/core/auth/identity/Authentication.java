@@ -100,6 +100,12 @@ public final class Authentication implements Callers {
         return token(call) != null;
     }
 
+    /** Returns the call's token, or null if the call needs none or the token is known to be a local user's. */
+    public @Nullable String externalToken(Call call) {
+        String token = isOn() && !isPublicMethod(call.method()) ? token(call) : null;
+        return token != null && (providerTokens.contains(token) || !tokens.isOwn(token)) ? token : null;
+    }
+
     private static @Nullable String token(Call call) {
         String token = call.header(TOKEN);
         if (token == null) {

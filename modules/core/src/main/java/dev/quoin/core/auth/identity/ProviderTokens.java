@@ -20,6 +20,11 @@ final class ProviderTokens {
 
     private record Entry(String token, Caller caller) {}
 
+    boolean contains(String token) {
+        Entry entry = slots.get(slot(token));
+        return entry != null && entry.token.equals(token);
+    }
+
     /** Returns the caller for a cached provider token, or null if the token is not cached or has expired. */
     @Nullable
     Caller find(Call call, String token, long revision) {

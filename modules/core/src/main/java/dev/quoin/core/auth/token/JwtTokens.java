@@ -87,6 +87,11 @@ final class JwtTokens implements Tokens {
     }
 
     @Override
+    public boolean isOwn(String token) {
+        return verified(token) != null;
+    }
+
+    @Override
     public boolean isRevoked(String token, Rules rules) {
         VerifiedToken known = verified(token);
         return known == null || known.isRevoked(rules);

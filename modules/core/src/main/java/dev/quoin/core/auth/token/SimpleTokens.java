@@ -83,6 +83,11 @@ final class SimpleTokens implements Tokens {
     }
 
     @Override
+    public boolean isOwn(String token) {
+        return tokens.containsKey(token);
+    }
+
+    @Override
     public long requiredIndex(String token) {
         int dot = token.indexOf('.');
         if (dot < 0 || tokens.containsKey(token)) {

@@ -56,6 +56,11 @@ public interface Tokens extends AutoCloseable {
         return false;
     }
 
+    /** Returns true if this member knows that the cluster issued a token, which may have expired. */
+    default boolean isOwn(String token) {
+        return false;
+    }
+
     /** Returns the log index that this member must apply before it can validate a token, or 0 if it can do so now. */
     long requiredIndex(String token);
 

@@ -49,6 +49,7 @@ final class AuthFixture {
     private final AuthOperations operations = new AuthOperations(
             rules,
             tokens,
+            _ -> {},
             revision -> ResponseHeader.newBuilder().setRevision(revision).build());
     private long index = 100;
     private byte @Nullable [] response;

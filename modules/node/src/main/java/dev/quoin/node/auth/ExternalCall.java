@@ -1,0 +1,40 @@
+package dev.quoin.node.auth;
+
+import dev.quoin.api.auth.Identity;
+import dev.quoin.api.transport.Call;
+import dev.quoin.core.auth.state.LiveRules;
+import dev.quoin.core.rpc.ForwardedCall;
+import java.util.function.Supplier;
+
+/** Presents an external user's call to the core as a call of the account under which that user acts. */
+final class ExternalCall extends ForwardedCall {
+    /** Precedes the user's own name in the method of a role account's identity, which a relayed call also carries. */
+    static final String ON_BEHALF_OF = "on behalf of ";
+
+    private final LiveRules rules;
+    private final Supplier<Identity> user;
+    private final Identity account;
+
+    /** Wraps a call. {@code user} returns the anonymous identity after the token has expired. */
+    ExternalCall(Call call, LiveRules rules, Supplier<Identity> user, String account) {
+        super(call);
+        this.rules = rules;
+        this.user = user;
+        this.account = new Identity(account, ON_BEHALF_OF + user.get().name());
+    }
+
+    /** Decides anew each time, because the core asks again after a read barrier and for each request on a stream. */
+    @Override
+    public Identity identity() {
+        Identity now = user.get();
+        if (!now.isByToken()) {
+            return Identity.anonymous();
+        }
+        return rules.now().grants(now.name()) == null ? account : now;
+    }
+
+    @Override
+    public Identity currentIdentity() {
+        return identity();
+    }
+}

@@ -1,0 +1,316 @@
+package dev.quoin.node;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.google.protobuf.ByteString;
+import com.google.protobuf.MessageLite;
+import dev.quoin.api.auth.Authenticator;
+import dev.quoin.api.auth.Credentials;
+import dev.quoin.api.auth.Identity;
+import dev.quoin.api.auth.PasswordCheck;
+import dev.quoin.api.auth.TlsMaterial;
+import dev.quoin.api.auth.TokenCheck;
+import dev.quoin.api.transport.StatusCode;
+import dev.quoin.core.fixture.RecordedCall;
+import dev.quoin.protocol.auth.Permission;
+import dev.quoin.protocol.error.EtcdError;
+import dev.quoin.protocol.internal.InternalRaftRequest;
+import dev.quoin.protocol.internal.RequestHeader;
+import dev.quoin.protocol.method.EtcdMethods;
+import dev.quoin.protocol.rpc.AuthEnableRequest;
+import dev.quoin.protocol.rpc.AuthRoleAddRequest;
+import dev.quoin.protocol.rpc.AuthRoleDeleteRequest;
+import dev.quoin.protocol.rpc.AuthRoleGrantPermissionRequest;
+import dev.quoin.protocol.rpc.AuthUserAddRequest;
+import dev.quoin.protocol.rpc.AuthUserGetRequest;
+import dev.quoin.protocol.rpc.AuthUserGetResponse;
+import dev.quoin.protocol.rpc.AuthUserGrantRoleRequest;
+import dev.quoin.protocol.rpc.AuthUserListRequest;
+import dev.quoin.protocol.rpc.AuthenticateRequest;
+import dev.quoin.protocol.rpc.AuthenticateResponse;
+import dev.quoin.protocol.rpc.PutRequest;
+import dev.quoin.protocol.rpc.WatchCreateRequest;
+import dev.quoin.protocol.rpc.WatchRequest;
+import dev.quoin.protocol.rpc.WatchResponse;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** Tests users whose passwords and tokens a provider checks. */
+class ExternalUsersTest {
+    private static final Identity ANN = new Identity("dir:ann", Identity.TOKEN, Set.of("dir:dev", "dir:other"));
+    private static final String INVALID = EtcdError.INVALID_AUTH_TOKEN.text();
+    private static final String DENIED = EtcdError.PERMISSION_DENIED.text();
+    private static final ByteString KEY = ByteString.copyFromUtf8("k");
+    private static final PutRequest PUT = PutRequest.newBuilder().setKey(KEY).build();
+
+    private final List<String> checked = new ArrayList<>();
+    private final List<String> audited = new ArrayList<>();
+    private CompletableFuture<Identity> result = CompletableFuture.completedFuture(ANN);
+    private Identity identified = Identity.anonymous();
+    private NodeFixture member;
+    private String root = "";
+
+    private final class Directory implements Authenticator {
+        @Override
+        public Optional<TlsMaterial> tls(Listener listener) {
+            return Optional.empty();
+        }
+
+        @Override
+        public Identity identify(Credentials credentials) {
+            return identified;
+        }
+
+        @Override
+        public Optional<PasswordCheck> passwordCheck() {
+            return Optional.of((_, password, _) -> check(password));
+        }
+
+        @Override
+        public Optional<TokenCheck> tokenCheck() {
+            return Optional.of((token, _) -> check(token));
+        }
+
+        private CompletableFuture<Identity> check(String secret) {
+            checked.add(secret);
+            return result;
+        }
+
+        @Override
+        public void close() {}
+    }
+
+    @BeforeEach
+    void start() throws IOException {
+        NodeFixture.SimulatedHome home = new NodeFixture.SimulatedHome();
+        home.providers = new Directory();
+        FeatureOptions usual = FeatureOptions.DEFAULT;
+        member = new NodeFixture(
+                new FeatureOptions(
+                        usual.requests(),
+                        usual.leases(),
+                        usual.watch(),
+                        usual.store(),
+                        usual.cluster(),
+                        usual.corruption(),
+                        usual.compaction(),
+                        AuthOptions.of("simple", Duration.ofSeconds(30), 4, 1),
+                        usual.metering()),
+                record -> audited.add(record.caller().username()),
+                home);
+        addUser("root");
+        asRoot(
+                EtcdMethods.AUTH_USER_GRANT_ROLE,
+                AuthUserGrantRoleRequest.newBuilder()
+                        .setUser("root")
+                        .setRole("root")
+                        .build());
+        addRole();
+        asRoot(EtcdMethods.AUTH_ENABLE, AuthEnableRequest.getDefaultInstance());
+        root = logIn("root");
+    }
+
+    @AfterEach
+    void close() {
+        member.close();
+    }
+
+    @Test
+    void groupGrantsOnlyItsRole() throws IOException {
+        String token = logIn("ann");
+        assertThat(put(token)).isEmpty();
+        assertThat(audited).endsWith("dir:ann");
+        assertThat(call(
+                                token,
+                                EtcdMethods.KV_PUT,
+                                PUT.toBuilder().setKey(KEY.concat(KEY)).build())
+                        .text())
+                .isEqualTo(DENIED);
+        assertThat(call(token, EtcdMethods.AUTH_USER_LIST, AuthUserListRequest.getDefaultInstance())
+                        .text())
+                .isEqualTo(DENIED);
+    }
+
+    /** etcd and earlier releases know only the entry's user name and the stored users. */
+    @Test
+    void logNamesStoredUserAndHoldsNoSecret() throws IOException {
+        String token = logIn("ann");
+        assertThat(new String(member.log().commands.getLast(), UTF_8)).doesNotContain(token, "password");
+        put(token);
+        String account = lastEntry().getHeader().getUsername();
+        ByteString stored = asRoot(
+                EtcdMethods.AUTH_USER_GET,
+                AuthUserGetRequest.newBuilder().setName(account).build());
+        assertThat(AuthUserGetResponse.parseFrom(stored).getRolesList()).containsExactly("dir:dev");
+    }
+
+    @Test
+    void roleChangesAndLocalAccountApplyToExistingSession() throws IOException {
+        String token = logIn("ann");
+        assertThat(put(token)).isEmpty();
+        asRoot(
+                EtcdMethods.AUTH_ROLE_DELETE,
+                AuthRoleDeleteRequest.newBuilder().setRole("dir:dev").build());
+        assertThat(put(token)).startsWith(DENIED).contains("dir:ann");
+        addRole();
+        assertThat(put(token)).isEmpty();
+        addUser("dir:ann");
+        assertThat(put(token)).isEqualTo(DENIED);
+    }
+
+    @Test
+    void neitherUseNorReplayExtendsAccess() throws IOException {
+        String token = logIn("ann");
+        InternalRaftRequest login = lastEntry();
+        assertThat(put("opaque")).isEmpty();
+        result = CompletableFuture.completedFuture(Identity.anonymous());
+        runFor(20);
+        assertThat(List.of(put(token), put("opaque"))).containsOnly("");
+        member.log()
+                .apply(login.toBuilder().setHeader(RequestHeader.newBuilder().setID(1)));
+        runFor(11);
+        assertThat(List.of(put(token), put("opaque"))).containsOnly(INVALID);
+    }
+
+    @Test
+    void openStreamCreatesNoWatchAfterExpiry() throws IOException {
+        WatchRequest create = WatchRequest.newBuilder()
+                .setCreateRequest(WatchCreateRequest.newBuilder().setKey(KEY))
+                .build();
+        String token = logIn("ann");
+        put(token);
+        RecordedCall stream = member.begin(EtcdMethods.WATCH, create, Map.of("token", token));
+        runFor(31);
+        member.onLoop(() -> stream.listener().onMessage(ByteBuffer.wrap(create.toByteArray())));
+        runFor(1);
+        assertThat(WatchResponse.parseFrom(stream.messages().getFirst()).getCanceled())
+                .isFalse();
+        assertThat(WatchResponse.parseFrom(stream.messages().getLast()).getCancelReason())
+                .contains(INVALID);
+    }
+
+    @Test
+    void laggingMemberWaitsForSession() throws IOException {
+        String token = logIn("ann");
+        InternalRaftRequest login = lastEntry();
+        member.close();
+        start();
+        member.log().holdBarriers();
+        RecordedCall put = member.begin(EtcdMethods.KV_PUT, PUT, Map.of("token", token));
+        runFor(1);
+        member.log()
+                .apply(login.toBuilder().setHeader(RequestHeader.newBuilder().setID(1)));
+        member.log().releaseBarriers();
+        member.run("the put ends", put::isEnded);
+        assertThat(put.text()).isEmpty();
+    }
+
+    @Test
+    void localAndEmptyCredentialsNeverReachProvider() {
+        for (AuthenticateRequest login : List.of(login("root", "wrong"), login("ann", ""))) {
+            assertThat(member.call(EtcdMethods.AUTHENTICATE, login).text()).isEqualTo(EtcdError.AUTH_FAILED.text());
+        }
+        runFor(60);
+        assertThat(put(root)).isEqualTo(INVALID);
+        assertThat(checked).isEmpty();
+    }
+
+    @Test
+    void burstSharesOneCheckAndDelaysNoLocalUser() throws IOException {
+        result = new CompletableFuture<>();
+        List<RecordedCall> calls = new ArrayList<>();
+        for (int i = 0; i < 100; i++) {
+            calls.add(member.begin(EtcdMethods.KV_PUT, PUT, Map.of("token", "opaque")));
+        }
+        assertThat(put(logIn("root"))).isEmpty();
+        assertThat(calls).noneMatch(RecordedCall::isEnded);
+        result.complete(ANN);
+        member.run("all calls end", () -> calls.stream().allMatch(RecordedCall::isEnded));
+        assertThat(calls).extracting(RecordedCall::text).containsOnly("");
+        assertThat(checked).containsExactly("opaque");
+    }
+
+    @Test
+    void failedCheckIsUnavailableAndNotCached() {
+        result = CompletableFuture.failedFuture(new IOException("down"));
+        assertThat(member.call(EtcdMethods.AUTHENTICATE, login("ann", "x")).status())
+                .isEqualTo(StatusCode.UNAVAILABLE);
+        assertThat(put("opaque")).isEqualTo("auth: down");
+        result = CompletableFuture.completedFuture(ANN);
+        assertThat(put("opaque")).isEmpty();
+    }
+
+    @Test
+    void identifiesTokenAgainAfterRefusal() {
+        result = CompletableFuture.completedFuture(Identity.anonymous());
+        identified = ANN;
+        assertThat(put("signed")).isEmpty();
+        identified = Identity.anonymous();
+        assertThat(put("signed")).isEqualTo(INVALID);
+    }
+
+    private void runFor(int seconds) {
+        member.host.simulation().runFor(Duration.ofSeconds(seconds));
+    }
+
+    private InternalRaftRequest lastEntry() throws IOException {
+        return InternalRaftRequest.parseFrom(member.log().commands.getLast());
+    }
+
+    private void addUser(String name) {
+        asRoot(
+                EtcdMethods.AUTH_USER_ADD,
+                AuthUserAddRequest.newBuilder()
+                        .setName(name)
+                        .setPassword("password")
+                        .build());
+    }
+
+    private void addRole() {
+        asRoot(
+                EtcdMethods.AUTH_ROLE_ADD,
+                AuthRoleAddRequest.newBuilder().setName("dir:dev").build());
+        asRoot(
+                EtcdMethods.AUTH_ROLE_GRANT_PERMISSION,
+                AuthRoleGrantPermissionRequest.newBuilder()
+                        .setName("dir:dev")
+                        .setPerm(Permission.newBuilder().setKey(KEY).setPermType(Permission.Type.READWRITE))
+                        .build());
+    }
+
+    private static AuthenticateRequest login(String name, String password) {
+        return AuthenticateRequest.newBuilder()
+                .setName(name)
+                .setPassword(password)
+                .build();
+    }
+
+    private String logIn(String name) throws IOException {
+        return AuthenticateResponse.parseFrom(
+                        member.callSuccessfully(EtcdMethods.AUTHENTICATE, login(name, "password")))
+                .getToken();
+    }
+
+    private String put(String token) {
+        return call(token, EtcdMethods.KV_PUT, PUT).text();
+    }
+
+    private ByteString asRoot(EtcdMethods method, MessageLite request) {
+        return call(root, method, request).response();
+    }
+
+    private RecordedCall call(String token, EtcdMethods method, MessageLite request) {
+        return member.call(method, request, Map.of("token", token));
+    }
+}
