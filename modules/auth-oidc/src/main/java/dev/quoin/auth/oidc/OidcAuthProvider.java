@@ -7,12 +7,15 @@ import dev.quoin.api.config.ConfigException;
 import dev.quoin.api.config.ConfigSpec;
 import dev.quoin.api.config.ConfigType;
 import dev.quoin.api.config.ConfigValues;
+import dev.quoin.auth.oidc.keys.DiscoveredKeys;
+import dev.quoin.auth.oidc.keys.IssuerAccess;
 import dev.quoin.auth.oidc.keys.KeyFetcher;
 import dev.quoin.auth.oidc.keys.KeysException;
 import dev.quoin.auth.oidc.keys.PublicKeys;
 import dev.quoin.auth.oidc.token.TokenRules;
 import dev.quoin.auth.oidc.token.TokenVerifier;
 import java.time.Duration;
+import org.slf4j.LoggerFactory;
 
 /** Provides authentication with OpenID Connect tokens. It does not affect the TLS configuration of listeners. */
 public final class OidcAuthProvider implements AuthProvider {
@@ -39,30 +42,56 @@ public final class OidcAuthProvider implements AuthProvider {
                         "keys",
                         ConfigType.TEXT,
                         "",
-                        "The issuer's public keys as a JSON Web Key Set: a path, or an https URL.")
+                        "The issuer's JSON Web Key Set: a path, or an https URL. Empty for discovery.")
+                .key("ca-file", ConfigType.TEXT, "", "CA certificates for requests to the issuer.")
+                .key("token-file", ConfigType.TEXT, "", "File with a bearer token for requests to the issuer.")
+                .key(
+                        "groups-claim",
+                        ConfigType.TEXT,
+                        "",
+                        "Claim that holds the groups. Group G grants the role oidc:G.")
                 .key("username-claim", ConfigType.TEXT, "sub", "Claim that holds the user name.")
-                .key("username-prefix", ConfigType.TEXT, "", "Prefix for user names, so that no token can name root.")
+                .key(
+                        "username-prefix",
+                        ConfigType.TEXT,
+                        "",
+                        "Prefix for user names. With discovery, empty means oidc:.")
                 .key("keys-interval", ConfigType.DURATION, "1m", "Interval between refreshes of the public keys.")
                 .build();
     }
 
     @Override
     public Authenticator open(ConfigValues config, AuthContext context) {
+        boolean discovers = config.text("keys").isEmpty();
+        String prefix = config.text("username-prefix");
         TokenRules rules = new TokenRules(
                 given(config, "issuer"),
                 given(config, "audience"),
                 given(config, "username-claim"),
-                config.text("username-prefix"));
+                prefix.isEmpty() && discovers ? "oidc:" : prefix,
+                config.text("groups-claim"));
         Duration interval = config.duration("keys-interval");
         if (interval.compareTo(MIN_INTERVAL) < 0) {
             throw new ConfigException("--oidc-keys-interval must be at least 1s");
         }
+        IssuerAccess access = new IssuerAccess(config.text("ca-file"), config.text("token-file"));
+        String flag = "ca-file";
         try {
-            PublicKeys keys = new PublicKeys(context.host(), KeyFetcher.of(given(config, "keys")), interval);
+            access.authorities();
+            flag = "token-file";
+            access.token();
+            flag = discovers ? "issuer" : "keys";
+            KeyFetcher fetcher =
+                    discovers ? new DiscoveredKeys(rules.issuer(), access) : KeyFetcher.of(config.text("keys"), access);
+            PublicKeys keys = new PublicKeys(context.host(), fetcher, interval);
+            if (rules.usernamePrefix().isEmpty()) {
+                LoggerFactory.getLogger(OidcAuthProvider.class)
+                        .warn("without --oidc-username-prefix, a token can name any user, including root");
+            }
             return new OidcAuthenticator(
                     keys, new TokenVerifier(rules, keys, context.host().clock()));
         } catch (KeysException e) {
-            throw new ConfigException("--oidc-keys: " + e.getMessage());
+            throw new ConfigException("--oidc-" + flag + ": " + e.getMessage());
         }
     }
 

@@ -4,9 +4,11 @@ import dev.quoin.api.auth.Authenticator;
 import dev.quoin.api.auth.Credentials;
 import dev.quoin.api.auth.Identity;
 import dev.quoin.api.auth.TlsMaterial;
+import dev.quoin.api.auth.TokenCheck;
 import dev.quoin.auth.oidc.keys.PublicKeys;
 import dev.quoin.auth.oidc.token.TokenVerifier;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 
 /** Identifies users by their tokens on all listeners except the peer listener. */
 final class OidcAuthenticator implements Authenticator {
@@ -29,6 +31,16 @@ final class OidcAuthenticator implements Authenticator {
         return token == null || credentials.listener() == Listener.PEER
                 ? Identity.anonymous()
                 : verifier.identify(token);
+    }
+
+    /**
+     * Only waits for new keys. The member then calls {@link #identify}, and so never caches a token past its expiry.
+     */
+    @Override
+    public Optional<TokenCheck> tokenCheck() {
+        return Optional.of((token, _) -> verifier.mayNeedNewKey(token)
+                ? keys.refresh().thenApply(_ -> Identity.anonymous())
+                : CompletableFuture.completedFuture(Identity.anonymous()));
     }
 
     @Override

@@ -80,4 +80,15 @@ final class ClaimsTest {
                         "refused an OpenID token: no RSA or ECDSA key of the issuer verifies it",
                         "refused an OpenID token: it is malformed");
     }
+
+    @Test
+    void readsGroupsOnlyFromConfiguredClaim() throws IOException {
+        String token = issuer.token(claims ->
+                claims.claim("groups", List.of("dev", 7, "ops")).claim("kubernetes.io", Map.of("namespace", "shop")));
+        assertThat(identify(token).groups()).isEmpty();
+        configuration.put("groups-claim", "groups");
+        assertThat(identify(token).groups()).containsOnly("dev", "ops");
+        configuration.put("groups-claim", "kubernetes.io.namespace");
+        assertThat(identify(token).groups()).containsOnly("shop");
+    }
 }

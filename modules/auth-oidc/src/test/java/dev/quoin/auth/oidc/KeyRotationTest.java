@@ -12,16 +12,20 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests key rotation by an issuer that publishes its keys at a URL. */
@@ -87,9 +91,10 @@ final class KeyRotationTest {
         String before = old.token("alice");
         assertThat(knows(before)).isTrue();
         published = fresh.keys();
-        host.simulation().runFor(Duration.ofSeconds(11));
-        assertThat(knows(fresh.token("alice"))).isFalse();
+        CompletableFuture<?> check = check(fresh.token("alice"));
+        assertThat(check).isNotDone();
         host.simulation().runUntilIdle();
+        assertThat(check).isCompleted();
         assertThat(knows(fresh.token("alice"))).isTrue();
         assertThat(knows(before)).isFalse();
     }
@@ -99,10 +104,54 @@ final class KeyRotationTest {
         open(new Issuer("old"));
         host.simulation().runFor(Duration.ofSeconds(11));
         for (int i = 0; i < 100; i++) {
-            assertThat(knows(new Issuer("forged" + i % 3).token("alice"))).isFalse();
+            String forged = new Issuer("forged" + i % 3).token("alice");
+            assertThat(check(forged)).isNotDone();
             host.simulation().runUntilIdle();
+            assertThat(knows(forged)).isFalse();
         }
         assertThat(asked.get()).isEqualTo(2);
+
+        Issuer fresh = new Issuer("fresh");
+        published = fresh.keys();
+        CompletableFuture<?> check = check(fresh.token("alice"));
+        host.simulation().runFor(Duration.ofSeconds(2));
+        assertThat(check).isCompleted();
+        assertThat(knows(fresh.token("alice"))).isTrue();
+    }
+
+    private CompletableFuture<?> check(String token) {
+        return opened.tokenCheck()
+                .orElseThrow()
+                .check(token, Duration.ofSeconds(5))
+                .toCompletableFuture();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"URL, URL/keys, oidc:root", "URL/other, URL/keys, ''", "URL, FILE, ''"})
+    void discoveryNeedsMatchingIssuerAndKeyUrl(String name, String keys, String user, @TempDir Path directory)
+            throws IOException {
+        Issuer issuer = new Issuer("old");
+        published = issuer.keys();
+        String url = "http://127.0.0.1:" + server.getAddress().getPort();
+        Path file = Files.writeString(directory.resolve("keys"), published);
+        byte[] metadata = "{\"issuer\":\"%s\",\"jwks_uri\":\"%s\"}"
+                .formatted(name, keys)
+                .replace("URL", url)
+                .replace("FILE", file.toString())
+                .getBytes(StandardCharsets.UTF_8);
+        server.createContext("/.well-known/openid-configuration", exchange -> {
+            exchange.sendResponseHeaders(200, metadata.length);
+            exchange.getResponseBody().write(metadata);
+            exchange.close();
+        });
+        OidcAuthProvider provider = new OidcAuthProvider();
+        opened = provider.open(
+                provider.configSpec().read(Map.of("issuer", url, "audience", Issuer.AUDIENCE)),
+                new AuthContext(host, directory, List.of(), List.of()));
+        String token = issuer.token(claims -> claims.issuer(url).subject("root"));
+        assertThat(opened.identify(new Credentials(Listener.CLIENT, List.of(), token))
+                        .name())
+                .isEqualTo(user);
     }
 
     @Test

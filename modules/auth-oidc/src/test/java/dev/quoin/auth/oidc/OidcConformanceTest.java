@@ -110,7 +110,9 @@ final class OidcConformanceTest extends AuthProviderConformance {
         Map<Map<String, String>, String> mistakes = new LinkedHashMap<>();
         mistakes.put(with(good, "issuer", ""), "--oidc-issuer must be given");
         mistakes.put(with(good, "audience", ""), "--oidc-audience must be given");
-        mistakes.put(with(good, "keys", ""), "--oidc-keys must be given");
+        mistakes.put(with(good, "ca-file", text.toString()), "--oidc-ca-file: " + text);
+        mistakes.put(with(good, "token-file", text.toString()), "--oidc-token-file: " + text);
+        mistakes.put(with(with(good, "issuer", "name"), "keys", ""), "--oidc-keys must be given");
         mistakes.put(with(good, "keys", folder + "/none"), "--oidc-keys: " + folder + "/none: no such file");
         mistakes.put(with(good, "keys", folder.toString()), folder + ": is a directory");
         mistakes.put(with(good, "keys", text.toString()), text + ": not a JSON Web Key Set");

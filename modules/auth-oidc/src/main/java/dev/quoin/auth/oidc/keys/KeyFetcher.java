@@ -42,7 +42,7 @@ public interface KeyFetcher {
      * @throws KeysException if the location is malformed, or if it is a plain HTTP URL of a host other than loopback.
      *     An attacker could forge the responses from such a URL.
      */
-    static KeyFetcher of(String location) throws KeysException {
+    static KeyFetcher of(String location, IssuerAccess access) throws KeysException {
         String lower = location.toLowerCase(Locale.ROOT);
         if (!lower.startsWith("http://") && !lower.startsWith("https://")) {
             try {
@@ -64,7 +64,7 @@ public interface KeyFetcher {
         if (lower.startsWith("http://") && !local) {
             throw new KeysException(location, "must be https, because forged keys would allow impersonating any user");
         }
-        return new KeyUrl(url, KeyUrl.TIMEOUT);
+        return new KeyUrl(url, KeyUrl.TIMEOUT, access);
     }
 
     /**

@@ -8,6 +8,7 @@ import java.net.URI;
 import java.net.UnknownHostException;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
+import java.security.KeyStore;
 import java.time.Duration;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.ExecutionException;
@@ -31,6 +32,7 @@ final class KeyUrl implements KeyFetcher {
     private static final int MAX_CAUSES = 10;
 
     private final URI url;
+    private final IssuerAccess access;
     private final Duration timeout;
     private volatile @Nullable Future<?> pending;
     private volatile boolean aborted;
@@ -40,7 +42,8 @@ final class KeyUrl implements KeyFetcher {
      *
      * @param timeout the limit for a whole fetch. The HTTP client's own timeout would not cover the response body
      */
-    KeyUrl(URI url, Duration timeout) {
+    KeyUrl(URI url, Duration timeout, IssuerAccess access) {
+        this.access = access;
         this.url = url;
         this.timeout = timeout;
     }
@@ -94,11 +97,16 @@ final class KeyUrl implements KeyFetcher {
     /** Sends the request. The JDK's newer HTTP client would reject a host name with an underscore. */
     private String read() throws IOException, GeneralSecurityException, KeysException {
         HttpURLConnection connection = (HttpURLConnection) url.toURL().openConnection();
-        // Other names keep the JVM's default context, which may have a client certificate.
-        if (url.getHost() == null && connection instanceof HttpsURLConnection https) {
+        KeyStore authorities = access.authorities();
+        // Other requests keep the JVM's default context, which may have a client certificate.
+        if ((authorities != null || url.getHost() == null) && connection instanceof HttpsURLConnection https) {
             SSLContext context = SSLContext.getInstance("TLS");
-            context.init(null, new TrustManager[] {HostNameTrust.of(null)}, null);
+            context.init(null, new TrustManager[] {HostNameTrust.of(authorities)}, null);
             https.setSSLSocketFactory(context.getSocketFactory());
+        }
+        String token = access.token();
+        if (token != null) {
+            connection.setRequestProperty("Authorization", "Bearer " + token);
         }
         connection.setInstanceFollowRedirects(false);
         connection.setRequestProperty("Connection", "close");

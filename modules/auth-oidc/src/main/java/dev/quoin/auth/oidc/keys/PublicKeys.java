@@ -4,7 +4,8 @@ import com.nimbusds.jose.jwk.JWKSet;
 import dev.quoin.api.host.Agent;
 import dev.quoin.api.host.Host;
 import java.time.Duration;
-import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -12,7 +13,7 @@ import org.slf4j.LoggerFactory;
 /**
  * The issuer's current public keys. A dedicated thread refreshes them periodically, and sooner if a token names an
  * unknown key. If a refresh fails, the old keys stay in use. Until the first fetch succeeds there are no keys, so every
- * token is refused. Any thread may call {@link #current} and {@link #missed}.
+ * token is refused. Any thread may call {@link #current} and {@link #refresh}.
  */
 public final class PublicKeys implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(PublicKeys.class);
@@ -21,7 +22,7 @@ public final class PublicKeys implements AutoCloseable {
      * The minimum interval between two refreshes that are triggered by tokens with unknown keys. Without this limit,
      * forged tokens could make the member flood the issuer with requests.
      */
-    private static final long MIN_REFRESH_NANOS = Duration.ofSeconds(10).toNanos();
+    private static final long MIN_REFRESH_NANOS = Duration.ofSeconds(1).toNanos();
 
     /** The interval between attempts while there are no keys. */
     private static final long RETRY_NANOS = Duration.ofSeconds(1).toNanos();
@@ -30,10 +31,14 @@ public final class PublicKeys implements AutoCloseable {
     private final KeyFetcher fetcher;
     private final long intervalNanos;
     private final Agent agent;
-    private final AtomicLong lastRefresh;
+
     private volatile Version current;
     private volatile boolean closed;
     private @Nullable String fault;
+
+    // Guarded by this object's lock.
+    private long nextRefresh;
+    private @Nullable CompletableFuture<Version> requested;
 
     /**
      * A version of the key set.
@@ -59,7 +64,7 @@ public final class PublicKeys implements AutoCloseable {
             current = new Version(fetcher.fetch(), 1);
             requireKeys();
         }
-        lastRefresh = new AtomicLong(host.clock().nanoTime());
+        nextRefresh = host.clock().nanoTime();
         agent = host.startAgent("oidc-keys", 1, () -> {});
         scheduleRefresh();
     }
@@ -70,15 +75,29 @@ public final class PublicKeys implements AutoCloseable {
     }
 
     /**
-     * Requests a rate-limited refresh. Called if a token names an unknown key, which the issuer may have just added.
+     * Requests a rate-limited refresh, and returns the keys after it, even if it has failed. The fetch starts after
+     * this call, because an earlier one could miss a key that the issuer has just added.
      */
-    public void missed() {
-        long now = host.clock().nanoTime();
-        long before = lastRefresh.get();
-        if (now - before >= MIN_REFRESH_NANOS && lastRefresh.compareAndSet(before, now)) {
-            // If the inbox is full, a refresh is already pending.
-            agent.offer(this::read);
+    public synchronized CompletionStage<Version> refresh() {
+        if (requested == null) {
+            CompletableFuture<Version> result = new CompletableFuture<>();
+            requested = result;
+            long delay = nextRefresh - host.clock().nanoTime();
+            Runnable fetch = () -> refreshNow(result);
+            if (delay > 0 || !agent.offer(fetch)) {
+                agent.schedule(delay, fetch);
+            }
         }
+        return requested;
+    }
+
+    private void refreshNow(CompletableFuture<Version> result) {
+        synchronized (this) {
+            requested = null;
+            nextRefresh = host.clock().nanoTime() + MIN_REFRESH_NANOS;
+        }
+        read();
+        result.complete(current);
     }
 
     private void requireKeys() throws KeysException {
@@ -92,7 +111,7 @@ public final class PublicKeys implements AutoCloseable {
     }
 
     private void again() {
-        lastRefresh.set(host.clock().nanoTime());
+
         read();
         scheduleRefresh();
     }

@@ -7,5 +7,7 @@ package dev.quoin.auth.oidc.token;
  * @param audience the required audience
  * @param usernameClaim the name of the string claim that holds the user name
  * @param usernamePrefix the text to put before the value of that claim; may be empty
+ * @param groupsClaim the name or the dotted path of the claim that holds the groups; empty for no groups
  */
-public record TokenRules(String issuer, String audience, String usernameClaim, String usernamePrefix) {}
+public record TokenRules(
+        String issuer, String audience, String usernameClaim, String usernamePrefix, String groupsClaim) {}

@@ -22,6 +22,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -78,6 +79,38 @@ public final class TokenVerifier {
         }
     }
 
+    /** Returns true if the token claims to come from the issuer, but none of the current keys verifies it. */
+    public boolean mayNeedNewKey(String token) {
+        try {
+            SignedJWT parsed = SignedJWT.parse(token);
+            return rules.issuer().equals(parsed.getJWTClaimsSet().getIssuer())
+                    && ALGORITHMS.contains(parsed.getHeader().getAlgorithm())
+                    && !isSigned(parsed, keys.current());
+        } catch (ParseException | JOSEException | RuntimeException e) {
+            return false;
+        }
+    }
+
+    /** Returns the strings of a claim. A name in the path may itself contain dots, as {@code kubernetes.io} does. */
+    private static Set<String> groups(Map<?, ?> claims, String path) {
+        Object value = path.isEmpty() ? List.of() : claims.get(path);
+        if (value instanceof String group) {
+            return Set.of(group);
+        }
+        if (value instanceof List<?> groups) {
+            return groups.stream()
+                    .filter(String.class::isInstance)
+                    .map(String.class::cast)
+                    .collect(Collectors.toSet());
+        }
+        for (int dot = path.indexOf('.'); dot >= 0; dot = path.indexOf('.', dot + 1)) {
+            if (claims.get(path.substring(0, dot)) instanceof Map<?, ?> nested) {
+                return groups(nested, path.substring(dot + 1));
+            }
+        }
+        return Set.of();
+    }
+
     /** Logs a reason, which must not quote the token, and returns the anonymous identity. */
     private static Identity refuse(String reason) {
         LOG.debug("refused an OpenID token: {}", reason);
@@ -90,9 +123,7 @@ public final class TokenVerifier {
             return false;
         }
         List<JWK> candidates = new JWKSelector(JWKMatcher.forJWSHeader(header)).select(version.keys());
-        if (candidates.isEmpty()) {
-            keys.missed();
-        }
+
         for (Key key : KeyConverter.toJavaKeys(candidates)) {
             if (key instanceof PublicKey && token.verify(verifiers.createJWSVerifier(header, key))) {
                 return true;
@@ -124,7 +155,8 @@ public final class TokenVerifier {
         if (isLogout(claims)) {
             return refuse("it is a logout token");
         }
-        Identity identity = new Identity(rules.usernamePrefix() + name, Identity.TOKEN);
+        Identity identity = new Identity(
+                rules.usernamePrefix() + name, Identity.TOKEN, groups(claims.getClaims(), rules.groupsClaim()));
         recent.keep(token, identity, version.number(), until.getTime() + SKEW_MILLIS);
         return identity;
     }

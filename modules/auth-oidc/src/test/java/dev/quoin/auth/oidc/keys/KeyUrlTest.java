@@ -33,7 +33,10 @@ final class KeyUrlTest {
     }
 
     private KeyUrl fetcher(Duration timeout) {
-        return new KeyUrl(URI.create("http://127.0.0.1:" + server.getAddress().getPort() + "/keys"), timeout);
+        return new KeyUrl(
+                URI.create("http://127.0.0.1:" + server.getAddress().getPort() + "/keys"),
+                timeout,
+                new IssuerAccess("", ""));
     }
 
     private void respond(HttpHandler handler) {

@@ -59,7 +59,12 @@ public final class KubernetesControlPlane implements AutoCloseable {
      *     {@code --etcd-certfile} and {@code --etcd-keyfile}
      */
     public Apiserver startApiserver(List<String> endpoints, String... flags) throws IOException {
-        int port = Ports.free().client();
+        return startApiserver(Ports.free().client(), "https://127.0.0.1", endpoints, flags);
+    }
+
+    /** Starts a kube-apiserver on a given port, with a given issuer for the tokens of its service accounts. */
+    public Apiserver startApiserver(int port, String issuer, List<String> endpoints, String... flags)
+            throws IOException {
         String url = "https://127.0.0.1:" + port;
         List<String> defaults = List.of(
                 "--etcd-servers=" + String.join(",", endpoints),
@@ -71,7 +76,7 @@ public final class KubernetesControlPlane implements AutoCloseable {
                 "--tls-cert-file=" + file("apiserver.crt"),
                 "--tls-private-key-file=" + file("apiserver.key"),
                 "--token-auth-file=" + file("tokens.csv"),
-                "--service-account-issuer=https://127.0.0.1",
+                "--service-account-issuer=" + issuer,
                 "--service-account-key-file=" + file("sa.crt"),
                 "--service-account-signing-key-file=" + file("sa.key"),
                 "--service-cluster-ip-range=10.96.0.0/16");

@@ -37,6 +37,11 @@ record Users(Ports ports, Authority authority) {
     }
 
     void make() {
+        make("writer");
+    }
+
+    /** Like {@link #make()}, with a given name for the role. */
+    void make(String role) {
         try (ApiClient client = client()) {
             for (String user : new String[] {"root", "alice", "bob", "carol"}) {
                 call(
@@ -50,7 +55,7 @@ record Users(Ports ports, Authority authority) {
             call(
                     client,
                     EtcdMethods.AUTH_ROLE_ADD,
-                    AuthRoleAddRequest.newBuilder().setName("writer").build());
+                    AuthRoleAddRequest.newBuilder().setName(role).build());
             Permission permission = Permission.newBuilder()
                     .setPermType(Permission.Type.READWRITE)
                     .setKey(ByteString.copyFromUtf8(Putters.KEY))
@@ -59,10 +64,10 @@ record Users(Ports ports, Authority authority) {
                     client,
                     EtcdMethods.AUTH_ROLE_GRANT_PERMISSION,
                     AuthRoleGrantPermissionRequest.newBuilder()
-                            .setName("writer")
+                            .setName(role)
                             .setPerm(permission)
                             .build());
-            call(client, EtcdMethods.AUTH_USER_GRANT_ROLE, grant("alice", "writer"));
+            call(client, EtcdMethods.AUTH_USER_GRANT_ROLE, grant("alice", role));
             call(client, EtcdMethods.AUTH_USER_GRANT_ROLE, grant("root", "root"));
             call(client, EtcdMethods.AUTH_ENABLE, AuthEnableRequest.getDefaultInstance());
         }
