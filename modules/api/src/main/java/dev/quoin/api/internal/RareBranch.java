@@ -26,6 +26,12 @@ public enum RareBranch {
     RAFT_CALL_RELAYED,
     RAFT_WRITE_PROPOSED_AGAIN;
 
+    // A released copy of the Raft plugin links against these names. No simulation runs such a copy.
+    public static final RareBranch RAFT_CHANGE_OVERTAKEN_BY_SNAPSHOT = RAFT_CHANGE_RETRIED;
+    public static final RareBranch RAFT_COMMIT_INFERRED_AT_START = RAFT_CHANGE_RETRIED;
+    public static final RareBranch RAFT_LEARNER_FORCED = RAFT_CHANGE_RETRIED;
+    public static final RareBranch RAFT_SNAPSHOT_FAILED = RAFT_CHANGE_RETRIED;
+
     private static final AtomicLongArray COUNTS = new AtomicLongArray(values().length);
 
     /** Records that the branch was taken. Thread-safe. */

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * Verifies servers whose names the JDK rejects as illegal, such as {@code app_etcd}. For such a name, the wrapped trust
  * manager verifies the chain, and this class matches the name. The wrapped one makes every other decision alone.
  */
-public class HostNameTrust extends X509ExtendedTrustManager {
+public final class HostNameTrust extends X509ExtendedTrustManager {
     /** grpc-java leaves the port in the host if it cannot parse the name. */
     private static final Pattern NAME = Pattern.compile("([\\w.~-]+?)\\.?(:\\d+)?");
 

@@ -48,6 +48,9 @@ class WhoKnowsWhomTest {
         ProductionClasses.check(noClasses()
                 .that()
                 .resideInAnyPackage(packages)
+                // This class keeps a released constructor.
+                .and()
+                .doNotHaveSimpleName("HeldMemory")
                 .should()
                 .dependOnClassesThat()
                 .resideInAPackage("dev.quoin.api.internal.."));

@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -23,17 +24,12 @@ class ReleasedExamplesIT {
     @ParameterizedTest
     @ValueSource(strings = {"92917464", "82365850"})
     void loadAndServe(String commit) throws Exception {
-        Optional<Tree> release = Stream.of(
-                        System.getProperty("quoin.former", "").split(":"))
-                .filter(path -> path.contains(commit))
-                .map(path -> new Tree(Path.of(path)))
-                .findFirst();
-        assumeTrue(release.isPresent(), "-Dquoin.former names no build of " + commit);
+        Tree release = release(commit);
         Outcome unpacked = Outcome.of(new ProcessBuilder(
                 "sh", "-c", "git -C ../.. archive $0 examples | tar -x -C \"$1\"", commit, directory.toString()));
         assertThat(unpacked.exitCode()).as(unpacked.errors()).isZero();
-        Path api = release.get().jar("lib", "quoin-api");
-        Path support = release.get().jar("lib", "quoin-backend-support");
+        Path api = release.jar("lib", "quoin-api");
+        Path support = release.jar("lib", "quoin-backend-support");
         build("auth-tokens", api);
         build("page", api);
         build("backend-memory", api, support);
@@ -50,6 +46,38 @@ class ReleasedExamplesIT {
                 assertThat(node.range("a", "b").getCount()).isEqualTo(1);
             }
         }
+    }
+
+    @Test
+    void copiesOfReleasedBundledPluginsServe() throws Exception {
+        Tree release = release("82365850");
+        for (String name : List.of("rocksdb", "raft", "grpc", "http", "tls", "v2", "console")) {
+            Path copy = Files.createDirectories(directory.resolve("plugins"));
+            Outcome copied = Outcome.of(
+                    new ProcessBuilder("cp", "-rL", release.plugin(name).toString(), copy.toString()));
+            assertThat(copied.exitCode()).as(copied.errors()).isZero();
+        }
+        ProcessBuilder member = Tree.built()
+                .command(
+                        "--plugin-dir=" + directory.resolve("plugins"),
+                        "--data-dir=" + directory.resolve("data"),
+                        "--auto-tls",
+                        "--enable-v2",
+                        "--console");
+        try (RunningNode node = RunningNode.start(member)) {
+            assertThat(node.put("a", "1")).isEqualTo(2);
+            assertThat(node.log())
+                    .filteredOn(line -> line.contains("replaces the bundled plugin"))
+                    .hasSizeGreaterThanOrEqualTo(7);
+        }
+    }
+
+    private static Tree release(String commit) {
+        Optional<String> home = Stream.of(System.getProperty("quoin.former", "").split(":"))
+                .filter(path -> path.contains(commit))
+                .findFirst();
+        assumeTrue(home.isPresent(), "-Dquoin.former names no build of " + commit);
+        return new Tree(Path.of(home.get()));
     }
 
     private void build(String example, Path api, Path... libraries) throws IOException {
