@@ -84,6 +84,11 @@ final class BackendSettings {
             if (files.values().stream().anyMatch(name -> MemberSettings.mentions(name.strip(), needed))) {
                 throw e;
             }
+            String own = files.getOrDefault("QUOIN_CONFIG_FILE", "").strip();
+            if (!needed.isEmpty() && !own.isEmpty() && MemberSettings.isUnreadable(own)) {
+                throw new ConfigException("QUOIN_CONFIG_FILE may have settings of the backend, but " + own
+                        + " cannot be read: grant access, or unset the variable");
+            }
             // If the error has another cause, this attempt throws it again.
             Settings settings = StartSettings.read(List.of(), relevant, with.plugins());
             with.messages().println("warning: taking no backend settings from the file: " + e.getMessage());

@@ -124,7 +124,7 @@ final class MemberSettings {
     }
 
     /** Returns true if this user cannot read the file, but a member might. */
-    private static boolean isUnreadable(String file) {
+    static boolean isUnreadable(String file) {
         Path path = Path.of(file);
         return !Files.isReadable(path) && !Files.notExists(path) && !Files.isDirectory(path);
     }
