@@ -71,9 +71,10 @@ final class RedisConnection implements SocketTransport.Session {
         }
     }
 
-    /** Gets a token. After it expires, the client must send AUTH again. */
+    /**
+     * Gets a token. A failed login keeps the previous user. After the token expires, the client must send AUTH again.
+     */
     private void logIn(ByteString user, ByteString password) throws IOException, CallException {
-        token = Optional.empty();
         ByteBuffer response = call(
                 EtcdMethods.AUTHENTICATE,
                 AuthenticateRequest.newBuilder().setName(user.toStringUtf8()).setPassword(password.toStringUtf8()));

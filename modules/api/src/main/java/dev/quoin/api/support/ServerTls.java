@@ -32,6 +32,14 @@ public final class ServerTls {
     /** Authenticated encryption with forward secrecy. */
     private static final String DEFAULT_SUITES = "TLS_ECDHE_.*_(GCM|POLY1305)_.*";
 
+    /** Resumption skips the trust manager, so an expired client certificate stays usable for this long. */
+    private static final int SESSION_SECONDS = 300;
+
+    static {
+        // The JDK would otherwise let TLS 1.2 clients renegotiate without limit.
+        System.getProperties().putIfAbsent("jdk.tls.rejectClientInitiatedRenegotiation", "true");
+    }
+
     private final Authenticator authenticator;
     private Setup setup;
 
@@ -104,6 +112,7 @@ public final class ServerTls {
             keys.init(store, new char[0]);
             SSLContext context = SSLContext.getInstance("TLS");
             context.init(keys.getKeyManagers(), new TrustManager[] {material.clients()}, null);
+            context.getServerSessionContext().setSessionTimeout(SESSION_SECONDS);
             return new Setup(material.version(), context, parameters(material, context));
         } catch (GeneralSecurityException | IOException e) {
             throw new TransportException("the certificate cannot be used: " + e.getMessage(), e);

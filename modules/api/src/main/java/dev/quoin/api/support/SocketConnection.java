@@ -31,6 +31,7 @@ import org.jspecify.annotations.Nullable;
 public final class SocketConnection {
     private static final Duration HANDSHAKE_TIMEOUT = Duration.ofSeconds(10);
     private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(60);
+    private static final Duration STALL_TIMEOUT = Duration.ofSeconds(2);
 
     private final Socket socket;
     private final ClientTransportContext context;
@@ -41,9 +42,16 @@ public final class SocketConnection {
     private OutputStream output = OutputStream.nullOutputStream();
     private List<X509Certificate> certificates = List.of();
     private AssemblyBudget.Reservation memory;
+    private volatile boolean calling;
 
-    // The transport's threads also use these three fields, under this object's lock.
+    /** When the current request got its permit, or its last call ended. */
+    private volatile long progressAt;
+
+    final long acceptedAt = System.nanoTime();
+
+    // The transport's threads also use these four fields, under this object's lock.
     private boolean idle;
+    private boolean established;
     private boolean draining;
     private long deadline = System.nanoTime() + HANDSHAKE_TIMEOUT.toNanos();
 
@@ -90,7 +98,17 @@ public final class SocketConnection {
         }
         Identity identity =
                 context.authenticator().identify(new Credentials(Authenticator.Listener.CLIENT, certificates, token));
-        return new BlockingCall(unary, remoteAddress(), identity, token, loop, memory).run(message);
+        calling = true;
+        try {
+            ByteBuffer response = new BlockingCall(unary, remoteAddress(), identity, token, loop, memory).run(message);
+            synchronized (this) {
+                established = true;
+            }
+            return response;
+        } finally {
+            progressAt = System.nanoTime();
+            calling = false;
+        }
     }
 
     private String remoteAddress() {
@@ -177,8 +195,19 @@ public final class SocketConnection {
         return idle;
     }
 
+    /** Returns true after the deadline, or if a slow client holds memory for which other requests wait. */
     synchronized boolean isOverdue() {
-        return !idle && System.nanoTime() - deadline > 0;
+        long now = System.nanoTime();
+        return (!idle && now - deadline > 0)
+                || (request.hasPermit
+                        && !calling
+                        && now - progressAt > STALL_TIMEOUT.toNanos()
+                        && limits.largeRequests.hasQueuedThreads());
+    }
+
+    /** Returns true if no call has succeeded yet, so that a new connection may take this one's place. */
+    synchronized boolean mayGiveWay() {
+        return !established && !draining && !calling;
     }
 
     /** Closes the TCP socket, because closing the TLS layer could block. */
@@ -194,7 +223,7 @@ public final class SocketConnection {
     /** Counts the bytes of the current request. */
     private final class RequestInput extends InputStream {
         private long bytes;
-        private boolean hasPermit;
+        private volatile boolean hasPermit;
 
         @Override
         public int read() throws IOException {
@@ -221,6 +250,7 @@ public final class SocketConnection {
                 } catch (InterruptedException e) {
                     throw new InterruptedIOException();
                 }
+                progressAt = System.nanoTime();
                 hasPermit = true;
             }
         }

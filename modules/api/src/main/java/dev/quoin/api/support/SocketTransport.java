@@ -12,6 +12,7 @@ import java.net.URI;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -132,7 +133,7 @@ public final class SocketTransport implements ClientTransport {
         for (int turn = 0; !listener.isClosed(); turn = (turn + 1) % loops.size()) {
             try {
                 Socket socket = listener.accept();
-                if (limits.addConnection(tls != null)) {
+                if (limits.addConnection(tls != null) || (evictOldestUnused() && limits.addConnection(tls != null))) {
                     serve(new SocketConnection(socket, context, limits, loops.get(turn)), tls);
                 } else {
                     socket.close();
@@ -142,6 +143,19 @@ public final class SocketTransport implements ClientTransport {
                 LockSupport.parkNanos(ACCEPT_PAUSE.toNanos());
             }
         }
+    }
+
+    /** Closes the oldest connection without a successful call, so that silent sockets cannot lock clients out. */
+    private boolean evictOldestUnused() {
+        var oldest = connections.entrySet().stream()
+                .filter(entry -> entry.getKey().mayGiveWay())
+                .min(Comparator.comparingLong(entry -> entry.getKey().acceptedAt));
+        oldest.ifPresent(entry -> {
+            entry.getKey().abort();
+            entry.getValue().interrupt();
+            join(List.of(entry.getValue()), ACCEPT_PAUSE);
+        });
+        return oldest.isPresent();
     }
 
     private void serve(SocketConnection connection, @Nullable ServerTls tls) {

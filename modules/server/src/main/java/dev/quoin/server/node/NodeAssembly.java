@@ -74,6 +74,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -235,7 +236,8 @@ final class NodeAssembly implements AutoCloseable {
         AuthContext context = new AuthContext(
                 componentHost,
                 options.identity().dataDir(),
-                options.urls().listenClient(),
+                Stream.concat(options.urls().listenClient().stream(), providers.transportUrls(settings).stream())
+                        .toList(),
                 options.urls().listenPeer());
         return Authenticators.open(providers.auth(), settings::of, context);
     }

@@ -11,6 +11,7 @@ import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
@@ -54,6 +55,36 @@ class TransportUrlsIT {
             try (RunningNode node = RunningNode.start(command("--redis-listen-urls=" + urls))) {
                 assertThat(awaitRedisLine(node, "serving client traffic")).contains("did not respond to TLS");
                 assertThat(node.put("a", "1")).isPositive();
+            }
+        }
+    }
+
+    @Test
+    void silentAndStalledClientsDoNotLockOthersOut() throws Exception {
+        install(UnaryOperator.identity());
+        List<Socket> sockets = new ArrayList<>();
+        try (RunningNode node =
+                RunningNode.start(command("--redis-listen-urls=http://127.0.0.1:0", "--memory=256MiB"))) {
+            int port = Integer.parseInt(awaitRedisLine(node, "serving").replaceAll(".*127.0.0.1:(\\d+).*", "$1"));
+            for (int i = 0; i < 600; i++) {
+                sockets.add(new Socket(InetAddress.getLoopbackAddress(), port));
+            }
+            byte[] set = ("*3\r\n$3\r\nSET\r\n$1\r\na\r\n$20000\r\n" + "v".repeat(20_000) + "\r\n").getBytes(UTF_8);
+            for (Socket stalled : sockets.subList(597, 599)) {
+                stalled.getOutputStream().write(set, 0, 10_000);
+            }
+            Socket client = sockets.getLast();
+            client.setSoTimeout(45_000);
+            for (int i = 0; i < 2; i++) {
+                client.getOutputStream().write(set);
+                assertThat(client.getInputStream().readNBytes(5))
+                        .asString(UTF_8)
+                        .isEqualTo("+OK\r\n");
+            }
+            assertThat(node.log()).anyMatch(line -> line.contains("too many connections"));
+        } finally {
+            for (Socket socket : sockets) {
+                socket.close();
             }
         }
     }
