@@ -48,6 +48,14 @@ public final class MemoryLog {
         }
     }
 
+    /** Returns an independent log with the same records, as a backup or a standby has them. */
+    public synchronized MemoryLog copy() {
+        MemoryLog copy = new MemoryLog();
+        copy.first = first;
+        copy.records.addAll(records);
+        return copy;
+    }
+
     private long append(long known, List<byte[]> added) {
         long end;
         Map<Client, Waiting> woken;

@@ -25,11 +25,15 @@ final class SimulatedClient implements SharedLog {
 
     private final Simulation simulation;
     private final RandomGenerator random;
-    private final SharedLog log;
+    
     private final BooleanSupplier reached;
     private final Agent agent;
     private final Set<Request<?>> open = new LinkedHashSet<>();
-    private boolean closed;
+    private SharedLog log;
+private boolean closed;
+
+/** True if the next read must report a broken connection. */
+private boolean reset;
 
     SimulatedClient(Simulation simulation, RandomGenerator random, SharedLog log, Host host, BooleanSupplier reached) {
         this.simulation = simulation;
@@ -74,6 +78,13 @@ final class SimulatedClient implements SharedLog {
         void failed(Reason reason, String why) {
             failed(new ClusterException(reason, why));
         }
+    }
+
+    /** Breaks the connection. Requests that are still in transit arrive at the next log. */
+    void reconnect(SharedLog next) {
+        log = next;
+        reset = true;
+        List.copyOf(open).forEach(request -> request.failed(Reason.TIMEOUT, "the connection was reset"));
     }
 
     private Duration way() {
@@ -129,8 +140,12 @@ final class SimulatedClient implements SharedLog {
     @Override
     public void read(long after, int maxBytes, Completion<LogBatch> done) {
         Request<LogBatch> request = begin(done);
-        if (request != null) {
-            simulation.after(way(), () -> log.read(after, maxBytes, request));
+        if (request != null && reset) {
+ reset = false;
+ request.failed(Reason.IO, "the connection was reset");
+ } else if (request != null) {
+ SharedLog connection = log;
+ simulation.after(way(), () -> connection.read(after, maxBytes, request));
             agent.schedule(PATIENCE, () -> watch(request));
         }
     }

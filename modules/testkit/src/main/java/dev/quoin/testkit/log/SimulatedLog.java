@@ -1,5 +1,7 @@
 package dev.quoin.testkit.log;
 
+import java.util.Map;
+import java.util.TreeMap;
 import dev.quoin.api.consensus.ConsensusContext;
 import dev.quoin.api.consensus.ConsensusProvider;
 import dev.quoin.api.log.SharedLog;
@@ -17,10 +19,12 @@ import java.util.random.RandomGenerator;
 public final class SimulatedLog {
     private final Simulation simulation;
     private final RandomGenerator random;
-    private final MemoryLog log = new MemoryLog();
+    private final Map<Long, MemoryLog> routes = new TreeMap<>();
+    private final Map<Long, SimulatedClient> clients = new TreeMap<>();
     private final boolean apart;
     private final Outages outages;
     private List<Long> keepers = List.of();
+ private MemoryLog log = new MemoryLog();
 
     private SimulatedLog(Simulation simulation, boolean apart, Duration outages) {
         this.simulation = simulation;
@@ -57,6 +61,27 @@ public final class SimulatedLog {
         return log;
     }
 
+    /** Returns the log that a member reaches. */
+    public MemoryLog content(long member) {
+        return routes.getOrDefault(member, log);
+    }
+
+    /** Moves all members to another log, such as an earlier {@linkplain MemoryLog#copy copy}. Their connections break. */
+    public void failOver(MemoryLog next) {
+        log = next;
+        routes.clear();
+        clients.values().forEach(client -> client.reconnect(next.client()));
+    }
+
+    /** Moves one member to another log until the next failover, as if the service had two primaries. */
+    public void route(long member, MemoryLog other) {
+        routes.put(member, other);
+        SimulatedClient client = clients.get(member);
+        if (client != null) {
+            client.reconnect(other.client());
+        }
+    }
+
     /** Returns a member's client of the log. */
     public SharedLog client(ConsensusContext context) {
         if (keepers.isEmpty()) {
@@ -67,12 +92,14 @@ public final class SimulatedLog {
         long member = context.identity().memberId();
         PeerTransport peers = context.peers();
         LongPredicate reached = id -> id == member || peers.activeNanos(id) >= 0;
-        return new SimulatedClient(
+        SimulatedClient client = new SimulatedClient(
                 simulation,
                 random,
-                log.client(),
+                content(member).client(),
                 context.host(),
                 () -> apart ? !outages.isOut(member) : isMajority(reached));
+ clients.put(member, client);
+ return client;
     }
 
     private boolean isMajority(LongPredicate reached) {

@@ -69,6 +69,9 @@ public final class Sim implements Callable<Integer> {
             description = "Turns automatic repair on in every seed, not only in those that draw it.")
     private boolean repair;
 
+@Option(names = "--log-loss", description = "Runs the shared-log engine alone, on a log that loses records and forks.")
+private boolean logLoss;
+
     @Option(
             names = "--threads",
             paramLabel = "T",
@@ -122,7 +125,10 @@ public final class Sim implements Callable<Integer> {
             throw new CommandLine.ParameterException(
                     Objects.requireNonNull(spec).commandLine(), "--auto-repair needs --consensus raft");
         }
-        Duration limit = timeLimit();
+        if (logLoss && engine != Engine.SHARED_LOG) {
+ throw new CommandLine.ParameterException(Objects.requireNonNull(spec).commandLine(), "--log-loss needs --consensus shared-log");
+}
+Duration limit = timeLimit();
         long first = firstSeed != null ? firstSeed : limit == null ? 1 : new SecureRandom().nextLong(1L << 48);
         long began = System.nanoTime();
         LongPredicate wanted =
@@ -141,7 +147,7 @@ public final class Sim implements Callable<Integer> {
                 end.get();
             }
         }
-        boolean covered = limit == null || reportMarks();
+        boolean covered = limit == null || logLoss || reportMarks();
         // Each worker has drawn one seed that it did not run.
         out.println("seeds " + (next.get() - first - threads) + ", violations " + violations);
         return violations.get() == 0 && covered ? 0 : 1;
@@ -191,18 +197,22 @@ public final class Sim implements Callable<Integer> {
     private void work(AtomicLong next, LongPredicate wanted, AtomicLong violations) {
         MemberFactory members = new QuoinMembers(engine, repair);
         for (long seed = next.getAndIncrement(); wanted.test(seed); seed = next.getAndIncrement()) {
-            SeedResult result = ClusterRun.run(seed, members, trace ? traceLines : 0);
+            SeedResult result = run(seed, members, trace ? traceLines : 0);
             if (result.violation() != null) {
                 violations.incrementAndGet();
                 // Runs are deterministic, so if this run was not traced, repeat it to get the trace.
-                report(trace ? result : ClusterRun.run(seed, members, traceLines));
+                report(trace ? result : run(seed, members, traceLines));
             } else if (trace) {
                 report(result);
             }
         }
     }
 
-    private synchronized void report(SeedResult result) {
+    private SeedResult run(long seed, MemberFactory members, int lines) {
+ return logLoss ? LogLossRun.run(seed, lines) : ClusterRun.run(seed, members, lines);
+}
+
+private synchronized void report(SeedResult result) {
         result.trace().forEach(out::println);
         out.println(
                 "seed " + result.seed() + ": " + (result.violation() == null ? "no violation" : result.violation()));
@@ -210,7 +220,7 @@ public final class Sim implements Callable<Integer> {
                 + Long.toHexString(result.fingerprint()));
         if (result.violation() != null) {
             out.println("replay it with: ./quoin sim --seeds 1 --first-seed " + result.seed() + engine.flag()
-                    + (repair ? " --auto-repair" : ""));
+                    + (repair ? " --auto-repair" : "") + (logLoss ? " --log-loss" : ""));
         }
     }
 }
