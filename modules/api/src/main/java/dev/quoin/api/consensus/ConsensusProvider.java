@@ -81,4 +81,21 @@ public interface ConsensusProvider extends Provider {
         throw new UnsupportedOperationException(
                 "the consensus engine " + name() + " cannot create a log from an imported state");
     }
+
+    /**
+     * Starts a new external log from the state of a running member, after the old log has lost records. Runs in a
+     * tool's process. Must not discard a write that any member has applied, and must be safe to repeat.
+     *
+     * <p>Thread: any.
+     *
+     * <p>Blocks: until the members use the new log.
+     *
+     * @throws ClusterException with the operator's next step, if the recovery is refused or incomplete. The default
+     *     implementation always throws it, with {@code UNSUPPORTED}
+     */
+    default void recoverLog(LogRecovery recovery) {
+        throw new ClusterException(
+                ClusterException.Reason.UNSUPPORTED,
+                "the consensus engine " + name() + " has no external log to recover");
+    }
 }

@@ -58,6 +58,15 @@ public interface StateMachine {
     }
 
     /**
+     * Returns the means to store notes with the state, if this state machine supports that.
+     *
+     * <p>Thread: any. Blocks: no.
+     */
+    default Optional<EngineNotes> notes() {
+        return Optional.empty();
+    }
+
+    /**
      * Returns a counter that rises while a long call of {@link #apply} makes progress. The engine compares successive
      * values to tell a busy state machine from a stalled one, and may move leadership away from a stalled one. A state
      * machine whose calls are always short can keep the default.

@@ -2,6 +2,7 @@ package dev.quoin.core.apply;
 
 import com.google.protobuf.InvalidProtocolBufferException;
 import dev.quoin.api.consensus.AheadOfLog;
+import dev.quoin.api.consensus.EngineNotes;
 import dev.quoin.api.consensus.Entry;
 import dev.quoin.api.consensus.MemberChange;
 import dev.quoin.api.consensus.Membership;
@@ -61,6 +62,7 @@ public final class Applier implements StateMachine {
     private final CommandTap tap;
     private final HeapBudget responses;
     private final AheadMark ahead;
+    private final NoteRows notes;
     private final StoreTxn.Listener onLargeRequest = this::firstPartCommitted;
     private long term;
     private volatile long appliedBytes;
@@ -89,6 +91,7 @@ public final class Applier implements StateMachine {
         this.backend = backend;
         this.store = store;
         this.ahead = new AheadMark(store);
+        this.notes = new NoteRows(store);
         this.operations = operations;
         this.changes = changes;
         this.pending = pending;
@@ -147,6 +150,7 @@ public final class Applier implements StateMachine {
         int next = from;
         try {
             ahead.writeTo(txn);
+            notes.writeTo(txn);
             do {
                 Entry entry = entries.get(next++);
                 bytes += entry.command().length;
@@ -204,6 +208,11 @@ public final class Applier implements StateMachine {
         return Optional.of(ahead);
     }
 
+    @Override
+    public Optional<EngineNotes> notes() {
+        return Optional.of(notes);
+    }
+
     /** Returns the total size of the commands applied since startup. Thread-safe. */
     public long appliedBytes() {
         return appliedBytes;
@@ -255,6 +264,7 @@ public final class Applier implements StateMachine {
     public String applyChange(long index, long entryTerm, MemberChange change, Membership after) {
         StoreTxn txn = store.begin();
         recordTerm(txn, entryTerm);
+        notes.writeTo(txn);
         boolean removesVoter = change.kind() == MemberChange.Kind.REMOVE
                 && ClusterTable.configuration(txn.backend()).voters().contains(change.memberId());
         MemberVeto veto = changes.apply(txn, change);
@@ -290,6 +300,7 @@ public final class Applier implements StateMachine {
     public void applyMembership(long index, long entryTerm, Membership after) {
         StoreTxn txn = store.begin();
         recordTerm(txn, entryTerm);
+        notes.writeTo(txn);
         ClusterTable.configuration(txn.tables(), after);
         store.commit(txn, index);
         listener.applied(index);

@@ -1,6 +1,7 @@
 package dev.quoin.testkit.cluster;
 
 import dev.quoin.api.consensus.AheadOfLog;
+import dev.quoin.api.consensus.EngineNotes;
 import dev.quoin.api.consensus.Entry;
 import dev.quoin.api.consensus.MemberChange;
 import dev.quoin.api.consensus.Membership;
@@ -80,6 +81,11 @@ final class ObservedMachine implements StateMachine {
     @Override
     public long restoreId() {
         return machine.restoreId();
+    }
+
+    @Override
+    public Optional<EngineNotes> notes() {
+        return machine.notes();
     }
 
     @Override

@@ -32,7 +32,9 @@ public interface ReconfigurationCases extends EngineCases {
         assertThat(change(cluster, first, Kind.REMOVE, 2).failure()).isNull();
         second.crash();
         cluster.proposeAndAwait(first, "c");
-        cluster.simulation().runUntil("alone again", () -> first.node().isReadSafeNow(), SimCluster.PATIENCE);
+        if (!engine().offers(ConsensusCapability.LOG_ELSEWHERE)) {
+            cluster.simulation().runUntil("alone again", () -> first.node().isReadSafeNow(), SimCluster.PATIENCE);
+        }
         assertThat(first.node().status().membership().voters()).isEqualTo(Set.of(1L));
     }
 

@@ -1,6 +1,7 @@
 package dev.quoin.testkit.consensus;
 
 import dev.quoin.api.consensus.AheadOfLog;
+import dev.quoin.api.consensus.EngineNotes;
 import dev.quoin.api.consensus.Entry;
 import dev.quoin.api.consensus.MemberChange;
 import dev.quoin.api.consensus.Membership;
@@ -21,6 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 
@@ -39,10 +41,15 @@ public final class RecordingMachine implements StateMachine {
     /** Marks a snapshot in etcd's format. It precedes the number of commands. */
     private static final int ETCD_FORMAT_MARKER = -1;
 
+    /** Precedes each note in a snapshot. */
+    private static final int NOTE_MARKER = -2;
+
     private final Durable durable;
     private final List<String> leaders = new ArrayList<>();
     private final List<MemberChange> changes = new ArrayList<>();
     private final Map<Long, byte[]> previews = new HashMap<>();
+    private final Map<Integer, byte[]> unwrittenNotes = new HashMap<>();
+    private Map<Integer, byte[]> notes;
     private State state;
     private Consumer<String> onCommand = command -> {};
     private Predicate<MemberChange> veto = change -> false;
@@ -59,6 +66,7 @@ public final class RecordingMachine implements StateMachine {
     public static final class Durable {
         private State state = new State(0, 0, Membership.empty(), List.of());
 
+        private Map<Integer, byte[]> notes = Map.of();
         private boolean stages;
         private boolean runsAhead;
         private long logDurableIndex;
@@ -76,6 +84,7 @@ public final class RecordingMachine implements StateMachine {
     public RecordingMachine(Durable durable) {
         this.durable = durable;
         this.state = durable.state;
+        this.notes = new TreeMap<>(durable.notes);
     }
 
     /**
@@ -134,6 +143,7 @@ public final class RecordingMachine implements StateMachine {
 
     /** Makes the state durable and returns its index. */
     public long persist() {
+        durable.notes = Map.copyOf(notes);
         durable.state = state;
         return state.index;
     }
@@ -179,6 +189,22 @@ public final class RecordingMachine implements StateMachine {
                 });
     }
 
+    @Override
+    public Optional<EngineNotes> notes() {
+        return Optional.of(new EngineNotes() {
+            @Override
+            public void put(int slot, byte[] note) {
+                check(slot >= 0 && slot < SLOTS && note.length <= 1024, "a note beyond the limits");
+                unwrittenNotes.put(slot, note);
+            }
+
+            @Override
+            public byte[] get(int slot) {
+                return notes.getOrDefault(slot, new byte[0]);
+            }
+        });
+    }
+
     /** Increments the counter that {@link #progress} returns. */
     public void makeProgress() {
         progress++;
@@ -203,7 +229,7 @@ public final class RecordingMachine implements StateMachine {
     public void apply(List<Entry> entries) {
         check(!entries.isEmpty(), "an empty batch");
         for (Entry entry : entries) {
-            checkNext(entry.index(), entry.term());
+            beginEntry(entry.index(), entry.term());
             List<String> commands = new ArrayList<>(state.commands);
             String command = new String(entry.command(), StandardCharsets.UTF_8);
             if (!command.isEmpty()) {
@@ -218,7 +244,7 @@ public final class RecordingMachine implements StateMachine {
 
     @Override
     public String applyChange(long index, long term, MemberChange change, Membership after) {
-        checkNext(index, term);
+        beginEntry(index, term);
         boolean accepted = !veto.test(change);
         changes.add(change);
         state = new State(index, term, accepted ? after : state.membership, state.commands);
@@ -227,7 +253,7 @@ public final class RecordingMachine implements StateMachine {
 
     @Override
     public void applyMembership(long index, long term, Membership after) {
-        checkNext(index, term);
+        beginEntry(index, term);
         state = new State(index, term, after, state.commands);
     }
 
@@ -250,7 +276,7 @@ public final class RecordingMachine implements StateMachine {
     @Override
     public SnapshotSource openSnapshot() {
         check(!installing || durable.stages, "a snapshot opened while another one is being installed");
-        Source source = new Source(state, false);
+        Source source = new Source(state, notes, false);
         if (snapshotsToDamage > 0) {
             snapshotsToDamage--;
             source.bytes.limit(source.bytes.limit() - 1);
@@ -280,10 +306,12 @@ public final class RecordingMachine implements StateMachine {
         leaders.add(term + ":" + leaderId);
     }
 
-    private void checkNext(long index, long term) {
+    private void beginEntry(long index, long term) {
         check(!installing || durable.stages, "applied while a snapshot is being installed");
         check(index > state.index, "applied index " + index + " after " + state.index);
         check(term >= state.term, "applied term " + term + " after " + state.term);
+        notes.putAll(unwrittenNotes);
+        unwrittenNotes.clear();
     }
 
     private static void check(boolean holds, String otherwise) {
@@ -299,13 +327,19 @@ public final class RecordingMachine implements StateMachine {
         private final ByteBuffer bytes;
         private boolean open = true;
 
-        Source(State state, boolean forEtcd) {
+        Source(State state, Map<Integer, byte[]> notes, boolean forEtcd) {
             this.state = state;
             meta = new SnapshotMeta(state.index, state.term, state.membership);
             ByteArrayOutputStream out = new ByteArrayOutputStream();
             try (DataOutputStream data = new DataOutputStream(out)) {
                 if (forEtcd) {
                     data.writeInt(ETCD_FORMAT_MARKER);
+                }
+                for (Map.Entry<Integer, byte[]> note : notes.entrySet()) {
+                    data.writeInt(NOTE_MARKER);
+                    data.writeInt(note.getKey());
+                    data.writeInt(note.getValue().length);
+                    data.write(note.getValue());
                 }
                 data.writeInt(state.commands.size());
                 for (String command : state.commands) {
@@ -324,7 +358,7 @@ public final class RecordingMachine implements StateMachine {
 
         @Override
         public SnapshotSource forEtcd() {
-            return new Source(state, true);
+            return new Source(state, Map.of(), true);
         }
 
         @Override
@@ -355,6 +389,7 @@ public final class RecordingMachine implements StateMachine {
         private final ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         private final SnapshotMeta meta;
 
+        private final Map<Integer, byte[]> received = new TreeMap<>();
         private List<String> commands = List.of();
         private boolean forEtcd;
 
@@ -378,6 +413,9 @@ public final class RecordingMachine implements StateMachine {
                 if (forEtcd) {
                     count = data.readInt();
                 }
+                for (; count == NOTE_MARKER; count = data.readInt()) {
+                    received.put(data.readInt(), data.readNBytes(data.readInt()));
+                }
                 for (int i = 0; i < count; i++) {
                     commands.add(data.readUTF());
                 }
@@ -391,7 +429,8 @@ public final class RecordingMachine implements StateMachine {
             prepare();
             stateForEtcd = forEtcd;
             state = new State(meta.index(), meta.term(), meta.membership(), commands);
-            durable.state = state;
+            notes = received;
+            persist();
             installing = false;
         }
 

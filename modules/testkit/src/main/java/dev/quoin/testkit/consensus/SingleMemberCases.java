@@ -74,7 +74,9 @@ public interface SingleMemberCases extends EngineCases {
         SimCluster cluster = single(6);
         SimMember member = startedAlone(cluster);
         cluster.proposeAndAwait(member, "a", "b", "c");
-        assertThat(member.node().isReadSafeNow()).isTrue();
+        // A copy of the member could write to an external log, so such an engine may always need a barrier.
+        boolean external = engine().offers(ConsensusCapability.LOG_ELSEWHERE);
+        assertThat(external || member.node().isReadSafeNow()).isTrue();
         member.kill();
         member.start();
         boolean[] wasSafeTooEarly = {false};
@@ -84,7 +86,7 @@ public interface SingleMemberCases extends EngineCases {
                         () -> {
                             boolean replayed = SimCluster.commandsOf(member).size() == 3;
                             wasSafeTooEarly[0] |= member.node().isReadSafeNow() && !replayed;
-                            return member.node().isReadSafeNow();
+                            return member.node().isReadSafeNow() || (external && replayed);
                         },
                         SimCluster.PATIENCE);
         assertThat(wasSafeTooEarly[0]).isFalse();

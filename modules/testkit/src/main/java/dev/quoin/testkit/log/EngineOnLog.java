@@ -7,6 +7,7 @@ import dev.quoin.api.consensus.ConsensusContext;
 import dev.quoin.api.consensus.ConsensusNode;
 import dev.quoin.api.consensus.ConsensusProvider;
 import dev.quoin.api.consensus.LogReader;
+import dev.quoin.api.consensus.LogRecovery;
 import dev.quoin.api.consensus.LogSeed;
 import dev.quoin.api.host.Disk;
 import dev.quoin.api.log.SharedLog;
@@ -55,5 +56,10 @@ record EngineOnLog(ConsensusProvider engine, SimulatedLog log) implements Consen
     @Override
     public void createLog(Disk disk, Path directory, MemberIdentity identity, LogSeed seed) {
         engine.createLog(disk, directory, identity, seed);
+    }
+
+    @Override
+    public void recoverLog(LogRecovery recovery) {
+        engine.recoverLog(recovery);
     }
 }

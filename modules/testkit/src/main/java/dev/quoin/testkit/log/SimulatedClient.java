@@ -25,15 +25,15 @@ final class SimulatedClient implements SharedLog {
 
     private final Simulation simulation;
     private final RandomGenerator random;
-    
+
     private final BooleanSupplier reached;
     private final Agent agent;
     private final Set<Request<?>> open = new LinkedHashSet<>();
     private SharedLog log;
-private boolean closed;
+    private boolean closed;
 
-/** True if the next read must report a broken connection. */
-private boolean reset;
+    /** True if the next read must report a broken connection. */
+    private boolean reset;
 
     SimulatedClient(Simulation simulation, RandomGenerator random, SharedLog log, Host host, BooleanSupplier reached) {
         this.simulation = simulation;
@@ -141,11 +141,11 @@ private boolean reset;
     public void read(long after, int maxBytes, Completion<LogBatch> done) {
         Request<LogBatch> request = begin(done);
         if (request != null && reset) {
- reset = false;
- request.failed(Reason.IO, "the connection was reset");
- } else if (request != null) {
- SharedLog connection = log;
- simulation.after(way(), () -> connection.read(after, maxBytes, request));
+            reset = false;
+            request.failed(Reason.IO, "the connection was reset");
+        } else if (request != null) {
+            SharedLog connection = log;
+            simulation.after(way(), () -> connection.read(after, maxBytes, request));
             agent.schedule(PATIENCE, () -> watch(request));
         }
     }

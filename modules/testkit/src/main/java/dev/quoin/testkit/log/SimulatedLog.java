@@ -1,7 +1,5 @@
 package dev.quoin.testkit.log;
 
-import java.util.Map;
-import java.util.TreeMap;
 import dev.quoin.api.consensus.ConsensusContext;
 import dev.quoin.api.consensus.ConsensusProvider;
 import dev.quoin.api.log.SharedLog;
@@ -9,6 +7,8 @@ import dev.quoin.api.peer.PeerTransport;
 import dev.quoin.testkit.host.Simulation;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.function.LongPredicate;
 import java.util.random.RandomGenerator;
 
@@ -24,7 +24,7 @@ public final class SimulatedLog {
     private final boolean apart;
     private final Outages outages;
     private List<Long> keepers = List.of();
- private MemoryLog log = new MemoryLog();
+    private MemoryLog log = new MemoryLog();
 
     private SimulatedLog(Simulation simulation, boolean apart, Duration outages) {
         this.simulation = simulation;
@@ -66,7 +66,9 @@ public final class SimulatedLog {
         return routes.getOrDefault(member, log);
     }
 
-    /** Moves all members to another log, such as an earlier {@linkplain MemoryLog#copy copy}. Their connections break. */
+    /**
+     * Moves all members to another log, such as an earlier {@linkplain MemoryLog#copy copy}. Their connections break.
+     */
     public void failOver(MemoryLog next) {
         log = next;
         routes.clear();
@@ -98,8 +100,8 @@ public final class SimulatedLog {
                 content(member).client(),
                 context.host(),
                 () -> apart ? !outages.isOut(member) : isMajority(reached));
- clients.put(member, client);
- return client;
+        clients.put(member, client);
+        return client;
     }
 
     private boolean isMajority(LongPredicate reached) {

@@ -1,0 +1,32 @@
+package dev.quoin.api.consensus;
+
+import java.util.Map;
+
+/**
+ * The environment of {@link ConsensusProvider#recoverLog}: the operator's choices, and a connection to the members.
+ *
+ * <p>Thread: the caller of that method.
+ */
+public interface LogRecovery {
+    /** Returns an address for display by member ID, for all known members. */
+    Map<Long, String> members();
+
+    /** Returns the ID of the member whose state the operator chose, or 0. */
+    long source();
+
+    /** Returns true if nothing may be changed. */
+    boolean isDryRun();
+
+    /**
+     * Sends a peer RPC to a member's engine, and waits for the response.
+     *
+     * @throws dev.quoin.api.peer.ClusterException if the member is unreachable or rejects the RPC
+     */
+    byte[] call(long member, String method, byte[] request);
+
+    /** Waits for about a second. */
+    void pause();
+
+    /** Shows a line to the operator. */
+    void print(String line);
+}
