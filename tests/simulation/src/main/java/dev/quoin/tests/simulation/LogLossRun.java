@@ -1,19 +1,19 @@
 package dev.quoin.tests.simulation;
 
-import dev.quoin.testkit.host.Simulation;
-import dev.quoin.testkit.log.SimulatedLog;
-import dev.quoin.testkit.log.MemoryLog;
+import dev.quoin.consensus.sharedlog.runtime.SharedLogEngineProvider;
+import dev.quoin.testkit.cluster.SeedResult;
+import dev.quoin.testkit.consensus.Answer;
 import dev.quoin.testkit.consensus.SimCluster;
 import dev.quoin.testkit.consensus.SimMember;
-import dev.quoin.testkit.consensus.Answer;
-import dev.quoin.testkit.cluster.SeedResult;
-import dev.quoin.consensus.sharedlog.runtime.SharedLogEngineProvider;
+import dev.quoin.testkit.host.Simulation;
+import dev.quoin.testkit.log.MemoryLog;
+import dev.quoin.testkit.log.SimulatedLog;
 import java.time.Duration;
-import java.util.List;
 import java.util.ArrayList;
-import java.util.Map;
 import java.util.IdentityHashMap;
+import java.util.List;
 import java.util.random.RandomGenerator;
+
 /**
  * Runs the shared-log engine on a log that loses its tail and forks, while members crash and restart.
  *
@@ -31,7 +31,7 @@ final class LogLossRun {
     private final List<String> trace = new ArrayList<>();
 
     /** The longest state that was served from each log. */
-    private final Map<MemoryLog, List<String>> served = new IdentityHashMap<>();
+    private final IdentityHashMap<MemoryLog, List<String>> served = new IdentityHashMap<>();
 
     private long commands;
     private long reads;
@@ -155,7 +155,8 @@ final class LogLossRun {
         List<String> other = served.getOrDefault(log.content(member.id()), List.of());
         for (int i = 0; i < Math.min(own.size(), other.size()); i++) {
             if (!own.get(i).equals(other.get(i))) {
-                throw new AssertionError("member " + member.id() + " serves " + own.get(i) + " in place of " + other.get(i));
+                throw new AssertionError(
+                        "member " + member.id() + " serves " + own.get(i) + " in place of " + other.get(i));
             }
         }
         served.put(log.content(member.id()), own.size() > other.size() ? own : other);
@@ -163,8 +164,13 @@ final class LogLossRun {
     }
 
     private void note(SimMember member, String event) {
-        trace.add("%d ms: member %d (index %d, log end %d) %s".formatted(
-                Duration.ofNanos(simulation.now()).toMillis(), member.id(), member.machine().appliedIndex(), log.content(member.id()).end(), event));
+        trace.add("%d ms: member %d (index %d, log end %d) %s"
+                .formatted(
+                        Duration.ofNanos(simulation.now()).toMillis(),
+                        member.id(),
+                        member.machine().appliedIndex(),
+                        log.content(member.id()).end(),
+                        event));
     }
 
     private <T> T pick(List<T> choices) {

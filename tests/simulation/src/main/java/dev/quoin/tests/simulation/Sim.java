@@ -69,8 +69,10 @@ public final class Sim implements Callable<Integer> {
             description = "Turns automatic repair on in every seed, not only in those that draw it.")
     private boolean repair;
 
-@Option(names = "--log-loss", description = "Runs the shared-log engine alone, on a log that loses records and forks.")
-private boolean logLoss;
+    @Option(
+            names = "--log-loss",
+            description = "Runs the shared-log engine alone, on a log that loses records and forks.")
+    private boolean logLoss;
 
     @Option(
             names = "--threads",
@@ -126,9 +128,10 @@ private boolean logLoss;
                     Objects.requireNonNull(spec).commandLine(), "--auto-repair needs --consensus raft");
         }
         if (logLoss && engine != Engine.SHARED_LOG) {
- throw new CommandLine.ParameterException(Objects.requireNonNull(spec).commandLine(), "--log-loss needs --consensus shared-log");
-}
-Duration limit = timeLimit();
+            throw new CommandLine.ParameterException(
+                    Objects.requireNonNull(spec).commandLine(), "--log-loss needs --consensus shared-log");
+        }
+        Duration limit = timeLimit();
         long first = firstSeed != null ? firstSeed : limit == null ? 1 : new SecureRandom().nextLong(1L << 48);
         long began = System.nanoTime();
         LongPredicate wanted =
@@ -209,10 +212,10 @@ Duration limit = timeLimit();
     }
 
     private SeedResult run(long seed, MemberFactory members, int lines) {
- return logLoss ? LogLossRun.run(seed, lines) : ClusterRun.run(seed, members, lines);
-}
+        return logLoss ? LogLossRun.run(seed, lines) : ClusterRun.run(seed, members, lines);
+    }
 
-private synchronized void report(SeedResult result) {
+    private synchronized void report(SeedResult result) {
         result.trace().forEach(out::println);
         out.println(
                 "seed " + result.seed() + ": " + (result.violation() == null ? "no violation" : result.violation()));

@@ -69,12 +69,12 @@ class SeedsTest {
     }
 
     @Test
-void membersNeverDivergeOnALogThatLosesRecords() {
- run("--consensus", "shared-log", "--log-loss", "--seeds", "" + SEEDS, "--first-seed", "" + FIRST_SEED);
- assertThat(bytes.toString(StandardCharsets.UTF_8)).endsWith("seeds " + SEEDS + ", violations 0\n");
-}
+    void membersNeverDivergeOnALogThatLosesRecords() {
+        run("--consensus", "shared-log", "--log-loss", "--seeds", "" + SEEDS, "--first-seed", "" + FIRST_SEED);
+        assertThat(bytes.toString(StandardCharsets.UTF_8)).endsWith("seeds " + SEEDS + ", violations 0\n");
+    }
 
-/**
+    /**
      * Runs seeds that once found bugs. With seed 1462, a candidate was elected, forgot its term in a power loss, and
      * was elected again for the same term. With seeds 1051 and 1231, a restarted member could not respond to its
      * leader, because the leader had joined the cluster while the member was down.

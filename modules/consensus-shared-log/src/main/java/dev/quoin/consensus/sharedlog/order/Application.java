@@ -9,12 +9,17 @@ import java.util.List;
 
 /** Applies entries to the state machine in batches. Each membership change is applied on its own, between batches. */
 final class Application {
+    /** Limits the indexes of a batch, so that its checksums do not displace those of its own first entries. */
+    private static final int MAX_SPAN = StateChecksums.SIZE / 8;
+
     private final StateMachine machine;
+    private final StateChecksums checksums;
     private List<Entry> entries = new ArrayList<>();
     private Membership membership;
     private long applied;
 
-    Application(StateMachine machine) {
+    Application(StateMachine machine, StateChecksums checksums) {
+        this.checksums = checksums;
         this.machine = machine;
         this.membership = machine.membership();
         this.applied = machine.appliedIndex();
@@ -30,14 +35,25 @@ final class Application {
         return applied;
     }
 
+    /** Records the checksum of a record, whether or not it becomes an entry. */
+    void covers(long index, int sum) {
+        if (index % MAX_SPAN == 0) {
+            flush();
+        }
+        checksums.put(index, sum);
+    }
+
     /** Buffers an entry until the next {@link #flush}. */
     void add(long index, long term, byte[] command) {
+        checksums.applies(index, command.length > 0);
         entries.add(new Entry(index, term, command));
     }
 
     /** Applies a membership change. Returns the state machine's reason for rejecting it, or an empty string. */
     String change(long index, long term, MemberChange change) {
         flush();
+        checksums.applies(index, true);
+        checksums.save();
         Membership after = Memberships.after(membership, change);
         if (after.voters().isEmpty() && !membership.voters().isEmpty() && change.kind() == MemberChange.Kind.REMOVE) {
             machine.applyMembership(index, term, membership);
@@ -54,14 +70,16 @@ final class Application {
         if (!entries.isEmpty()) {
             List<Entry> batch = entries;
             entries = new ArrayList<>();
+            checksums.save();
             machine.apply(batch);
             applied = batch.getLast().index();
         }
     }
 
-    /** Reloads the membership and applied index after a snapshot was installed. */
-    void replaced() {
+    /** Reloads everything that is derived from the state. */
+    void reload() {
         membership = machine.membership();
         applied = machine.appliedIndex();
+        checksums.load(applied);
     }
 }

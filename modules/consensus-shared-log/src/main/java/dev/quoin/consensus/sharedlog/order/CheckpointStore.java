@@ -6,10 +6,12 @@ import dev.quoin.consensus.sharedlog.place.Checkpoint;
 import dev.quoin.consensus.sharedlog.place.CheckpointFile;
 import dev.quoin.consensus.sharedlog.place.Claim;
 import dev.quoin.consensus.sharedlog.place.LogKey;
+import dev.quoin.consensus.sharedlog.place.Mismatch;
 import dev.quoin.consensus.sharedlog.place.Numbering;
 import dev.quoin.consensus.sharedlog.record.Founding;
 import dev.quoin.consensus.sharedlog.record.Writer;
 import java.io.IOException;
+import org.jspecify.annotations.Nullable;
 
 /** Manages the member's checkpoint ({@link Checkpoint}). Each change is made durable before it takes effect. */
 public final class CheckpointStore {
@@ -46,12 +48,19 @@ public final class CheckpointStore {
     }
 
     /**
-     * Adopts an encryption key found in the log or in a snapshot, unless this member already has a key.
+     * Adopts the encryption keys of a snapshot, unless this member already has them.
      *
      * @return true if this call wrote to the disk
      */
     public boolean takeKey(byte[] header) throws IOException {
-        boolean taken = key.take(header);
+        return keyed(key.take(header));
+    }
+
+    boolean addKey(long generation, byte[] header) throws IOException {
+        return keyed(key.add(generation, header));
+    }
+
+    private boolean keyed(boolean taken) throws IOException {
         if (taken) {
             save(checkpoint.withKey());
         }
@@ -63,7 +72,7 @@ public final class CheckpointStore {
         checkpoint = next;
     }
 
-    void found(long at, Founding founding, long applied) throws IOException {
+    void found(long at, int sum, Founding founding, long applied) throws IOException {
         if (founding.index() != applied) {
             throw new ClusterException(
                     Reason.CORRUPT,
@@ -71,8 +80,10 @@ public final class CheckpointStore {
                             + ", but this member's state is at index " + applied
                             + ": use a new log and start this member first");
         }
-        Checkpoint next = checkpoint.founded(
-                new Numbering(at, founding.index(), founding.members().size()));
+        Checkpoint next = checkpoint
+                .founded(new Numbering(at, founding.index(), founding.members().size()))
+                .durable(applied, at, sum);
+        file.saveMismatch(null);
         Claim previous = new Claim(founding.term(), Writer.NONE);
         save(founding.term() == 0 ? next : next.claimed(founding.index(), previous));
     }
@@ -86,15 +97,41 @@ public final class CheckpointStore {
         save(checkpoint.durable(index, position, sum));
     }
 
-    /** Records the last applied entry at shutdown, when the state is not durable yet. */
-    public void stopping(long index, long position, int sum) throws IOException {
-        file.saveAtShutdown(checkpoint.durable(index, position, sum));
-    }
-
     /** Prepares for installing a snapshot by saving a checkpoint that is valid for both the old and the new state. */
     public void replacing(Checkpoint other) throws IOException {
+        file.saveMismatch(null);
         Checkpoint both = new Checkpoint(
-                other.numbering(), checkpoint.claims(), other.index(), other.position(), 0, checkpoint.keyed());
+                other.numbering(),
+                checkpoint.claims(),
+                other.index(),
+                other.position(),
+                other.sum(),
+                checkpoint.keyed());
         save(both.claimed(other.index(), other.claim()));
+    }
+
+    /** Drops the claims that were saved but not applied, because the log may have lost them. */
+    public void rewind(long applied) throws IOException {
+        save(checkpoint.upTo(applied));
+    }
+
+    /**
+     * Returns the saved mismatch, or null. A member that has left its log ignores it, and deletes it in the next log.
+     */
+    public @Nullable Mismatch mismatch() {
+        return checkpoint.numbering().isKnown() ? file.mismatch() : null;
+    }
+
+    /** Saves a mismatch, or deletes the saved one if the argument is null. */
+    public void saveMismatch(@Nullable Mismatch found) throws IOException {
+        file.saveMismatch(found);
+    }
+
+    /** Leaves the log, and keeps the state as the seed of a new one. After a crash, the call can be repeated. */
+    public void leaveLog(long applied) throws IOException {
+        Checkpoint old = checkpoint;
+        save(new Checkpoint(old.numbering(), old.claims(), old.index(), old.position(), old.sum(), false));
+        key.retire();
+        save(Checkpoint.seeded(applied, old.claim().term()));
     }
 }

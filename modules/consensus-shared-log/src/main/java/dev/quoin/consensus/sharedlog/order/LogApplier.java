@@ -5,6 +5,7 @@ import dev.quoin.api.consensus.StateMachine;
 import dev.quoin.api.log.LogBatch;
 import dev.quoin.api.peer.ClusterException;
 import dev.quoin.api.peer.ClusterException.Reason;
+import dev.quoin.consensus.sharedlog.place.Checkpoint;
 import dev.quoin.consensus.sharedlog.place.Claim;
 import dev.quoin.consensus.sharedlog.place.Numbering;
 import dev.quoin.consensus.sharedlog.record.ChangeBody;
@@ -15,9 +16,12 @@ import dev.quoin.consensus.sharedlog.record.Writer;
 import java.io.IOException;
 import java.util.HashSet;
 import java.util.Set;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Applies the shared log's records in order. Runs on the apply thread. */
 public final class LogApplier {
+    private static final Logger LOG = LoggerFactory.getLogger(LogApplier.class);
     private static final byte[] NO_COMMAND = {};
 
     private final long cluster;
@@ -27,9 +31,11 @@ public final class LogApplier {
     private final CheckpointStore checkpoint;
     private final OrderListener listener;
     private final History history;
+    private final StateChecksums checksums;
     private final Set<Long> writers = new HashSet<>();
     private long lastWriter;
-    private Claim claim;
+    private Claim claim = Claim.NONE;
+    private int sum;
     private long position;
     private long heartbeats;
     private boolean removed;
@@ -51,15 +57,42 @@ public final class LogApplier {
         this.cluster = cluster;
         this.restoreId = machine.restoreId();
         this.self = self;
-        this.application = new Application(machine);
+        this.checksums = new StateChecksums(machine);
+        this.application = new Application(machine, checksums);
         this.checkpoint = checkpoint;
         this.listener = listener;
         this.history = history;
-        this.position = checkpoint.now().resume(application.applied());
-        if (position > 0 && position == checkpoint.now().position()) {
-            history.resume(position, checkpoint.now().sum());
+        resume();
+    }
+
+    /** Continues from the state and the checkpoint, and forgets the records that were read beyond them. */
+    public void resume() {
+        application.reload();
+        claim = checkpoint.now().claim();
+        position = covered();
+        history.resume(position, this::storedSum);
+        sum = history.at(position);
+    }
+
+    private int storedSum(long at) {
+        Checkpoint saved = checkpoint.now();
+        if (at == saved.position() && saved.sum() != 0) {
+            return saved.sum();
         }
-        this.claim = checkpoint.now().claim();
+        return at > saved.numbering().founded() ? checksums.at(saved.numbering().indexOf(at)) : 0;
+    }
+
+    /**
+     * Returns the last position that the state or the checkpoint depends on. The log may lose later records without
+     * harm.
+     */
+    public long covered() {
+        return checkpoint.now().resume(application.applied());
+    }
+
+    /** Returns the checksums of the records that the state covers. */
+    public StateChecksums checksums() {
+        return checksums;
     }
 
     /** Returns the current progress. */
@@ -72,12 +105,13 @@ public final class LogApplier {
                 application.membership(),
                 claim,
                 heartbeats,
-                history.at(position));
+                sum,
+                checksums.at(application.applied()));
     }
 
     /**
-     * Returns true once this member has applied its own removal. It applies no later record, because a member that is
-     * now alone reads without a barrier, and must not be behind any other member.
+     * Returns true once this member has applied its own removal. It applies no later record, because in earlier
+     * releases, a member that is now alone reads without a barrier.
      */
     public boolean isRemoved() {
         return removed;
@@ -102,10 +136,18 @@ public final class LogApplier {
         try {
             for (byte[] bytes : batch.records()) {
                 if (at > position && !removed) {
-                    if (!take(at, LogRecord.decode(bytes, at))) {
+                    LogRecord record = LogRecord.decode(bytes, at);
+                    int next = History.sum(bytes);
+                    if (!take(at, next, record)) {
                         return false;
                     }
                     position = at;
+                    sum = next;
+                    if (checkpoint.now().numbering().isKnown()
+                            && Memberships.include(
+                                    application.membership(), record.writer().member())) {
+                        announce(record);
+                    }
                 }
                 at++;
             }
@@ -115,15 +157,34 @@ public final class LogApplier {
         }
     }
 
+    private void announce(LogRecord record) {
+        // A removal may name another member as its writer.
+        if (record.writer().member() == self.member() && record.kind() != RecordKind.CHANGE) {
+            listener.wrote(position, record);
+        }
+        switch (record.kind()) {
+            case MARK -> listener.marked(record);
+            case DURABLE -> listener.durable(record);
+            case WANTED -> {
+                application.flush();
+                listener.wanted(record);
+            }
+            case COMMAND, CHANGE, FOUNDING, CLAIM, KEY -> {}
+        }
+    }
+
     /** Returns false if the checkpoint was written and the record must be processed again. */
-    private boolean take(long at, LogRecord record) throws IOException {
+    private boolean take(long at, int recordSum, LogRecord record) throws IOException {
         if (record.writer().member() != lastWriter) {
             lastWriter = record.writer().member();
             writers.add(lastWriter);
         }
         Numbering numbering = checkpoint.now().numbering();
+        if (numbering.isKnown() && at > numbering.founded()) {
+            application.covers(numbering.indexOf(at), recordSum);
+        }
         if (record.kind() == RecordKind.FOUNDING) {
-            return found(at, numbering, record);
+            return found(at, recordSum, numbering, record);
         }
         if (record.kind() == RecordKind.MARK || record.kind() == RecordKind.KEY) {
             requireOurs(numbering, record.number());
@@ -132,16 +193,15 @@ public final class LogApplier {
         // encrypted with that key, so the key comes first in the log.
         boolean counts = !numbering.isKnown()
                 || Memberships.include(application.membership(), record.writer().member());
-        if (record.kind() == RecordKind.KEY && counts && checkpoint.takeKey(record.body())) {
+        if (record.kind() == RecordKind.KEY && counts && checkpoint.addKey(record.term(), record.body())) {
+            LOG.atInfo().addKeyValue("generation", record.term()).log("adopted a key for the shared log");
             return false;
         }
         // Nothing prevents a removed member from appending, so its records are ignored here.
         if (!numbering.isKnown() || !counts) {
             return true;
         }
-        if (record.kind() == RecordKind.MARK) {
-            history.require(record.term(), record.sum());
-        }
+
         heartbeats += record.writer().equals(claim.leader()) ? 1 : 0;
         long index = numbering.indexOf(at);
         if (record.kind() == RecordKind.CLAIM) {
@@ -164,7 +224,7 @@ public final class LogApplier {
         }
     }
 
-    private boolean found(long at, Numbering numbering, LogRecord record) throws IOException {
+    private boolean found(long at, int recordSum, Numbering numbering, LogRecord record) throws IOException {
         if (numbering.isKnown() && numbering.founded() != at) {
             return true;
         }
@@ -175,8 +235,8 @@ public final class LogApplier {
             return false;
         }
         if (!numbering.isKnown()) {
-            requireSameRestore(founding);
-            checkpoint.found(at, founding, application.applied());
+            requireSameHistory(founding, (int) record.number());
+            checkpoint.found(at, recordSum, founding, application.applied());
             claim = checkpoint.now().claim();
             return false;
         }
@@ -190,8 +250,9 @@ public final class LogApplier {
     }
 
     /** All restores with the same flags have the same cluster ID and index, whichever snapshot they read. */
-    private void requireSameRestore(Founding founding) {
-        if (founding.restoreId() != 0 && restoreId != 0 && founding.restoreId() != restoreId) {
+    private void requireSameHistory(Founding founding, int entrySum) {
+        boolean otherRestore = founding.restoreId() != 0 && restoreId != 0 && founding.restoreId() != restoreId;
+        if (otherRestore || History.differ(checksums.at(founding.index()), entrySum)) {
             throw new ClusterException(
                     Reason.CORRUPT,
                     "the shared log was started by a member that has another history: restore this member from the"
@@ -238,21 +299,9 @@ public final class LogApplier {
                     listener.changed(record.number(), application.membership(), refusal);
                 }
             }
-            case DURABLE -> listener.durable(record.writer().member(), record.number());
-            case WANTED -> {
-                application.flush();
-                listener.wanted(record.writer().member(), at, record.term(), record.number());
-            }
-            case FOUNDING, CLAIM, MARK, KEY -> {
+            case FOUNDING, CLAIM, MARK, KEY, DURABLE, WANTED -> {
                 // Handled by the caller.
             }
         }
-    }
-
-    /** Resumes after the installation of a snapshot that covers the log up to the given position. */
-    public void replaced(long readUpTo) {
-        application.replaced();
-        claim = checkpoint.now().claim();
-        position = readUpTo;
     }
 }

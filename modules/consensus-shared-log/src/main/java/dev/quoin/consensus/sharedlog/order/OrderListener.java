@@ -1,6 +1,7 @@
 package dev.quoin.consensus.sharedlog.order;
 
 import dev.quoin.api.consensus.Membership;
+import dev.quoin.consensus.sharedlog.record.LogRecord;
 
 /** Receives the effects that log records have on this process. Called on the apply thread; must not block. */
 public interface OrderListener {
@@ -20,15 +21,15 @@ public interface OrderListener {
      */
     void behind();
 
-    /** Called when a member reports that its state is durable up to a position. */
-    void durable(long member, long position);
+    /** Called for a member's report that its state is durable up to a position. */
+    void durable(LogRecord report);
 
-    /**
-     * Called when a member requests a snapshot. All earlier records have been applied.
-     *
-     * @param position the position of the request record
-     * @param request the request ID, which is unchanged while one snapshot is in transit
-     * @param earlierRequests the number of earlier requests
-     */
-    void wanted(long member, long position, long request, long earlierRequests);
+    /** Called for a member's snapshot request. The progress includes that record. */
+    void wanted(LogRecord request);
+
+    /** Called for a member's mark. */
+    void marked(LogRecord mark);
+
+    /** Called for each record that any process of this member has appended. */
+    void wrote(long position, LogRecord record);
 }

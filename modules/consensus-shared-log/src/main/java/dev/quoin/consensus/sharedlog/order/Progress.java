@@ -14,6 +14,7 @@ import dev.quoin.consensus.sharedlog.place.Numbering;
  * @param claim the current leader's claim
  * @param heartbeats the number of heartbeats read so far. Every record that a leader writes counts as a heartbeat
  * @param sum the checksum of the record at {@code position}, or 0 if unknown
+ * @param entrySum the checksum of the record of the last applied entry, or 0 if unknown
  */
 public record Progress(
         long position,
@@ -22,4 +23,5 @@ public record Progress(
         Membership membership,
         Claim claim,
         long heartbeats,
-        int sum) {}
+        int sum,
+        int entrySum) {}

@@ -62,8 +62,7 @@ final class AtomicFile {
         }
     }
 
-    /** Durably replaces the content, and fails if the volume is full. */
-    void replace(ByteBuffer bytes) throws IOException {
+    private void replace(ByteBuffer bytes) throws IOException {
         Path next = path.resolveSibling(path.getFileName() + ".tmp");
         disk.delete(next);
         try (DiskFile file = disk.open(next)) {

@@ -9,16 +9,18 @@ import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 
-/** The files that store a member's checkpoint, and the last entry that it applied before a shutdown. */
+/** The file that stores a member's checkpoint. */
 public final class CheckpointFile {
+    private static final int MISMATCH_BYTES = Long.BYTES + Integer.BYTES;
+
     private final AtomicFile file;
-    private final AtomicFile stopped;
+    private final AtomicFile mismatch;
     private final MemberIdentity identity;
 
     /** Refers to the checkpoint file in a member's directory. */
     public CheckpointFile(Disk disk, Path directory, MemberIdentity identity) {
         this.file = new AtomicFile(disk, directory, "place");
-        this.stopped = new AtomicFile(disk, directory, "stopped");
+        this.mismatch = new AtomicFile(disk, directory, "mismatch");
         this.identity = identity;
     }
 
@@ -31,18 +33,22 @@ public final class CheckpointFile {
      */
     public Checkpoint open(long applied) {
         try {
-            Checkpoint found = load(file);
+            Checkpoint found = load();
             if (found != null && (found.numbering().isKnown() || found.index() == applied)) {
-                return afterShutdown(found.upTo(applied), applied);
+                Checkpoint kept = found.upTo(applied);
+                if (!kept.equals(found)) {
+                    // If the log has lost a later claim, that claim must not take effect once the state passes its
+                    // index.
+                    save(kept);
+                }
+                return kept;
             }
             if (applied > 0 && found != null && found.index() > 0) {
-                throw corrupt(
-                        file,
-                        "belongs to a state at index " + found.index() + ", but this member's state is at index "
-                                + applied);
+                throw corrupt("belongs to a state at index " + found.index() + ", but this member's state is at index "
+                        + applied);
             }
             if (applied > 0) {
-                throw corrupt(file, "has no position in the shared log, but the state has applied index " + applied);
+                throw corrupt("has no position in the shared log, but the state has applied index " + applied);
             }
             Checkpoint fresh = Checkpoint.initial(0);
             save(fresh);
@@ -52,38 +58,24 @@ public final class CheckpointFile {
         }
     }
 
-    /** Advances a checkpoint to the last entry before a shutdown, if the state has kept exactly that entry. */
-    private Checkpoint afterShutdown(Checkpoint found, long applied) throws IOException {
-        Checkpoint last = load(stopped);
-        if (last != null
-                && last.index() == applied
-                && applied > found.index()
-                && last.numbering().equals(found.numbering())) {
-            return found.durable(applied, last.position(), last.sum());
-        }
-        stopped.delete();
-        return found;
-    }
-
-    private @Nullable Checkpoint load(AtomicFile file) throws IOException {
+    private @Nullable Checkpoint load() throws IOException {
         ByteBuffer bytes = file.read();
         if (bytes == null) {
             return null;
         }
         CheckpointCodec.Owned owned = CheckpointCodec.decode(bytes);
         if (owned == null) {
-            throw corrupt(file, "is damaged");
+            throw corrupt("is damaged");
         }
         if (!owned.identity().equals(identity)) {
             throw corrupt(
-                    file,
                     "belongs to member " + Long.toHexString(owned.identity().memberId()) + " of cluster "
                             + Long.toHexString(owned.identity().clusterId()));
         }
         return owned.checkpoint();
     }
 
-    private static ClusterException corrupt(AtomicFile file, String what) {
+    private ClusterException corrupt(String what) {
         return new ClusterException(Reason.CORRUPT, file.path() + " " + what);
     }
 
@@ -92,8 +84,30 @@ public final class CheckpointFile {
         file.write(CheckpointCodec.encode(new CheckpointCodec.Owned(identity, checkpoint)));
     }
 
-    /** Saves a checkpoint that takes effect at the next start, if its state has become durable by then. */
-    public void saveAtShutdown(Checkpoint checkpoint) throws IOException {
-        stopped.replace(CheckpointCodec.encode(new CheckpointCodec.Owned(identity, checkpoint)));
+    /** Returns the saved mismatch, or null. A damaged file counts as a mismatch that no log can resolve. */
+    public @Nullable Mismatch mismatch() {
+        try {
+            ByteBuffer in = mismatch.read();
+            if (in == null) {
+                return null;
+            }
+            return in.remaining() == MISMATCH_BYTES
+                    ? new Mismatch(Math.max(1, in.getLong()), in.getInt())
+                    : new Mismatch(1, 0);
+        } catch (IOException e) {
+            throw new ClusterException(Reason.IO, mismatch.path() + ": " + e.getMessage(), e);
+        }
+    }
+
+    /** Durably saves a mismatch, or deletes the saved one if the argument is null. */
+    public void saveMismatch(@Nullable Mismatch found) throws IOException {
+        if (found == null) {
+            mismatch.delete();
+        } else {
+            mismatch.write(ByteBuffer.allocate(MISMATCH_BYTES)
+                    .putLong(found.position())
+                    .putInt(found.sum())
+                    .flip());
+        }
     }
 }

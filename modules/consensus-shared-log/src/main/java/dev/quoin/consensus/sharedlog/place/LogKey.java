@@ -10,8 +10,9 @@ import dev.quoin.consensus.sharedlog.record.LogRecord;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
 import java.util.zip.CRC32C;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The key that encrypts commands and membership data in the shared log. All members share this key, because each member
@@ -27,7 +28,17 @@ public final class LogKey {
     private final Sealing sealing;
     private final AtomicFile file;
     private final String owner;
-    private volatile @Nullable Seal seal;
+    private final AtomicFile retired;
+    private volatile Ring ring = Ring.EMPTY;
+
+    /** All keys, newest first. Old keys stay, because a member may append a record before it reads a rotation. */
+    private record Ring(long generation, List<Seal> seals) {
+        static final Ring EMPTY = new Ring(-1, List.of());
+
+        byte[] encode() {
+            return new WrappedKeys(generation, seals.stream().map(Seal::header).toList()).encode();
+        }
+    }
 
     /**
      * Loads the member's stored key, if any.
@@ -39,19 +50,30 @@ public final class LogKey {
     public LogKey(Disk disk, Path directory, long cluster) {
         sealing = disk.sealing();
         file = new AtomicFile(disk, directory, "key");
+        retired = new AtomicFile(disk, directory, "key.old");
         owner = "the log of cluster %x".formatted(cluster);
         try {
             ByteBuffer kept = file.read();
             if (kept != null) {
-                Seal own = open(file.path(), kept.array());
-                if (!own.isCurrent()) {
-                    file.write(ByteBuffer.wrap(own.header()));
+                ring = open(file.path(), WrappedKeys.decode(file.path(), kept.array()));
+                if (!ring.seals.stream().allMatch(Seal::isCurrent)) {
+                    save(ring);
                 }
-                seal = own;
             }
         } catch (IOException e) {
             throw new ClusterException(Reason.IO, file.path() + ": " + e.getMessage(), e);
         }
+    }
+
+    private void save(Ring next) throws IOException {
+        file.write(ByteBuffer.wrap(next.encode()));
+        ring = next;
+    }
+
+    private Ring open(Path where, WrappedKeys keys) {
+        return new Ring(
+                keys.generation(),
+                keys.headers().stream().map(header -> open(where, header)).toList());
     }
 
     private Seal open(Path where, byte[] header) {
@@ -66,7 +88,7 @@ public final class LogKey {
 
     /** Returns true when this member has the key. */
     public boolean isKnown() {
-        return seal != null;
+        return !ring.seals.isEmpty();
     }
 
     /** Returns the key file's path, for messages. */
@@ -77,7 +99,12 @@ public final class LogKey {
 
     /** Returns true if encryption is enabled but the log has no key yet. */
     public boolean isMissing() {
-        return sealing.isOn() && seal == null;
+        return isOlderThan(0);
+    }
+
+    /** Returns true if encryption is enabled and the log has no key of the given generation or a later one. */
+    public boolean isOlderThan(long generation) {
+        return sealing.isOn() && ring.generation < generation;
     }
 
     /** Generates a key and returns it in wrapped form. The key is not used until it has been read back from the log. */
@@ -85,27 +112,45 @@ public final class LogKey {
         return sealing.create(owner).header();
     }
 
-    /** Returns the wrapped key, for sending to another member, or an empty array if the log has no key. */
+    /** Returns the wrapped keys, for sending to another member, or an empty array if the log has no key. */
     public byte[] header() {
-        Seal own = seal;
-        return own == null ? new byte[0] : own.header();
+        return ring.encode();
     }
 
     /**
-     * Adopts a key unless this member already has one. Only the first key in a log is valid.
+     * Adopts another member's keys if they are newer than this member's.
      *
-     * @param header the wrapped key, or an empty array
+     * @param header the result of {@link #header}
      * @return true if this call wrote to the disk
      * @throws ClusterException {@code CORRUPT} if the required master key is missing; the message names that key
      */
     public boolean take(byte[] header) throws IOException {
-        if (seal != null || header.length == 0) {
+        WrappedKeys keys = WrappedKeys.decode(LOG, header);
+        if (header.length == 0 || keys.generation() <= ring.generation) {
             return false;
         }
-        Seal read = open(LOG, header);
-        file.write(ByteBuffer.wrap(read.header()));
-        seal = read;
+        save(open(LOG, keys));
         return true;
+    }
+
+    /** Like {@link #take}, for one key from the log. Only the first key of a generation is valid. */
+    public boolean add(long generation, byte[] header) throws IOException {
+        if (generation <= ring.generation) {
+            return false;
+        }
+        save(new Ring(
+                generation,
+                Stream.concat(Stream.of(open(LOG, header)), ring.seals.stream()).toList()));
+        return true;
+    }
+
+    /** Moves the keys aside, because a new log gets its own. */
+    public void retire() throws IOException {
+        if (isKnown()) {
+            retired.write(ByteBuffer.wrap(header()));
+            file.delete();
+            ring = Ring.EMPTY;
+        }
     }
 
     /** Encrypts a record's body if encryption is enabled and the record's kind requires encryption. */
@@ -117,11 +162,11 @@ public final class LogKey {
         if (!secret) {
             return record;
         }
-        Seal own = seal;
-        if (own == null) {
+        List<Seal> own = ring.seals;
+        if (own.isEmpty()) {
             throw new IllegalStateException("the log has no key yet");
         }
-        return encrypted(record, own.seal(context(record), record.body()));
+        return encrypted(record, own.getFirst().seal(context(record), record.body()));
     }
 
     /**
@@ -133,14 +178,15 @@ public final class LogKey {
         if (!record.encrypted()) {
             return record.body();
         }
-        Seal own = seal;
-        byte[] body = own == null ? null : own.open(context(record), record.body());
-        if (body == null) {
-            String why = own == null ? ", and its key is missing: " + file.path() : " and damaged";
-            throw new ClusterException(
-                    Reason.CORRUPT, "the record at position " + position + " of the shared log is encrypted" + why);
+        for (Seal seal : ring.seals) {
+            byte[] body = seal.open(context(record), record.body());
+            if (body != null) {
+                return body;
+            }
         }
-        return body;
+        String why = isKnown() ? " and damaged" : ", and its key is missing: " + file.path();
+        throw new ClusterException(
+                Reason.CORRUPT, "the record at position " + position + " of the shared log is encrypted" + why);
     }
 
     private static LogRecord encrypted(LogRecord record, byte[] body) {

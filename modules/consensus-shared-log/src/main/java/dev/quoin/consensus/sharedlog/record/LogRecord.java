@@ -12,13 +12,13 @@ import java.nio.ByteBuffer;
  * @param writer the process that appended the record
  * @param term for a claim, the claimed term. For a command, the only term in which the command is valid, or 0 if it is
  *     valid in any term. For a {@link RecordKind#MARK}, the last position that the writer has read. For
- *     {@link RecordKind#WANTED}, the ID of the snapshot request
- * @param number for a membership change, or a command with a nonzero term, the writer's sequence number. For
- *     {@link RecordKind#DURABLE}, the durable position. For {@link RecordKind#WANTED}, the number of earlier requests.
- *     For a {@code MARK} or {@code KEY} record, the cluster ID
- * @param body the command, the encoded membership change, or the encoded founding record. For a {@code MARK}, the
- *     checksum of the last record that the writer has read. For a {@code KEY} record, the wrapped key. Empty for other
- *     kinds
+ *     {@link RecordKind#WANTED}, the ID of the snapshot request. For {@link RecordKind#DURABLE}, the number of records
+ *     that the writer retains, plus 1. For {@link RecordKind#KEY}, the key's generation
+ * @param number for a command, claim or membership change, the writer's sequence number. For {@code DURABLE}, the
+ *     durable position. For {@code WANTED}, the number of earlier requests. For {@code MARK} and {@code KEY}, the
+ *     cluster ID. For the founding record, the checksum of the initial state's last entry, or 0
+ * @param body the command, the encoded membership change, founding record or {@link Mark}, or the wrapped key. For
+ *     {@code WANTED}, the writer's applied index and a sequence number
  * @param encrypted whether the body is encrypted with the log's key
  */
 public record LogRecord(RecordKind kind, Writer writer, long term, long number, byte[] body, boolean encrypted) {
@@ -41,20 +41,6 @@ public record LogRecord(RecordKind kind, Writer writer, long term, long number, 
     /** Creates a record without a body. */
     public LogRecord(RecordKind kind, Writer writer, long term, long number) {
         this(kind, writer, term, number, NOTHING);
-    }
-
-    /**
-     * Creates a {@code MARK} record. It carries the writer's last read position and the checksum of the record at that
-     * position.
-     */
-    public static LogRecord mark(Writer writer, long cluster, long position, int sum) {
-        byte[] body = ByteBuffer.allocate(Integer.BYTES).putInt(sum).array();
-        return new LogRecord(RecordKind.MARK, writer, position, cluster, body);
-    }
-
-    /** Returns the checksum in a mark, or 0 if it has none. */
-    public int sum() {
-        return body.length < Integer.BYTES ? 0 : ByteBuffer.wrap(body).getInt();
     }
 
     /** Returns the bytes that are appended. */

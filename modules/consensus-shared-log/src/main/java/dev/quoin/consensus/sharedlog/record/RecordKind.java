@@ -21,7 +21,7 @@ public enum RecordKind {
     DURABLE(6),
     /** The writer requests a snapshot, because the log was trimmed past the writer's read position. */
     WANTED(7),
-    /** The log's encryption key. Only the first one is valid. */
+    /** An encryption key of the log. It is valid if its generation is higher than that of all earlier keys. */
     KEY(8);
 
     private static final RecordKind[] ALL = values();

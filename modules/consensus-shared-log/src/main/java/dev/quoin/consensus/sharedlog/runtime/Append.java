@@ -1,5 +1,6 @@
 package dev.quoin.consensus.sharedlog.runtime;
 
+import dev.quoin.consensus.sharedlog.order.History;
 import dev.quoin.consensus.sharedlog.place.LogKey;
 import dev.quoin.consensus.sharedlog.record.LogRecord;
 import dev.quoin.consensus.sharedlog.record.RecordKind;
@@ -28,6 +29,9 @@ final class Append {
     /** The position of the last record, or 0 until the log acknowledges the append. */
     private long position;
 
+    /** The checksum of the last record. */
+    private int sum;
+
     Append(List<Control> controls, List<Barriers.Read> reads, long first, long begun) {
         this.controls = controls;
         this.reads = reads;
@@ -51,6 +55,11 @@ final class Append {
         position = last;
     }
 
+    /** Returns true if this member has read another record at the acknowledged position. */
+    boolean isLost(History history) {
+        return history.contradicts(position, sum);
+    }
+
     boolean isReadAt(long upTo) {
         return position > 0 && position <= upTo;
     }
@@ -72,14 +81,15 @@ final class Append {
         controls.forEach(control -> records.add(key.encrypt(control.record()).encode()));
         long number = first;
         for (Proposal command : commands) {
-            long own = command.term() == 0 ? 0 : number;
-            LogRecord record = new LogRecord(RecordKind.COMMAND, self, command.term(), own, command.command());
+
+            LogRecord record = new LogRecord(RecordKind.COMMAND, self, command.term(), number, command.command());
             records.add(key.encrypt(record).encode());
             number++;
         }
         if (records.isEmpty()) {
             records.add(mark.get().encode());
         }
+        sum = History.sum(records.getLast());
         return records;
     }
 }

@@ -2,6 +2,7 @@ package dev.quoin.consensus.sharedlog.runtime;
 
 import dev.quoin.api.peer.ClusterException;
 import dev.quoin.api.peer.ClusterException.Reason;
+import dev.quoin.consensus.sharedlog.order.History;
 import dev.quoin.consensus.sharedlog.place.LogKey;
 import dev.quoin.consensus.sharedlog.record.LogRecord;
 import dev.quoin.consensus.sharedlog.record.Writer;
@@ -166,13 +167,17 @@ final class Appends {
     }
 
     /** Completes the appends and reads up to the applied position. */
-    void read(long position, long applied) {
+    void read(long position, long applied, History history) {
         for (Iterator<Append> each = unread.iterator(); each.hasNext(); ) {
             Append append = each.next();
             if (append.isReadAt(position)) {
                 each.remove();
                 forget(append);
-                barriers.done(append.reads, applied);
+                if (append.isLost(history)) {
+                    barriers.requeue(append.reads);
+                } else {
+                    barriers.done(append.reads, applied);
+                }
             }
         }
     }

@@ -1,9 +1,8 @@
 package dev.quoin.consensus.sharedlog.runtime;
 
 import dev.quoin.consensus.sharedlog.order.CheckpointStore;
-import dev.quoin.consensus.sharedlog.order.History;
 import dev.quoin.consensus.sharedlog.order.Progress;
-import dev.quoin.consensus.sharedlog.place.Numbering;
+import dev.quoin.consensus.sharedlog.order.StateChecksums;
 import java.io.IOException;
 
 /**
@@ -22,7 +21,7 @@ final class Durability {
     private static final int MIN_IDLE_STEP = 64;
 
     private final CheckpointStore checkpoint;
-    private final History history;
+    private final StateChecksums checksums;
     private final long step;
     private long durable;
     private long reported;
@@ -33,9 +32,9 @@ final class Durability {
      *
      * @param kept the number of records retained for lagging members
      */
-    Durability(CheckpointStore checkpoint, History history, long kept) {
+    Durability(CheckpointStore checkpoint, StateChecksums checksums, long kept) {
         this.checkpoint = checkpoint;
-        this.history = history;
+        this.checksums = checksums;
         this.step = Math.max(1, kept / STEPS);
     }
 
@@ -62,27 +61,15 @@ final class Durability {
         long index = Math.min(durable, progress.applied());
         long idleStep = Math.max(step, MIN_IDLE_STEP);
         if (index > checkpoint.now().index() || position - checkpoint.now().position() >= idleStep) {
-            checkpoint.durable(index, position, history.at(position));
+            checkpoint.durable(index, position, all ? progress.sum() : checksums.at(index));
         }
+        // Report only what a restart would resume from.
+        position = Math.min(position, checkpoint.now().position());
         if (position - reported < (index > reportedIndex ? step : idleStep)) {
             return 0;
         }
         reported = position;
         reportedIndex = index;
         return position;
-    }
-
-    /**
-     * Saves the checksum of the last applied entry. The state machine makes that entry durable after the engine has
-     * closed, and without the checksum, the next start could not notice that the log has lost it.
-     */
-    void close(Progress progress) throws IOException {
-        Numbering numbering = progress.numbering();
-        long index = progress.applied();
-        if (numbering.isKnown()
-                && index > Math.max(numbering.lastFounder(), checkpoint.now().index())) {
-            long position = numbering.positionOf(index);
-            checkpoint.stopping(index, position, history.at(position));
-        }
     }
 }

@@ -21,4 +21,10 @@ interface EngineInbox {
 
     /** Completes a membership change. Engine thread only. */
     void changed(long number, Membership after, String refusal);
+
+    /** Continues a removal; see {@link MemberChanges#survivorChosen}. Engine thread only. */
+    void survivorChosen(long removed, long survivor);
+
+    /** Appends a mark. Engine thread only. */
+    void sendHeartbeat();
 }

@@ -17,6 +17,7 @@ import java.util.concurrent.TimeUnit;
  * @param catchUpEntries the number of entries retained for lagging members when the log is trimmed
  * @param maxProposals the maximum number of queued proposals
  * @param maxWaitingBytes the maximum size of queued proposals
+ * @param keyGeneration the lowest generation that the log's key may have
  */
 record EngineOptions(
         long tickNanos,
@@ -24,7 +25,8 @@ record EngineOptions(
         long outageNanos,
         long catchUpEntries,
         int maxProposals,
-        long maxWaitingBytes) {
+        long maxWaitingBytes,
+        long keyGeneration) {
     /**
      * The outage timeout, as a multiple of the election timeout. Clients are kept waiting this long, because a failover
      * of the log takes seconds.
@@ -72,6 +74,13 @@ record EngineOptions(
                         "Maximum number of requests queued for the log.",
                         "1",
                         "1048576")
+                .key(
+                        "key-generation",
+                        ConfigType.INTEGER,
+                        "0",
+                        "Raise this number to rotate the key that encrypts the shared log.",
+                        "0",
+                        "1000")
                 .size(
                         "max-waiting-bytes",
                         MemoryShare.atMostDefault(MemoryPart.HEAP, 4),
@@ -90,6 +99,7 @@ record EngineOptions(
                 OUTAGE_ELECTIONS * election,
                 values.number("snapshot-catchup-entries"),
                 (int) values.number("max-proposals"),
-                values.number("max-waiting-bytes"));
+                values.number("max-waiting-bytes"),
+                values.number("key-generation"));
     }
 }

@@ -15,7 +15,6 @@ import dev.quoin.consensus.sharedlog.record.Writer;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.function.LongConsumer;
 
 /** The engine thread, which makes all of this member's appends. */
 final class EngineThread implements EngineInbox, Leadership.Steps {
@@ -57,7 +56,7 @@ final class EngineThread implements EngineInbox, Leadership.Steps {
         barriers = new Barriers(timeout);
         Tuning tuning = Tuning.of(context.host().knobs());
         writer = new LogWriter(context.host(), log, options, tuning, this);
-        records = new OwnRecords(self, context.identity(), () -> feeder().progress());
+        records = new OwnRecords(self, context.identity(), this::feeder);
         appends = new Appends(
                 self, checkpoint.key(), records::mark, proposals, barriers, writer, options.maxUnreadBytes());
         initializer = new LogInitializer(context, records, appends, checkpoint.key());
@@ -65,13 +64,23 @@ final class EngineThread implements EngineInbox, Leadership.Steps {
         handover = new LeaderTransfer(context.peers(), options.electionNanos());
         feeder = new LogFeeder(context, log, checkpoint, self, options, this);
         memberStatus = new MemberStatus(self, context.stateMachine(), feeder);
-        changes = new MemberChanges(self, timeout, appends::add, memberStatus::changing, this::findSurvivor);
+        changes = new MemberChanges(self, timeout, appends::add, records);
         context.host()
                 .meters()
                 .gauge(
                         "quoin_shared_log_reached",
                         "Whether the shared log can be read and written (1) or not (0).",
                         () -> trouble().isEmpty() ? 1 : 0);
+        context.host()
+                .meters()
+                .gauge(
+                        "quoin_shared_log_mismatch",
+                        "Whether the shared log lacks records that this member's state covers (1) or not (0).",
+                        () -> feeder.isMismatched() ? 1 : 0);
+        context.host()
+                .meters()
+                .gauge("quoin_shared_log_records", "The number of records that the shared log retains.", () ->
+                        (double) feeder.retained());
         agent = context.host().startAgent("shared-log", INBOX, this::pump);
     }
 
@@ -112,6 +121,9 @@ final class EngineThread implements EngineInbox, Leadership.Steps {
         woken.set(false);
         Progress progress = feeder.progress();
         leadership.progressed(progress, now);
+        if (progress.position() < appliedPosition) {
+            initializer.offerAgain();
+        }
         if (progress.position() != appliedPosition) {
             appliedPosition = progress.position();
             keptUpAt = now;
@@ -125,7 +137,7 @@ final class EngineThread implements EngineInbox, Leadership.Steps {
         for (Runnable next = pendingTasks.poll(); next != null; next = pendingTasks.poll()) {
             next.run();
         }
-        appends.read(progress.position(), progress.applied());
+        appends.read(progress.position(), progress.applied(), feeder.history());
         if (memberStatus.isLeaderless()) {
             // The node takes over the dropped requests. It holds them until there is a leader, but fails any request
             // that must not wait.
@@ -141,15 +153,20 @@ final class EngineThread implements EngineInbox, Leadership.Steps {
         // A member that has stopped applying must not lead.
         if (caughtUp && !feeder.hasEnded() && !isStalledLeader(now)) {
             leadership.tick(now, appends.lastBegun());
+            if (initializer.ensureInitialized()) {
+                initializer.rotateKey(options.keyGeneration());
+            }
         }
         changes.tick(now);
         feeder.transfer().repeatRequest(now);
         handover.poll(leadership, now);
         boolean leaderless = leadership.leader() == 0;
         appends.expire(now, leaderless ? Reason.NO_LEADER : Reason.TIMEOUT, "the shared log did not respond in time");
-        if (writer.isFailing() && appends.isIdle() && !feeder.hasEnded()) {
-            // Appends have been failing and none is pending. Send a heartbeat to find out whether the log has
-            // recovered.
+        // A failed read is over only when a new record arrives, and the only member appends none while it is idle.
+        boolean awaitsRecord =
+                leadership.isAlone() && !feeder.outage().message().isEmpty();
+        if ((writer.isFailing() || awaitsRecord) && appends.isIdle() && !feeder.hasEnded()) {
+            // Find out whether the log has recovered.
             sendHeartbeat();
         }
         agent.schedule(options.tickNanos(), this::tick);
@@ -171,7 +188,7 @@ final class EngineThread implements EngineInbox, Leadership.Steps {
         if (appliedPosition >= appendedPosition) {
             keptUpAt = now();
         }
-        appendedPosition = Math.max(appendedPosition, position);
+        appendedPosition = position;
         appends.acknowledged(append, position);
     }
 
@@ -199,22 +216,9 @@ final class EngineThread implements EngineInbox, Leadership.Steps {
         }
     }
 
-    /**
-     * Reads to the end of the log first, because unread reports may allow a trim. If that fails, the change times out.
-     */
-    private void findSurvivor(long removed, LongConsumer found) {
-        Completion<Long> read = new Completion<>() {
-            @Override
-            public void done(Long index) {
-                feeder.findSurvivor(removed, found);
-            }
-
-            @Override
-            public void failed(ClusterException cause) {
-                // The change has a deadline of its own.
-            }
-        };
-        barriers.add(read, now());
+    @Override
+    public void survivorChosen(long removed, long survivor) {
+        changes.survivorChosen(removed, survivor);
     }
 
     void transfer(long member, Completion<Void> done) {
@@ -247,7 +251,7 @@ final class EngineThread implements EngineInbox, Leadership.Steps {
 
     @Override
     public void appendDurable(long position) {
-        append(records.durable(position));
+        append(records.durable(position, options.catchUpEntries()));
     }
 
     @Override

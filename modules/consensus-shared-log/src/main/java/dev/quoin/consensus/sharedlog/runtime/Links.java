@@ -4,9 +4,11 @@ import dev.quoin.api.peer.ClusterException;
 import dev.quoin.api.peer.ClusterException.Reason;
 import dev.quoin.api.peer.Completion;
 import dev.quoin.api.peer.PeerHandler;
+import dev.quoin.consensus.sharedlog.recovery.MemberReport;
+import dev.quoin.consensus.sharedlog.recovery.MoveRequest;
 import java.io.IOException;
 
-/** Handles peer messages: snapshots and leadership transfer requests. All other communication uses the log. */
+/** Handles peer messages: snapshots, leadership transfers and log recovery. All other communication uses the log. */
 record Links(EngineThread engine) implements PeerHandler {
     @Override
     public void received(long from, byte[] message) {
@@ -33,6 +35,10 @@ record Links(EngineThread engine) implements PeerHandler {
 
     @Override
     public void called(String method, byte[] request, Completion<byte[]> response) {
-        response.failed(new ClusterException(Reason.UNSUPPORTED, "unknown question " + method));
+        if (method.equals(MemberReport.RPC) || method.equals(MoveRequest.RPC)) {
+            engine.feeder.recover(method, request, response);
+        } else {
+            response.failed(new ClusterException(Reason.UNSUPPORTED, "unknown question " + method));
+        }
     }
 }

@@ -1,16 +1,22 @@
 package dev.quoin.consensus.sharedlog.runtime;
 
+import dev.quoin.api.config.ConfigException;
 import dev.quoin.api.consensus.ConsensusContext;
 import dev.quoin.api.consensus.Membership;
 import dev.quoin.api.host.Agent;
 import dev.quoin.api.log.LogBatch;
 import dev.quoin.api.log.SharedLog;
 import dev.quoin.api.peer.ClusterException;
+import dev.quoin.api.peer.ClusterException.Reason;
+import dev.quoin.api.peer.Completion;
 import dev.quoin.consensus.sharedlog.order.CheckpointStore;
 import dev.quoin.consensus.sharedlog.order.History;
 import dev.quoin.consensus.sharedlog.order.LogApplier;
 import dev.quoin.consensus.sharedlog.order.OrderListener;
 import dev.quoin.consensus.sharedlog.order.Progress;
+import dev.quoin.consensus.sharedlog.place.Mismatch;
+import dev.quoin.consensus.sharedlog.record.LogRecord;
+import dev.quoin.consensus.sharedlog.record.Mark;
 import dev.quoin.consensus.sharedlog.record.Writer;
 import java.io.IOException;
 import java.util.ArrayDeque;
@@ -18,19 +24,20 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.function.LongConsumer;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
+import org.jspecify.annotations.Nullable;
 
 /** Applies records on the apply thread, and reads the next batch while the current one is applied. */
-final class LogFeeder implements OrderListener, LogInput.Reader {
-    private static final Logger LOG = LoggerFactory.getLogger(LogFeeder.class);
+final class LogFeeder implements OrderListener, LogInput.Reader, StateTransfer.Listener {
     private static final int INBOX = 1024;
     private static final int MAX_READ_AHEAD = 2;
 
     private final ConsensusContext context;
     private final Writer self;
     private final EngineInbox engine;
+    private final CheckpointStore checkpoint;
+    private final History history = new History();
+    private final CloneDetector clones;
+    private final RecoveryHandler recovery;
     private final LogApplier order;
     private final Agent agent;
     private final LogInput input;
@@ -40,10 +47,14 @@ final class LogFeeder implements OrderListener, LogInput.Reader {
     private final Deque<LogBatch> batches = new ArrayDeque<>();
     private final AtomicBoolean ownRecordsQueued = new AtomicBoolean();
     private List<Runnable> pendingTasks = new ArrayList<>();
-    /** True once applying has stopped for good, because the log is corrupt or this member was removed. */
+    /** True once applying has stopped, because the log is corrupt or this member was removed. */
     private volatile boolean ended;
 
     private volatile Progress progress;
+    private volatile @Nullable Mismatch mismatch;
+
+    /** True once this process has continued its state from a log. */
+    private volatile boolean hasFollowed;
 
     LogFeeder(
             ConsensusContext context,
@@ -55,19 +66,79 @@ final class LogFeeder implements OrderListener, LogInput.Reader {
         this.context = context;
         this.self = self;
         this.engine = engine;
-        History history = new History();
+        this.checkpoint = checkpoint;
+        clones = new CloneDetector(self, history);
+        mismatch = checkpoint.mismatch();
+        ended = mismatch != null;
         order = new LogApplier(context.identity().clusterId(), self, context.stateMachine(), checkpoint, history, this);
         progress = order.progress();
         agent = context.host().startAgent("shared-log-apply", INBOX, () -> {});
-        input = new LogInput(log, agent, context.host().clock(), history, this, progress.position());
-        trimmer = new Trimmer(log, options.catchUpEntries());
-        trimmer.resumed(progress.position());
-        durability = new Durability(checkpoint, history, options.catchUpEntries());
-        transfer = new StateTransfer(context, self, options, checkpoint, agent, engine, this::transferred);
+        input = new LogInput(log, agent, context.host().clock(), history, this, options.electionNanos());
+        trimmer = new Trimmer(log, options);
+        durability = new Durability(checkpoint, order.checksums(), options.catchUpEntries());
+        transfer = new StateTransfer(context, self, options, checkpoint, agent, engine, order.checksums(), this);
+        recovery = new RecoveryHandler(context.identity(), this, input, order.checksums());
     }
 
     void start() {
-        agent.offer(input::read);
+        agent.offer(() -> {
+            Mismatch saved = mismatch;
+            if (saved == null) {
+                readFromProgress();
+                return;
+            }
+            broken(saved.error());
+            // Only the return of the lost record lifts the refusal.
+            input.probe(
+                    saved.position() - 1,
+                    batch -> {
+                        if (History.startsWith(batch, saved.position(), saved.sum())) {
+                            save(() -> checkpoint.saveMismatch(null));
+                            resume();
+                        }
+                    },
+                    cause -> {});
+        });
+    }
+
+    /** Handles an RPC of the recovery command. Thread-safe. */
+    void recover(String method, byte[] request, Completion<byte[]> response) {
+        if (!agent.offer(() -> recovery.called(method, request, response))) {
+            response.failed(new ClusterException(Reason.OVERLOADED, "the member is busy or stopping"));
+        }
+    }
+
+    boolean hasFollowed() {
+        return hasFollowed;
+    }
+
+    /** Forgets the old log, and reads the configured one from its start. */
+    void leaveLog() {
+        save(() -> checkpoint.leaveLog(progress.applied()));
+        trimmer.leaveLog();
+        resume();
+    }
+
+    /** Returns true if the log lacks records that the state covers. Thread-safe. */
+    boolean isMismatched() {
+        return mismatch != null || input.isTooShort();
+    }
+
+    boolean isInDoubt() {
+        return input.isInDoubt();
+    }
+
+    long since() {
+        return clones.since();
+    }
+
+    History history() {
+        return history;
+    }
+
+    /** Returns the number of records in the log, or 0 before the first read. Thread-safe. */
+    long retained() {
+        return hasFollowed ? Math.max(0, progress.position() - trimmer.deleted()) : 0;
     }
 
     /**
@@ -85,7 +156,8 @@ final class LogFeeder implements OrderListener, LogInput.Reader {
     }
 
     /** Returns the latest progress. Thread-safe. */
-    Progress progress() {
+    @Override
+    public Progress progress() {
         return progress;
     }
 
@@ -112,7 +184,40 @@ final class LogFeeder implements OrderListener, LogInput.Reader {
     }
 
     @Override
-    public void broken(ClusterException cause) {
+    public void startsAt(long first) {
+        trimmer.markTrimmed(first - 1);
+    }
+
+    @Override
+    public void endsBefore(long position) {
+        if (position > order.covered()) {
+            rewind();
+        }
+    }
+
+    @Override
+    public void differs(Mismatch found) {
+        if (found.position() > order.covered()) {
+            rewind();
+        } else {
+            mismatch = found;
+            save(() -> checkpoint.saveMismatch(found));
+            broken(found.error());
+        }
+    }
+
+    @Override
+    public void forked() {
+        differs(new Mismatch(order.covered(), history.at(order.covered())));
+    }
+
+    /** Forgets the records that had no effect on the state, such as heartbeats. */
+    private void rewind() {
+        save(() -> checkpoint.rewind(progress.applied()));
+        resume();
+    }
+
+    private void broken(ClusterException cause) {
         ended = true;
         input.end(cause);
         engine.wake();
@@ -126,20 +231,44 @@ final class LogFeeder implements OrderListener, LogInput.Reader {
 
     @Override
     public void behind() {
+        if (progress.applied() == 0
+                && !progress.numbering().isKnown()
+                && context.bootstrap().initialMembers().size() == 1) {
+            exit(
+                    "the data directory is empty, and the shared log holds only recent writes: mount this member's volume, or restore a backup on a new log");
+        }
         input.pause();
         transfer.begin(progress);
     }
 
-    private void transferred(long position) {
+    private void exit(String reason) {
+        context.host().fatal(reason, new ConfigException(reason));
+    }
+
+    @Override
+    public void transferred() {
+        hasFollowed = true;
+        resume();
+    }
+
+    private void resume() {
         batches.clear();
-        order.replaced(position);
-        trimmer.resumed(position);
+        order.resume();
         publish();
-        input.moveTo(position);
+        mismatch = null;
+        ended = false;
+        readFromProgress();
+    }
+
+    private void readFromProgress() {
+        trimmer.resumed(progress.position(), now());
+        clones.resumed(progress.position());
+        input.moveTo(progress.position());
     }
 
     @Override
     public void took(LogBatch batch) {
+        hasFollowed = true;
         batches.add(batch);
         readOn();
         if (batches.size() == 1) {
@@ -165,6 +294,13 @@ final class LogFeeder implements OrderListener, LogInput.Reader {
             broken(e);
         } catch (IOException e) {
             context.host().fatal("cannot save the shared log checkpoint: " + e.getMessage(), e);
+        }
+        if (clones.isClone()) {
+            exit("another process is already running as member " + Long.toHexString(self.member())
+                    + ": stop that process, or give this one its own identity with member add");
+        }
+        if (clones.takeResponse()) {
+            pendingTasks.add(engine::sendHeartbeat);
         }
         publish();
         if (order.isRemoved()) {
@@ -194,22 +330,27 @@ final class LogFeeder implements OrderListener, LogInput.Reader {
         });
     }
 
-    /** Passes the result of {@link Trimmer#survivor} to a callback on the engine thread. Thread-safe. */
-    void findSurvivor(long removed, LongConsumer found) {
-        Tasks.deliver(agent, () -> {
-            long survivor =
-                    trimmer.survivor(removed, self.member(), durability.position(), progress, order::hasWritten);
-            engine.post(() -> found.accept(survivor));
-        });
-    }
-
     private void keep() {
-        try {
+        // The position of a state that has not been compared with this log must not let the log be trimmed.
+        if (!hasFollowed || isMismatched()) {
+            return;
+        }
+        save(() -> {
             long position = durability.keep(progress);
             if (position > 0) {
                 // Use a new task, which runs after the disk write has completed.
                 Tasks.deliver(agent, () -> engine.post(() -> engine.appendDurable(position)));
             }
+        });
+    }
+
+    private interface FileChange {
+        void run() throws IOException;
+    }
+
+    private void save(FileChange change) {
+        try {
+            change.run();
         } catch (IOException e) {
             context.host().fatal("cannot save the shared log checkpoint: " + e.getMessage(), e);
         }
@@ -235,23 +376,42 @@ final class LogFeeder implements OrderListener, LogInput.Reader {
     }
 
     @Override
-    public void durable(long member, long position) {
+    public void durable(LogRecord report) {
         Progress now = order.progress();
-        trimmer.durable(member, position, now, now.claim().leader().equals(self), now());
+        trimmer.durable(report, now, now.claim().leader().equals(self), now());
     }
 
     @Override
-    public void wanted(long member, long position, long request, long earlierRequests) {
-        trimmer.wanted(member, position, request, now());
-        transfer.wanted(member, order.progress(), request, earlierRequests);
+    public void wanted(LogRecord request) {
+        Progress now = order.progress();
+        trimmer.wanted(request.writer().member(), now.position(), request.term(), now());
+        transfer.wanted(request, now);
+    }
+
+    @Override
+    public void marked(LogRecord record) {
+        Mark mark = Mark.decode(record.body());
+        if (history.contradicts(record.term(), mark.sum())) {
+            // Either member may be wrong, and only the log can tell.
+            input.doubt(record.term());
+        }
+        long removed = mark.leaving();
+        if (removed != 0) {
+            trimmer.leaving(removed, now());
+            if (record.writer().equals(self)) {
+                long survivor = trimmer.survivor(
+                        removed, self.member(), durability.position(), order.progress(), order::hasWritten);
+                pendingTasks.add(() -> engine.survivorChosen(removed, survivor));
+            }
+        }
+    }
+
+    @Override
+    public void wrote(long position, LogRecord record) {
+        clones.wrote(position, record);
     }
 
     void close() {
         agent.close();
-        try {
-            durability.close(progress);
-        } catch (IOException e) {
-            LOG.warn("cannot save the shared log checkpoint: {}", e.getMessage());
-        }
     }
 }

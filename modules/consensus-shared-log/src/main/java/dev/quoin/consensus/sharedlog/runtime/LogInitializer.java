@@ -19,7 +19,7 @@ final class LogInitializer {
     private final OwnRecords records;
     private final Appends appends;
     private final LogKey key;
-    private boolean keyOffered;
+    private long offeredGeneration = -1;
     private boolean foundingOffered;
 
     LogInitializer(ConsensusContext context, OwnRecords records, Appends appends, LogKey key) {
@@ -36,25 +36,38 @@ final class LogInitializer {
      * @return true if the log has all required records
      */
     boolean ensureInitialized() {
-        boolean founded = records.progress().get().numbering().isKnown();
+        boolean founded = records.progress().numbering().isKnown();
         if (key.isMissing()) {
-            offerKey();
+            offerKey(0);
         } else if (!founded) {
             found();
         }
         return founded && !key.isMissing();
     }
 
-    private void offerKey() {
-        if (!keyOffered) {
-            keyOffered = true;
-            appends.add(new Control(records.key(key.create()), reason -> keyOffered = false));
+    /** Proposes a new key if the log's is older than a generation. The log must be initialized, and read to its end. */
+    void rotateKey(long generation) {
+        if (key.isOlderThan(generation)) {
+            offerKey(generation);
+        }
+    }
+
+    /** Allows the records to be offered again, because the log may have lost them. */
+    void offerAgain() {
+        offeredGeneration = -1;
+        foundingOffered = false;
+    }
+
+    private void offerKey(long generation) {
+        if (offeredGeneration != generation) {
+            offeredGeneration = generation;
+            appends.add(new Control(records.key(generation, key.create()), reason -> offeredGeneration = -1));
         }
     }
 
     /** Tries to append the founding record, if this member knows the initial members or has a seeded state. */
     private void found() {
-        Progress progress = records.progress().get();
+        Progress progress = records.progress();
         List<MemberChange> members = context.bootstrap().initialMembers();
         boolean seeded = progress.applied() > 0;
         if (!foundingOffered && (seeded || !members.isEmpty())) {

@@ -1,5 +1,6 @@
 package dev.quoin.consensus.sharedlog.runtime;
 
+import dev.quoin.api.consensus.Membership;
 import dev.quoin.api.host.Agent;
 import dev.quoin.api.host.Clock;
 import dev.quoin.api.log.LogBatch;
@@ -8,6 +9,10 @@ import dev.quoin.api.peer.ClusterException;
 import dev.quoin.api.peer.ClusterException.Reason;
 import dev.quoin.api.peer.Completion;
 import dev.quoin.consensus.sharedlog.order.History;
+import dev.quoin.consensus.sharedlog.order.Progress;
+import dev.quoin.consensus.sharedlog.place.Mismatch;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Reads the log with one request at a time, and retries during an outage. Runs on the apply thread.
@@ -15,12 +20,23 @@ import dev.quoin.consensus.sharedlog.order.History;
  * <p>This member's own records can be applied early, which saves the client a round trip. A record is applied as soon
  * as the log acknowledges it, if its position directly follows the last known position. The record is still read from
  * the log later, and must then match the applied copy.
+ *
+ * <p>The log may have been replaced after a restart, a snapshot, a failed read or a long silence. The input is then in
+ * doubt. It waits for a new record, which shows that the log is long enough, and reads the last known records again
+ * before it passes on any other. Records are unique and stored once, so a log that has those records also has all
+ * earlier ones.
  */
 final class LogInput {
     private static final int MAX_BYTES = 1 << 20;
     private static final long RETRY_NANOS = 100_000_000;
 
+    /** The number of records to compare. One is too few if a client of the log repeats an append after a failover. */
+    private static final int OVERLAP = 64;
+
+    private static final long NO_RECHECK = Long.MAX_VALUE;
+
     private final SharedLog log;
+    private final long silenceNanos;
     private final Agent agent;
     private final Clock clock;
     private final History history;
@@ -35,10 +51,17 @@ final class LogInput {
     private long seen;
 
     private boolean reading;
-    /**
-     * True if the last record must be read again to verify that it has not changed. Set after an outage or a restart.
-     */
-    private boolean checking;
+    /** The position after which to read again once the next read has succeeded. */
+    private long recheckAfter = NO_RECHECK;
+
+    /** Counts the calls of {@link #moveTo}, each of which makes the read in flight obsolete. */
+    private int moves;
+
+    private long lastReadAt;
+    private boolean knowsStart;
+    private @Nullable Runnable probe;
+    private volatile boolean inDoubt;
+    private volatile boolean tooShort;
 
     private boolean ended;
     private boolean paused;
@@ -54,23 +77,53 @@ final class LogInput {
         /** Called after a failed read. */
         void waits();
 
-        /** Called if the log has lost records that were already read. */
-        void broken(ClusterException cause);
+        /** Receives the position of the log's first record. */
+        void startsAt(long first);
+
+        /** Called if the log holds another record than the one that was read. */
+        void differs(Mismatch mismatch);
+
+        /** Called if the log ends before a position that was read. */
+        void endsBefore(long position);
+
+        /** Returns the progress of applying. */
+        Progress progress();
     }
 
-    LogInput(SharedLog log, Agent agent, Clock clock, History history, Reader reader, long position) {
+    /**
+     * Creates an input that reads nothing before {@link #moveTo}.
+     *
+     * @param silenceNanos a time within which a heartbeat is expected
+     */
+    LogInput(SharedLog log, Agent agent, Clock clock, History history, Reader reader, long silenceNanos) {
         this.log = log;
         this.agent = agent;
         this.clock = clock;
         this.history = history;
         this.reader = reader;
-        this.position = position;
-        this.seen = position;
-        this.checking = history.at(position) != 0;
+        this.silenceNanos = silenceNanos;
+        this.paused = true;
+        this.inDoubt = true;
     }
 
     Outage outage() {
         return outage;
+    }
+
+    /** Returns true until the known records have been compared with the log. Thread-safe. */
+    boolean isInDoubt() {
+        return inDoubt;
+    }
+
+    /** Returns true if the last read found that the log has lost records. Thread-safe. */
+    boolean isTooShort() {
+        return tooShort;
+    }
+
+    /** Compares the known records from a position with the log, before any new record is passed on. */
+    void doubt(long from) {
+        inDoubt = position > 0;
+        recheckAfter = inDoubt ? Math.clamp(Math.min(from - 1, seen), 0, recheckAfter) : NO_RECHECK;
     }
 
     /** Suspends reading until {@link #moveTo} is called. */
@@ -83,43 +136,96 @@ final class LogInput {
         position = to;
         seen = to;
         paused = false;
+        ended = false;
+        tooShort = false;
+        moves++;
+        doubt(to - OVERLAP);
         read();
     }
 
-    /** Stops reading for good, because the log's content cannot be applied. */
+    /** Stops reading, because the log's content cannot be applied. */
     void end(ClusterException cause) {
         ended = true;
         outage.failedPermanently(cause, clock.nanoTime());
     }
 
+    /**
+     * Reads the record after a position for another purpose, as soon as no read is in flight. Replaces a waiting probe.
+     */
+    void probe(long after, Consumer<LogBatch> done, Consumer<ClusterException> failed) {
+        probe = () -> request(after, 1, done.andThen(batch -> read()), failed.andThen(cause -> read()));
+        read();
+    }
+
     /** Starts a read, unless one is in flight. */
     void read() {
-        if (reading || ended || paused) {
+        if (reading) {
             return;
         }
+        Runnable waiting = probe;
+        probe = null;
+        if (waiting != null) {
+            waiting.run();
+        } else if (!ended && !paused) {
+            int move = moves;
+            request(
+                    recheckAfter == NO_RECHECK ? seen : position,
+                    MAX_BYTES,
+                    batch -> ifCurrent(move, () -> took(batch)),
+                    cause -> ifCurrent(move, () -> refused(cause)));
+        }
+    }
+
+    private void ifCurrent(int move, Runnable task) {
+        if (ended || paused || move != moves) {
+            read();
+        } else {
+            task.run();
+        }
+    }
+
+    private void request(long after, int maxBytes, Consumer<LogBatch> done, Consumer<ClusterException> failed) {
         reading = true;
-        long from = seen;
-        log.read(checking ? seen - 1 : seen, MAX_BYTES, new Completion<>() {
+        log.read(after, maxBytes, new Completion<>() {
             @Override
             public void done(LogBatch batch) {
-                Tasks.deliver(agent, () -> took(from, batch));
+                Tasks.deliver(agent, () -> {
+                    reading = false;
+                    done.accept(batch);
+                });
             }
 
             @Override
             public void failed(ClusterException cause) {
-                Tasks.deliver(agent, () -> refused(cause));
+                Tasks.deliver(agent, () -> {
+                    reading = false;
+                    failed.accept(cause);
+                });
             }
         });
     }
 
     private void refused(ClusterException cause) {
-        reading = false;
-        if (!ended && cause.reason() != Reason.STOPPED) {
-            checking = history.at(seen) != 0;
-            outage.failed(cause, clock.nanoTime());
-            agent.schedule(RETRY_NANOS, this::read);
-            reader.waits();
+        if (cause.reason() == Reason.STOPPED) {
+            return;
         }
+        doubt(position - OVERLAP);
+        tooShort = cause.reason() == Reason.CORRUPT;
+        outage.failed(
+                tooShort ? new ClusterException(Reason.CORRUPT, cause.getMessage() + Mismatch.ADVICE) : cause,
+                clock.nanoTime());
+        agent.schedule(RETRY_NANOS, this::read);
+        if (tooShort) {
+            reader.endsBefore(position);
+        }
+        reader.waits();
+    }
+
+    /** A log may reconnect without an error. Only other members could then have refilled the lost positions. */
+    private boolean wasSilent() {
+        Membership members = reader.progress().membership();
+        return clock.nanoTime() - lastReadAt > silenceNanos
+                && members.voters().size() + members.learners().size() > 1;
     }
 
     /**
@@ -127,29 +233,34 @@ final class LogInput {
      * current position, they are applied without waiting until they are read back.
      */
     void appended(LogBatch own) {
-        if (!ended && !paused && !checking && own.first() == position + 1) {
+        if (!ended && !paused && !inDoubt && own.first() == position + 1 && position - seen < OVERLAP && !wasSilent()) {
             take(own);
         }
     }
 
-    private void took(long from, LogBatch batch) {
-        reading = false;
-        if (ended || paused || from != seen) {
-            read();
+    private void took(LogBatch batch) {
+        if (!inDoubt && wasSilent()) {
+            doubt(position - OVERLAP);
+        }
+        lastReadAt = clock.nanoTime();
+        if (recheckAfter != NO_RECHECK) {
+            recheck();
             return;
         }
         int known = Math.clamp(position + 1 - batch.first(), 0, batch.records().size());
-        try {
-            for (int i = 0; i < known; i++) {
-                history.require(batch.first() + i, batch.records().get(i));
+        for (int i = 0; i < known; i++) {
+            long at = batch.first() + i;
+            if (history.contradicts(at, History.sum(batch.records().get(i)))) {
+                reader.differs(new Mismatch(at, history.at(at)));
+                return;
             }
-        } catch (ClusterException e) {
-            reader.broken(e);
-            return;
         }
-        checking = false;
-        outage.over(clock.nanoTime());
-        if (batch.first() > position + 1) {
+        tooShort = false;
+        outage.over(lastReadAt);
+        // An earlier release stored no checksums, and may have trimmed the last record that any member covers.
+        boolean needsLast =
+                inDoubt && seen < position && reader.progress().entrySum() != 0 && history.at(position) != 0;
+        if (batch.first() > position + (needsLast ? 0 : 1)) {
             reader.trimmed(batch.first() - 1);
             return;
         }
@@ -163,7 +274,24 @@ final class LogInput {
         }
     }
 
+    private void recheck() {
+        seen = recheckAfter;
+        recheckAfter = NO_RECHECK;
+        if (knowsStart || probe != null) {
+            read();
+        } else {
+            probe(
+                    0,
+                    batch -> {
+                        knowsStart = true;
+                        reader.startsAt(batch.first());
+                    },
+                    cause -> doubt(position - OVERLAP));
+        }
+    }
+
     private void take(LogBatch batch) {
+        inDoubt = false;
         history.add(batch);
         position = batch.first() + batch.records().size() - 1;
         reader.took(batch);

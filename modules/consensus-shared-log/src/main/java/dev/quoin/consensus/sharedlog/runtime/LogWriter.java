@@ -21,7 +21,7 @@ final class LogWriter implements Appends.Sender {
     private final Tuning tuning;
     private final Outage outage = new Outage("append to");
     private final Meters.Histogram durations;
-    private long known;
+
     private long pause;
     private long pausedUntil;
 
@@ -44,8 +44,7 @@ final class LogWriter implements Appends.Sender {
 
     @Override
     public void send(Append append, List<byte[]> records) {
-        known = Math.max(known, engine.feeder.progress().position());
-        log.append(known, records, new Completion<>() {
+        log.append(engine.feeder.progress().position(), records, new Completion<>() {
             @Override
             public void done(Long position) {
                 engine.deliver(() -> {

@@ -9,10 +9,7 @@ import dev.quoin.consensus.sharedlog.record.ChangeBody;
 import dev.quoin.consensus.sharedlog.record.LogRecord;
 import dev.quoin.consensus.sharedlog.record.RecordKind;
 import dev.quoin.consensus.sharedlog.record.Writer;
-import java.util.HashSet;
-import java.util.Set;
 import java.util.function.Consumer;
-import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -23,6 +20,9 @@ import org.slf4j.LoggerFactory;
  * <p>Trimmed records exist only in the members' states, so a removal needs a survivor: a remaining member whose durable
  * state covers them. The removal's record names the survivor as its writer. All releases ignore the records of a
  * removed member, so two concurrent removals cannot remove each other's survivor.
+ *
+ * <p>A mark announces the removal first, and the survivor is chosen at that mark. From there on, {@link Trimmer} keeps
+ * what any member needs, so that the choice stays valid.
  */
 final class MemberChanges {
     private static final Logger LOG = LoggerFactory.getLogger(MemberChanges.class);
@@ -31,33 +31,20 @@ final class MemberChanges {
     private final Writer self;
     private final long timeoutNanos;
     private final Consumer<Control> append;
-    private final Consumer<Boolean> changing;
-    private final Survivors survivors;
-    /** The changes that may still be applied, including those whose callers have timed out. */
-    private final Set<Long> open = new HashSet<>();
+    private final OwnRecords records;
+
+    /** The pending removal, while it waits for its mark. */
+    private @Nullable MemberChange announced;
 
     private @Nullable Completion<Membership> pending;
     private long number;
     private long deadline;
 
-    /** Finds the survivor of a removal. */
-    interface Survivors {
-        /** Calls {@code found} at most once, on the engine thread, with the survivor's ID or 0. */
-        void find(long removed, LongConsumer found);
-    }
-
-    /**
-     * Creates the tracker.
-     *
-     * @param changing receives true while a change may be in flight
-     */
-    MemberChanges(
-            Writer self, long timeoutNanos, Consumer<Control> append, Consumer<Boolean> changing, Survivors survivors) {
+    MemberChanges(Writer self, long timeoutNanos, Consumer<Control> append, OwnRecords records) {
         this.self = self;
         this.timeoutNanos = timeoutNanos;
         this.append = append;
-        this.changing = changing;
-        this.survivors = survivors;
+        this.records = records;
     }
 
     void begin(MemberChange change, Completion<Membership> done, long now) {
@@ -71,25 +58,38 @@ final class MemberChanges {
     }
 
     private void attempt(MemberChange change, long which) {
+        announced = null;
         if (change.kind() != MemberChange.Kind.REMOVE) {
             append(change, which, self);
             return;
         }
-        survivors.find(change.memberId(), survivor -> {
-            if (survivor == 0) {
-                LOG.atWarn()
-                        .addKeyValue("member-id", Long.toHexString(change.memberId()))
-                        .log("refusing a removal: " + NO_SURVIVOR + "; send the request to a member that remains");
-                end(which, Reason.REJECTED, NO_SURVIVOR);
-            } else if (isPending(which)) {
-                append(change, which, new Writer(survivor, self.incarnation()));
+        announced = change;
+        append.accept(new Control(records.leaving(change.memberId()), reason -> {
+            if (isPending(which) && announced != null) {
+                attempt(change, which);
             }
-        });
+        }));
+    }
+
+    /** Continues a removal after its mark was read. The survivor is 0 if there is none. */
+    void survivorChosen(long removed, long survivor) {
+        MemberChange change = announced;
+        if (pending == null || change == null || change.memberId() != removed) {
+            return;
+        }
+        announced = null;
+        if (survivor == 0) {
+            LOG.atWarn()
+                    .addKeyValue("member-id", Long.toHexString(removed))
+                    .log("refusing a removal: " + NO_SURVIVOR + "; send the request to a member that remains");
+            end(number, Reason.REJECTED, NO_SURVIVOR);
+        } else {
+            append(change, number, new Writer(survivor, self.incarnation()));
+        }
     }
 
     private void append(MemberChange change, long which, Writer writer) {
-        open.add(which);
-        changing.accept(true);
+
         LogRecord record = new LogRecord(RecordKind.CHANGE, writer, 0, which, ChangeBody.encode(change));
         append.accept(new Control(record, reason -> {
             if (reason == Reason.TIMEOUT) {
@@ -106,8 +106,7 @@ final class MemberChanges {
 
     /** Called when the state machine has applied or rejected a change. */
     void changed(long which, Membership after, String refusal) {
-        open.remove(which);
-        changing.accept(!open.isEmpty());
+
         Completion<Membership> done = pending;
         if (done == null || which != number) {
             return;

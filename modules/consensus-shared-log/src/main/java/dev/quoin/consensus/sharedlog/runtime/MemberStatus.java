@@ -2,7 +2,6 @@ package dev.quoin.consensus.sharedlog.runtime;
 
 import dev.quoin.api.consensus.ConsensusStatus;
 import dev.quoin.api.consensus.StateMachine;
-import dev.quoin.consensus.sharedlog.order.Memberships;
 import dev.quoin.consensus.sharedlog.order.Progress;
 import dev.quoin.consensus.sharedlog.place.Numbering;
 import dev.quoin.consensus.sharedlog.record.Writer;
@@ -17,11 +16,6 @@ final class MemberStatus {
     private final StateMachine machine;
     private final LogFeeder feeder;
     private volatile Lead lead = new Lead(0, 0);
-    /**
-     * True while a membership change may be in flight. Such a change could add a member, which could then write to the
-     * log.
-     */
-    private volatile boolean changing;
 
     private record Lead(long term, long leader) {}
 
@@ -48,28 +42,10 @@ final class MemberStatus {
         return lead.leader == 0;
     }
 
-    /**
-     * Sets whether a membership change is pending. A member that the change adds could write to the log before this
-     * member has applied the change.
-     */
-    void changing(boolean open) {
-        changing = open;
-    }
-
     /** Returns the term in which this member is the leader, or 0. */
     long ownTerm() {
         Lead now = lead;
         return now.leader == self.member() ? now.term : 0;
-    }
-
-    /**
-     * Returns true if no other member can have written to the log. In that case, this member has applied every
-     * acknowledged write.
-     */
-    boolean isReadSafe() {
-        return ownTerm() > 0
-                && !changing
-                && Memberships.isAlone(feeder.progress().membership(), self.member());
     }
 
     ConsensusStatus status() {

@@ -4,38 +4,70 @@ import dev.quoin.api.peer.MemberIdentity;
 import dev.quoin.consensus.sharedlog.order.Progress;
 import dev.quoin.consensus.sharedlog.record.Founding;
 import dev.quoin.consensus.sharedlog.record.LogRecord;
+import dev.quoin.consensus.sharedlog.record.Mark;
 import dev.quoin.consensus.sharedlog.record.RecordKind;
 import dev.quoin.consensus.sharedlog.record.Writer;
+import java.nio.ByteBuffer;
 import java.util.function.Supplier;
 
-/** Creates this process's control records. */
-record OwnRecords(Writer self, MemberIdentity identity, Supplier<Progress> progress) {
+/**
+ * Creates this process's control records. No two records are equal, so a record identifies the log that precedes it.
+ * Runs on the engine thread.
+ */
+final class OwnRecords {
+    private final Writer self;
+    private final long cluster;
+    private final Supplier<LogFeeder> feeder;
+    private long sequence;
+
+    OwnRecords(Writer self, MemberIdentity identity, Supplier<LogFeeder> feeder) {
+        this.self = self;
+        this.cluster = identity.clusterId();
+        this.feeder = feeder;
+    }
+
+    Progress progress() {
+        return feeder.get().progress();
+    }
+
     /** Creates a heartbeat that carries the last read position and the checksum of the record there. */
     LogRecord mark() {
-        Progress now = progress.get();
-        return LogRecord.mark(self, identity.clusterId(), now.position(), now.sum());
+        return leaving(0);
+    }
+
+    /** Creates a mark that announces the removal of a member. */
+    LogRecord leaving(long member) {
+        Progress now = progress();
+        // A member of an earlier release stops at a wrong checksum, even if its own state is right.
+        int sum = feeder.get().isInDoubt() ? 0 : now.sum();
+        Mark mark = new Mark(sum, ++sequence, feeder.get().since(), member);
+        return new LogRecord(RecordKind.MARK, self, now.position(), cluster, mark.encode());
     }
 
     LogRecord founding(Founding founding) {
-        return new LogRecord(RecordKind.FOUNDING, self, 0, 0, founding.encode());
+        return new LogRecord(RecordKind.FOUNDING, self, 0, progress().entrySum(), founding.encode());
     }
 
-    /** Creates a record that proposes the log's key. */
-    LogRecord key(byte[] header) {
-        return new LogRecord(RecordKind.KEY, self, 0, identity.clusterId(), header);
+    /** Creates a record that proposes a key for the log. */
+    LogRecord key(long generation, byte[] header) {
+        return new LogRecord(RecordKind.KEY, self, generation, cluster, header);
     }
 
     LogRecord claim(long term) {
-        return new LogRecord(RecordKind.CLAIM, self, term, 0);
+        return new LogRecord(RecordKind.CLAIM, self, term, ++sequence);
     }
 
     /** Creates a report that this member's state is durable up to a position. */
-    LogRecord durable(long position) {
-        return new LogRecord(RecordKind.DURABLE, self, 0, position);
+    LogRecord durable(long position, long retained) {
+        return new LogRecord(RecordKind.DURABLE, self, retained + 1, position);
     }
 
     /** Creates a snapshot request; {@code earlierRequests} is the number of earlier requests. */
     LogRecord wanted(long request, long earlierRequests) {
-        return new LogRecord(RecordKind.WANTED, self, request, earlierRequests);
+        byte[] body = ByteBuffer.allocate(2 * Long.BYTES)
+                .putLong(progress().applied())
+                .putLong(++sequence)
+                .array();
+        return new LogRecord(RecordKind.WANTED, self, request, earlierRequests, body);
     }
 }

@@ -7,6 +7,7 @@ import dev.quoin.api.consensus.ConsensusCapability;
 import dev.quoin.api.consensus.ConsensusContext;
 import dev.quoin.api.consensus.ConsensusNode;
 import dev.quoin.api.consensus.ConsensusProvider;
+import dev.quoin.api.consensus.LogRecovery;
 import dev.quoin.api.consensus.LogSeed;
 import dev.quoin.api.consensus.LoggedEntry;
 import dev.quoin.api.host.Disk;
@@ -18,6 +19,7 @@ import dev.quoin.consensus.sharedlog.order.CheckpointStore;
 import dev.quoin.consensus.sharedlog.place.Checkpoint;
 import dev.quoin.consensus.sharedlog.place.CheckpointFile;
 import dev.quoin.consensus.sharedlog.place.LogKey;
+import dev.quoin.consensus.sharedlog.recovery.RecoveryRun;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.EnumSet;
@@ -95,5 +97,10 @@ public final class SharedLogEngineProvider implements ConsensusProvider {
         } catch (IOException e) {
             throw new ClusterException(Reason.IO, directory + ": " + e.getMessage(), e);
         }
+    }
+
+    @Override
+    public void recoverLog(LogRecovery recovery) {
+        new RecoveryRun(recovery).run();
     }
 }

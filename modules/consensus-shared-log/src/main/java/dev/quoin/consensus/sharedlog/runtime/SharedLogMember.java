@@ -86,8 +86,8 @@ final class SharedLogMember implements ConsensusNode {
 
     @Override
     public boolean isReadSafeNow() {
-        EngineThread running = running();
-        return running != null && running.memberStatus.isReadSafe();
+        // Even the only member needs a barrier, because a copy of it may be writing to the log.
+        return false;
     }
 
     @Override

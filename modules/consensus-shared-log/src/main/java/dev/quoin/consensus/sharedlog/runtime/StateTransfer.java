@@ -6,17 +6,21 @@ import dev.quoin.api.peer.ClusterException;
 import dev.quoin.api.peer.ClusterException.Reason;
 import dev.quoin.api.peer.PeerHandler.SnapshotReceiver;
 import dev.quoin.consensus.sharedlog.order.CheckpointStore;
+import dev.quoin.consensus.sharedlog.order.History;
 import dev.quoin.consensus.sharedlog.order.Progress;
+import dev.quoin.consensus.sharedlog.order.StateChecksums;
+import dev.quoin.consensus.sharedlog.place.Numbering;
+import dev.quoin.consensus.sharedlog.record.LogRecord;
 import dev.quoin.consensus.sharedlog.record.Writer;
 import dev.quoin.consensus.sharedlog.snapshot.OutgoingSnapshots;
 import dev.quoin.consensus.sharedlog.snapshot.SnapshotHead;
 import dev.quoin.consensus.sharedlog.snapshot.Spool;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
-import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -42,7 +46,8 @@ final class StateTransfer {
     private final CheckpointStore checkpoint;
     private final Agent agent;
     private final EngineInbox engine;
-    private final LongConsumer replaced;
+    private final StateChecksums checksums;
+    private final Listener listener;
     private final Spool spool;
     private final OutgoingSnapshots outgoing;
     private volatile boolean waiting;
@@ -57,11 +62,16 @@ final class StateTransfer {
 
     private record Appended(long request, long earlierRequests, long at) {}
 
-    /**
-     * Creates the transfer and removes any leftover snapshot file.
-     *
-     * @param replaced receives the position after which to resume once a snapshot is installed
-     */
+    /** Receives the outcome of a transfer. */
+    interface Listener {
+        /** Called after a snapshot was installed. */
+        void transferred();
+
+        /** Called instead if the snapshot does not descend from this member's state, and would erase writes. */
+        void forked();
+    }
+
+    /** Creates the transfer and removes any leftover snapshot file. */
     StateTransfer(
             ConsensusContext context,
             Writer self,
@@ -69,14 +79,16 @@ final class StateTransfer {
             CheckpointStore checkpoint,
             Agent agent,
             EngineInbox engine,
-            LongConsumer replaced) {
+            StateChecksums checksums,
+            Listener listener) {
         this.context = context;
         this.self = self;
         this.options = options;
         this.checkpoint = checkpoint;
         this.agent = agent;
         this.engine = engine;
-        this.replaced = replaced;
+        this.checksums = checksums;
+        this.listener = listener;
         this.spool = new Spool(context.host().disk(), context.directory());
         this.outgoing = new OutgoingSnapshots(context.peers());
         try {
@@ -145,7 +157,8 @@ final class StateTransfer {
      * Handles a snapshot request. Only one member sends the snapshot. Each time the request is repeated, the next
      * member becomes the sender: first the leader and the other voters, then the learners.
      */
-    void wanted(long member, Progress progress, long which, long times) {
+    void wanted(LogRecord asked, Progress progress) {
+        long member = asked.writer().member();
         List<Long> others = new ArrayList<>(progress.membership().voters());
         others.remove(member);
         others.sort(null);
@@ -155,8 +168,19 @@ final class StateTransfer {
                 .filter(id -> id != member)
                 .sorted()
                 .forEach(others::add);
-        if (!others.isEmpty() && others.get(Math.floorMod(times, others.size())) == self.member()) {
-            outgoing.send(member, which, progress, checkpoint.key().header(), context.stateMachine()::openSnapshot);
+        if (!others.isEmpty() && others.get(Math.floorMod(asked.number(), others.size())) == self.member()) {
+            SnapshotHead.Proof proof = SnapshotHead.Proof.NONE;
+            if (asked.body().length >= Long.BYTES) {
+                long index = ByteBuffer.wrap(asked.body()).getLong();
+                proof = new SnapshotHead.Proof(progress.sum(), index, checksums.at(index));
+            }
+            outgoing.send(
+                    member,
+                    asked.term(),
+                    progress,
+                    checkpoint.key().header(),
+                    proof,
+                    context.stateMachine()::openSnapshot);
         }
     }
 
@@ -171,6 +195,10 @@ final class StateTransfer {
 
     private void arrived(SnapshotHead head) {
         long applied = context.stateMachine().appliedIndex();
+        if (waiting && isFork(head, applied)) {
+            waiting = false;
+            listener.forked();
+        }
         if (!waiting
                 || head.meta().index() < applied
                 || head.position() <= checkpoint.now().resume(applied)) {
@@ -194,6 +222,15 @@ final class StateTransfer {
         }
     }
 
+    private boolean isFork(SnapshotHead head, long applied) {
+        Numbering own = checkpoint.now().numbering();
+        SnapshotHead.Proof proof = head.proof();
+        boolean lacksLastEntry = head.meta().index() < applied && head.position() >= own.positionOf(applied);
+        return (own.isKnown() && (!own.equals(head.numbering()) || lacksLastEntry))
+                || (proof.askedIndex() <= applied
+                        && History.differ(checksums.at(proof.askedIndex()), proof.askedSum()));
+    }
+
     private void install(SnapshotHead head) {
         try {
             if (head.meta().index() > context.stateMachine().appliedIndex()) {
@@ -208,7 +245,7 @@ final class StateTransfer {
         spool.forget();
         if (!waiting) {
             LOG.atInfo().addKeyValue("index", head.meta().index()).log("installed a snapshot");
-            replaced.accept(head.position());
+            listener.transferred();
         }
     }
 }

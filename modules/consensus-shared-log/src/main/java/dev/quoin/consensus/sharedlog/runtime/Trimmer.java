@@ -1,9 +1,12 @@
 package dev.quoin.consensus.sharedlog.runtime;
 
+import dev.quoin.api.consensus.Membership;
 import dev.quoin.api.log.SharedLog;
 import dev.quoin.api.peer.ClusterException;
 import dev.quoin.api.peer.Completion;
+import dev.quoin.consensus.sharedlog.order.Memberships;
 import dev.quoin.consensus.sharedlog.order.Progress;
+import dev.quoin.consensus.sharedlog.record.LogRecord;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -24,11 +27,28 @@ final class Trimmer {
     private static final Logger LOG = LoggerFactory.getLogger(Trimmer.class);
     private static final long HOLD_NANOS = TimeUnit.MINUTES.toNanos(5);
 
+    /** Twice the timeout of a membership change. */
+    private static final int UNINFORMED_ELECTIONS = 10;
+
     private final SharedLog log;
+    private final long uninformedNanos;
     private final long kept;
     private final Map<Long, Long> durable = new HashMap<>();
     private final Map<Long, Hold> holds = new HashMap<>();
+
+    /** The position up to which each member's last report allows a trim, given the retention of that member. */
+    private final Map<Long, Long> allowed = new HashMap<>();
+
+    /** The members whose removal was announced, each with the time at which the announcement expires. */
+    private final Map<Long, Long> leaving = new HashMap<>();
+
+    /** Until this time, a removal may be in flight whose announcement precedes {@link #resumedAt}. */
+    private long uninformedUntil;
+
     private volatile long trimmed;
+
+    /** Like {@link #trimmed}, but without this member's trims that have failed or are in flight. */
+    private volatile long deleted;
 
     /** The highest position that the reports read so far allow a leader to trim, without regard to holds. */
     private long released;
@@ -45,14 +65,10 @@ final class Trimmer {
      */
     private record Hold(long request, long position, long until, long smallestLag) {}
 
-    /**
-     * Creates a trimmer.
-     *
-     * @param kept the number of records retained for lagging members
-     */
-    Trimmer(SharedLog log, long kept) {
+    Trimmer(SharedLog log, EngineOptions options) {
         this.log = log;
-        this.kept = kept;
+        this.kept = options.catchUpEntries();
+        this.uninformedNanos = UNINFORMED_ELECTIONS * options.electionNanos();
     }
 
     /** Returns the last trimmed position known to this member. */
@@ -63,16 +79,37 @@ final class Trimmer {
     /** Records that the log is trimmed up to a position. */
     void markTrimmed(long position) {
         trimmed = Math.max(trimmed, position);
+        deleted = position;
+    }
+
+    /** Returns the last position that the log has deleted, as far as this member knows. Thread-safe. */
+    long deleted() {
+        return deleted;
+    }
+
+    /** Forgets the log's start, because this member moves to a new log. */
+    void leaveLog() {
+        trimmed = 0;
+        deleted = 0;
+    }
+
+    /** Records that the removal of a member was announced. */
+    void leaving(long member, long now) {
+        leaving.values().removeIf(until -> now - until > 0);
+        leaving.put(member, now + HOLD_NANOS);
     }
 
     /** Records that reading starts after a position. */
-    void resumed(long position) {
+    void resumed(long position, long now) {
         resumedAt = position;
+        uninformedUntil = position == 0 ? now : now + uninformedNanos;
+        // After a rewind, these reports are about lost records.
+        durable.values().removeIf(reported -> reported > position);
+        allowed.keySet().retainAll(durable.keySet());
     }
 
     /**
      * Returns a member that can continue from its durable state after another member is removed, or 0 if none is known.
-     * Assumes that all members retain the same number of records.
      *
      * @param ownDurable this member's durable position, which may be ahead of its last report
      * @param started tests whether a member has started. A new member cannot start without a running peer
@@ -83,7 +120,7 @@ final class Trimmer {
         }
         // The log does not hold the initial state of a restored or migrated cluster.
         long initial = progress.numbering().index() > 0 ? progress.numbering().founded() : 0;
-        long needed = Math.max(Math.max(released, resumedAt - kept), initial);
+        long needed = Math.max(Math.max(released, resumedAt - kept), Math.max(initial, trimmed));
         return Stream.concat(progress.membership().voters().stream(), progress.membership().learners().stream())
                 .filter(id -> id != removed && id != self && started.test(id) && reported(id) >= needed)
                 .max(Comparator.comparingLong(this::reported).thenComparingLong(id -> id))
@@ -100,20 +137,26 @@ final class Trimmer {
         holds.put(member, new Hold(request, from, now + HOLD_NANOS, Long.MAX_VALUE));
     }
 
-    void durable(long member, long position, Progress progress, boolean leads, long now) {
+    void durable(LogRecord report, Progress progress, boolean leads, long now) {
+        long member = report.writer().member();
+        long position = report.number();
         durable.merge(member, position, Math::max);
+        allowed.put(member, position - (report.term() == 0 ? kept : report.term() - 1));
         holds.values().removeIf(hold -> now - hold.until > 0);
-        long trimmable = majority(progress.membership().voters()) - kept;
+        long trimmable = majority(progress.membership().voters());
         released = Math.max(released, trimmable);
         Hold hold = holds.get(member);
         if (hold != null && position >= hold.position) {
             advance(member, hold, position, trimmable - position, now);
         }
-        long upTo = limitByHolds(trimmable);
+        long upTo = limitByHolds(limitByRemovals(trimmable, progress.membership(), now));
         if (upTo > trimmed) {
             trimmed = upTo;
-            if (leads) {
-                trim(upTo);
+            if (leads && upTo > 1) {
+                // The last record that a state covers must stay, because the member compares it with its own.
+                trim(upTo - 1);
+            } else {
+                deleted = upTo - 1;
             }
         }
     }
@@ -133,8 +176,20 @@ final class Trimmer {
     }
 
     private long majority(Collection<Long> voters) {
-        List<Long> positions = voters.stream().map(this::reported).sorted().toList();
+        List<Long> positions =
+                voters.stream().map(id -> allowed.getOrDefault(id, 0L)).sorted().toList();
         return positions.isEmpty() ? 0 : positions.get((positions.size() - 1) / 2);
+    }
+
+    /** While a removal may be in flight, any member may become the last one with a state. */
+    private long limitByRemovals(long upTo, Membership members, long now) {
+        leaving.entrySet().removeIf(each -> now - each.getValue() > 0 || !Memberships.include(members, each.getKey()));
+        if (leaving.isEmpty() && now - uninformedUntil >= 0) {
+            return upTo;
+        }
+        return Stream.concat(members.voters().stream(), members.learners().stream())
+                .mapToLong(this::reported)
+                .reduce(upTo, Math::min);
     }
 
     private long limitByHolds(long upTo) {
@@ -148,7 +203,7 @@ final class Trimmer {
         log.trim(upTo, new Completion<>() {
             @Override
             public void done(Long position) {
-                // Nothing to do until the next trim.
+                deleted = upTo;
             }
 
             @Override

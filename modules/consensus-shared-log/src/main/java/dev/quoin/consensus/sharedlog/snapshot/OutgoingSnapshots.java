@@ -34,14 +34,20 @@ public final class OutgoingSnapshots {
      * @param key the log's wrapped key, or an empty array
      * @param open opens the snapshot
      */
-    public void send(long member, long request, Progress now, byte[] key, Supplier<SnapshotSource> open) {
+    public void send(
+            long member,
+            long request,
+            Progress now,
+            byte[] key,
+            SnapshotHead.Proof proof,
+            Supplier<SnapshotSource> open) {
         boolean again = Long.valueOf(request).equals(served.get(member));
         if (again || receiving.size() >= MAX || !receiving.add(member)) {
             return;
         }
         served.put(member, request);
         SnapshotSource source = open.get();
-        SnapshotHead head = new SnapshotHead(source.meta(), now.position(), now.numbering(), now.claim(), key);
+        SnapshotHead head = new SnapshotHead(source.meta(), now.position(), now.numbering(), now.claim(), key, proof);
         String name = Long.toHexString(member);
         LOG.atInfo()
                 .addKeyValue("to", name)

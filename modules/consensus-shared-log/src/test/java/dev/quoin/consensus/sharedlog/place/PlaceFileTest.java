@@ -47,25 +47,6 @@ class PlaceFileTest {
     }
 
     @Test
-    void usesShutdownCheckpointOnlyForItsOwnState() throws IOException {
-        file.save(place());
-        file.saveAtShutdown(place().durable(40, 29, 7));
-        assertThat(file.open(40).sum()).isEqualTo(7);
-        assertThat(file.open(39)).isEqualTo(place());
-        assertThat(file.open(40)).as("entry 40 may be another one by now").isEqualTo(place());
-    }
-
-    @Test
-    void rejectsDamagedShutdownCheckpoint() throws IOException {
-        file.save(place());
-        file.saveAtShutdown(place().durable(40, 29, 7));
-        try (DiskFile stopped = disk.open(FOLDER.resolve("stopped"))) {
-            stopped.write(ByteBuffer.wrap(new byte[] {-1}), 20);
-        }
-        assertThatThrownBy(() -> file.open(40)).hasMessageEndingWith("stopped is damaged");
-    }
-
-    @Test
     void keepsOnlyLastClaimBeforeDurableState() {
         assertThat(place().durable(25, 20, 1).claims()).containsOnlyKeys(20L, 30L);
         assertThat(place().durable(31, 24, 1).claims()).containsOnlyKeys(30L);

@@ -9,6 +9,9 @@ import dev.quoin.api.consensus.Membership;
 import dev.quoin.api.log.LogBatch;
 import dev.quoin.api.peer.ClusterException;
 import dev.quoin.api.peer.Completion;
+import dev.quoin.consensus.sharedlog.place.LogKey;
+import dev.quoin.consensus.sharedlog.record.LogRecord;
+import dev.quoin.testkit.consensus.Answer;
 import dev.quoin.testkit.consensus.SimCluster;
 import dev.quoin.testkit.consensus.SimMember;
 import dev.quoin.testkit.host.SimSealing;
@@ -99,6 +102,44 @@ class EncryptionTest {
             write(member, "with the new one " + member.id());
         }
         assertThat(content()).doesNotContain("secret", "with");
+    }
+
+    @Test
+    void rotatedKeyHidesLaterWritesAndReachesLaggingMember() {
+        SimMember leader = startedWith("a");
+        write(leader, "before");
+        SimMember lagging = cluster.member(3);
+        lagging.stop();
+        LogKey old = new LogKey(lagging.host().disk(), SimMember.DIRECTORY, 0xc1);
+        SimMember rotating = cluster.member(1);
+        rotating.configure(Map.of("snapshot-catchup-entries", "10", "key-generation", "1"));
+        rotating.stop();
+        rotating.start();
+        simulation.runFor(Duration.ofSeconds(15));
+        long rotated = log.content().end();
+        write(cluster.member(2), "after");
+
+        Answer<LogBatch> tail = new Answer<>();
+        log.content().client().read(rotated, Integer.MAX_VALUE, tail);
+        assertThat(tail.result().records().stream()
+                        .map(bytes -> LogRecord.decode(bytes, 0))
+                        .filter(LogRecord::encrypted))
+                .isNotEmpty()
+                .allSatisfy(record ->
+                        assertThatThrownBy(() -> old.decrypt(0, record)).isInstanceOf(ClusterException.class));
+
+        rotating.crash();
+        rotating.start();
+        simulation.runFor(Duration.ofSeconds(15));
+        List.of(rotating, cluster.member(2))
+                .forEach(member -> member.node().compact(member.machine().persist()));
+        simulation.runUntil(
+                "the keys are trimmed",
+                () -> log.content().end() - log.content().size() > rotated,
+                SimCluster.PATIENCE);
+        lagging.start();
+        write(rotating, "last");
+        assertThat(SimCluster.commandsOf(lagging)).containsExactly("before", "after", "last");
     }
 
     @Test

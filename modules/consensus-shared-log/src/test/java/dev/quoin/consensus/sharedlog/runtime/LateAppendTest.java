@@ -10,6 +10,7 @@ import dev.quoin.api.consensus.ConsensusNode;
 import dev.quoin.api.consensus.ConsensusProvider;
 import dev.quoin.api.consensus.LogReader;
 import dev.quoin.api.consensus.LogSeed;
+import dev.quoin.api.consensus.MemberChange;
 import dev.quoin.api.consensus.Priority;
 import dev.quoin.api.host.Disk;
 import dev.quoin.api.log.LogBatch;
@@ -17,6 +18,8 @@ import dev.quoin.api.log.SharedLog;
 import dev.quoin.api.peer.ClusterException;
 import dev.quoin.api.peer.Completion;
 import dev.quoin.api.peer.MemberIdentity;
+import dev.quoin.consensus.sharedlog.record.LogRecord;
+import dev.quoin.consensus.sharedlog.record.RecordKind;
 import dev.quoin.testkit.consensus.Answer;
 import dev.quoin.testkit.consensus.SimCluster;
 import dev.quoin.testkit.consensus.SimMember;
@@ -37,6 +40,7 @@ class LateAppendTest {
     private final List<Runnable> delayed = new ArrayList<>();
     private boolean isDown;
     private boolean isSlow;
+    private boolean delaysChanges;
 
     /** A leader restarts all lease timers after an outage, so its earlier revocations must have no effect. */
     @Test
@@ -98,6 +102,38 @@ class LateAppendTest {
         assertThat(SimCluster.commandsOf(leader)).containsExactly("checkpoint", "clear");
     }
 
+    /** The survivor of a delayed removal falls behind, and another removal takes the only other member with a state. */
+    @Test
+    void delayedRemovalLeavesSurvivorAbleToCatchUp() {
+        SimCluster trio = new SimCluster(simulation, new Engine(), Map.of("snapshot-catchup-entries", "10"), 3);
+        trio.startAll();
+        trio.awaitKnownLeader();
+        SimMember survivor = trio.member(3);
+        delaysChanges = true;
+        survivor.node().change(SimCluster.change(MemberChange.Kind.REMOVE, 1), new Answer<>());
+        simulation.runUntil("the removal is in flight", () -> !delayed.isEmpty(), SimCluster.PATIENCE);
+        delaysChanges = false;
+        survivor.crash();
+        simulation.runFor(Duration.ofSeconds(5));
+        for (int i = 0; i < 50; i++) {
+            trio.proposeAndAwait(trio.member(1), "c" + i);
+        }
+        trio.awaitAgreement();
+        List<SimMember> removed = List.of(trio.member(1), trio.member(2));
+        removed.forEach(member -> member.node().compact(member.machine().persist()));
+        simulation.runFor(Duration.ofSeconds(1));
+        trio.member(1).node().change(SimCluster.change(MemberChange.Kind.REMOVE, 2), new Answer<>());
+        simulation.runFor(Duration.ofSeconds(1));
+        delayed.forEach(Runnable::run);
+        simulation.runFor(Duration.ofSeconds(1));
+        removed.forEach(SimMember::kill);
+
+        survivor.start();
+        simulation.runUntil("the survivor leads", survivor::leads, SimCluster.PATIENCE);
+        assertThat(survivor.machine().membership().voters()).containsExactly(3L);
+        assertThat(SimCluster.commandsOf(survivor)).hasSize(50);
+    }
+
     private final class Engine implements ConsensusProvider {
         private final ConsensusProvider engine = new SharedLogEngineProvider();
 
@@ -149,7 +185,8 @@ class LateAppendTest {
             if (isDown) {
                 delayed.add(() -> client.append(known, records, new Answer<>()));
                 done.failed(new ClusterException(ClusterException.Reason.TIMEOUT, "no response"));
-            } else if (isSlow) {
+            } else if (isSlow
+                    || (delaysChanges && LogRecord.decode(records.getFirst(), 0).kind() == RecordKind.CHANGE)) {
                 delayed.add(() -> client.append(known, records, done));
             } else {
                 client.append(known, records, done);

@@ -11,6 +11,9 @@ import dev.quoin.api.log.SharedLog;
 import dev.quoin.consensus.sharedlog.order.Progress;
 import dev.quoin.consensus.sharedlog.place.Claim;
 import dev.quoin.consensus.sharedlog.place.Numbering;
+import dev.quoin.consensus.sharedlog.record.LogRecord;
+import dev.quoin.consensus.sharedlog.record.RecordKind;
+import dev.quoin.consensus.sharedlog.record.Writer;
 import dev.quoin.testkit.consensus.SimCluster;
 import dev.quoin.testkit.consensus.SimMember;
 import dev.quoin.testkit.host.Simulation;
@@ -105,7 +108,7 @@ class SlowSnapshotTest {
                 proxy(SharedLog.class, (self, method, arguments) -> {
                     throw new AssertionError("only the leader trims");
                 }),
-                KEPT);
+                EngineOptions.of(EngineOptions.spec().read(Map.of("snapshot-catchup-entries", "" + KEPT))));
         trimmer.wanted(SLOW_MEMBER, position, 1, 0);
         reportMajority(trimmer, 10_000, 0);
         return trimmer;
@@ -118,9 +121,12 @@ class SlowSnapshotTest {
 
     private static void reportDurable(Trimmer trimmer, long member, long position, int minute) {
         Membership members = new Membership(Set.of(1L, 2L, SLOW_MEMBER), Set.of(), Set.of(), Set.of(), false);
-        Progress progress = new Progress(position, position, Numbering.unknown(0), members, Claim.NONE, 0, 0);
+        Progress progress = new Progress(position, position, Numbering.unknown(0), members, Claim.NONE, 0, 0, 0);
         trimmer.durable(
-                member, position, progress, false, Duration.ofMinutes(minute).toNanos());
+                new LogRecord(RecordKind.DURABLE, new Writer(member, 1), 0, position),
+                progress,
+                false,
+                Duration.ofMinutes(minute).toNanos());
     }
 
     /** Writes through member 1, and lets members 1 and 2 report their state as durable. Takes 30 s. */

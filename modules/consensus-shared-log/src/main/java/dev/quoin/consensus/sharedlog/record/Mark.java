@@ -1,0 +1,35 @@
+package dev.quoin.consensus.sharedlog.record;
+
+import java.nio.ByteBuffer;
+import java.util.Arrays;
+
+/**
+ * The body of a {@link RecordKind#MARK} record. Earlier releases write and read only the checksum.
+ *
+ * @param sum the checksum of the last record that the writer has read, or 0
+ * @param sequence a number that makes the record unique
+ * @param since the position of the writing process's first record, or {@link #NOT_READ}
+ * @param leaving the ID of a member that the writer is about to remove, or 0
+ */
+public record Mark(int sum, long sequence, long since, long leaving) {
+    /** The value of {@code since} until the process has read a record of its own. */
+    public static final long NOT_READ = Long.MAX_VALUE;
+
+    private static final int BYTES = Integer.BYTES + 3 * Long.BYTES;
+
+    /** Returns the body of the record. */
+    public byte[] encode() {
+        return ByteBuffer.allocate(BYTES)
+                .putInt(sum)
+                .putLong(sequence)
+                .putLong(since)
+                .putLong(leaving)
+                .array();
+    }
+
+    /** Reads the body of a record. Missing fields are 0. */
+    public static Mark decode(byte[] body) {
+        ByteBuffer in = ByteBuffer.wrap(Arrays.copyOf(body, BYTES));
+        return new Mark(in.getInt(), in.getLong(), in.getLong(), in.getLong());
+    }
+}

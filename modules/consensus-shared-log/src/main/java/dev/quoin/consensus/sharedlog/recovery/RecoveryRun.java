@@ -1,0 +1,167 @@
+package dev.quoin.consensus.sharedlog.recovery;
+
+import dev.quoin.api.consensus.LogRecovery;
+import dev.quoin.api.peer.ClusterException;
+import dev.quoin.api.peer.ClusterException.Reason;
+import dev.quoin.consensus.sharedlog.recovery.MemberReport.Status;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+
+/**
+ * Moves a cluster to a new log. One member, the source, starts that log from its state. Another member may follow only
+ * if the source has all of its entries, so no write is erased. Each step is derived from the members' reports, so a run
+ * can be repeated.
+ */
+public final class RecoveryRun {
+    private static final int MAX_PAUSES = 60;
+    private static final String RESTART = "restart all members on an empty log, and run this command again";
+
+    private final LogRecovery tool;
+    private final List<MemberReport> reports = new ArrayList<>();
+
+    /** Prepares one run. */
+    public RecoveryRun(LogRecovery tool) {
+        this.tool = tool;
+    }
+
+    /**
+     * Runs the recovery.
+     *
+     * @throws ClusterException with the operator's next step
+     */
+    public void run() {
+        tool.members().forEach(this::survey);
+        MemberReport source = chooseSource();
+        List<MemberReport> waiting = reports.stream()
+                .filter(each -> each.id() != source.id() && !hasLog(each))
+                .toList();
+        List<MemberReport> others =
+                waiting.stream().filter(each -> !each.isPrefixOf(source)).toList();
+        others.forEach(other -> tool.print(difference(source, other)));
+        boolean complete = others.isEmpty() && reports.size() == tool.members().size();
+        if (!hasLog(source) && !complete && tool.source() == 0) {
+            throw refusal(
+                    "no member is known to have all writes: start the unreachable members, if any, or choose the state to keep with --from=ID");
+        }
+        if (tool.isDryRun()) {
+            tool.print("dry run: the cluster would continue from member " + source.name());
+            return;
+        }
+        if (!hasLog(source)) {
+            move(source, 0, 0);
+            tool.print("member " + source.name() + " starts a new log at index " + source.applied());
+        }
+        List<MemberReport> joining =
+                waiting.stream().filter(each -> each.isPrefixOf(source)).toList();
+        joining.forEach(member -> join(member, awaitFollowing(source)));
+        reports.stream().filter(each -> hasLog(each) || each.isPrefixOf(source)).forEach(this::awaitFollowing);
+        conclude(source, others, complete);
+    }
+
+    private void survey(long id, String address) {
+        String member = "member " + Long.toHexString(id) + " (" + address + ")";
+        try {
+            MemberReport report = ask(id);
+            reports.add(report);
+            tool.print(member + " is at index " + report.applied() + " and " + report.status().text);
+        } catch (ClusterException e) {
+            tool.print(member + " is unreachable: " + e.getMessage());
+        }
+    }
+
+    private MemberReport ask(long id) {
+        MemberReport report = MemberReport.decode(tool.call(id, MemberReport.RPC, new byte[0]));
+        if (report.id() != id) {
+            throw refusal("its peer URL belongs to member " + report.name());
+        }
+        return report;
+    }
+
+    private static boolean hasLog(MemberReport report) {
+        return report.status() == Status.FOLLOWING || report.status() == Status.JOINING;
+    }
+
+    /** Prefers a member that has a log, because a second log would split the cluster. */
+    private MemberReport chooseSource() {
+        MemberReport source = reports.stream()
+                .filter(each -> tool.source() == 0 || each.id() == tool.source())
+                .max(Comparator.comparing((MemberReport each) -> hasLog(each) && each.applied() > 0)
+                        .thenComparingLong(MemberReport::applied))
+                .orElseThrow(() ->
+                        refusal(tool.source() == 0 ? "no member is reachable" : "--from names no reachable member"));
+        for (MemberReport other : reports) {
+            boolean mayServe = other.applied() > 0 && (hasLog(other) || other.status() == Status.UNKNOWN);
+            if (!hasLog(source) && mayServe) {
+                throw refusal("member " + other.name() + " may still use the old log: " + RESTART);
+            }
+            if (hasLog(other) && other.forkWith(source) != 0) {
+                tool.print(difference(source, other));
+                throw refusal("the members use different logs: " + RESTART);
+            }
+        }
+        return source;
+    }
+
+    private static String difference(MemberReport source, MemberReport other) {
+        long fork = other.forkWith(source);
+        if (fork != 0) {
+            return "members have forked at index %d; writes since then: %d on member %s, %d on member %s"
+                    .formatted(fork, source.writesFrom(fork), source.name(), other.writesFrom(fork), other.name());
+        }
+        return "member " + other.name()
+                + (source.isPrefixOf(other) ? " is ahead of" : " has no recent checksum in common with") + " member "
+                + source.name();
+    }
+
+    private void join(MemberReport member, MemberReport source) {
+        if (member.applied() > source.seedIndex()) {
+            throw refusal("member " + member.name() + " cannot rejoin the log of member " + source.name()
+                    + ": check its log settings, or " + RESTART);
+        }
+        move(member, source.position(), source.sum());
+        tool.print("member " + member.name() + " joins the new log");
+    }
+
+    private void move(MemberReport member, long position, int sum) {
+        try {
+            tool.call(
+                    member.id(),
+                    MoveRequest.RPC,
+                    new MoveRequest(member.id(), member.applied(), position, sum).encode());
+        } catch (ClusterException e) {
+            throw refusal(
+                    "cannot move member " + member.name() + ": " + e.getMessage() + "; then run this command again");
+        }
+    }
+
+    private MemberReport awaitFollowing(MemberReport member) {
+        for (int i = 0; i < MAX_PAUSES; i++) {
+            MemberReport now = ask(member.id());
+            if (now.status() == Status.FOLLOWING) {
+                return now;
+            }
+            tool.pause();
+        }
+        throw refusal(
+                "member " + member.name() + " has not caught up yet: check its log output, and run this command again");
+    }
+
+    private void conclude(MemberReport source, List<MemberReport> others, boolean complete) {
+        others.forEach(other -> tool.print("member " + other.name()
+                + " keeps its data and does not serve: remove it, and add it again with a new data directory"));
+        if (!complete && tool.source() == 0) {
+            throw refusal("not all members are known to match the log of member " + source.name()
+                    + "; to keep another state instead, " + RESTART);
+        }
+        tool.print(
+                complete
+                        ? "all members match the log"
+                        : "the cluster continues from member " + source.name()
+                                + "; run this command again if an unreachable member returns");
+    }
+
+    private static ClusterException refusal(String message) {
+        return new ClusterException(Reason.REJECTED, message);
+    }
+}

@@ -1,0 +1,263 @@
+package dev.quoin.consensus.sharedlog.runtime;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.quoin.api.consensus.LogRecovery;
+import dev.quoin.api.peer.ClusterException;
+import dev.quoin.api.peer.PeerTransport;
+import dev.quoin.testkit.consensus.Answer;
+import dev.quoin.testkit.consensus.SimCluster;
+import dev.quoin.testkit.consensus.SimMember;
+import dev.quoin.testkit.host.SimSealing;
+import dev.quoin.testkit.host.Simulation;
+import dev.quoin.testkit.log.MemoryLog;
+import dev.quoin.testkit.log.SimulatedLog;
+import java.net.URI;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.SplittableRandom;
+import java.util.TreeMap;
+import org.junit.jupiter.api.Test;
+
+/** Tests which members serve after the log has lost records, and the recovery on a new log. */
+class LogLossTest {
+    private final Simulation simulation = new Simulation(1);
+    private final SimulatedLog log = SimulatedLog.apart(simulation, Duration.ZERO);
+    private final SimCluster cluster = new SimCluster(
+            simulation, log.under(new SharedLogEngineProvider()), Map.of("snapshot-catchup-entries", "100"), 3);
+    private final SimMember ahead = cluster.member(1);
+    private final SimMember second = cluster.member(2);
+    private final SimMember third = cluster.member(3);
+    private final PeerTransport toolPeers = cluster.network().connect(9);
+    private final List<String> output = new ArrayList<>();
+
+    @Test
+    void lostHeartbeatsStopNoMember() {
+        start(ahead, second, third);
+        write(ahead, "a");
+        MemoryLog standby = log.content().copy();
+        settle();
+        log.failOver(standby);
+        settle();
+        write(second, "b");
+        assertAllServe("a", "b");
+    }
+
+    @Test
+    void onlyMemberWithLostWriteRefusesEvenAfterTrimming() {
+        fork();
+        start(ahead);
+        assertRefuses(ahead, "a", "lost");
+        ahead.crash();
+        trim();
+        start(ahead);
+        assertRefuses(ahead, "a", "lost");
+        write(third, "still served");
+    }
+
+    @Test
+    void snapshotDoesNotEraseLostWrite() {
+        fork();
+        trim();
+        start(ahead);
+        assertRefuses(ahead, "a", "lost");
+    }
+
+    @Test
+    void returnOfLostRecordsLiftsRefusal() {
+        MemoryLog original = log.content();
+        fork();
+        start(ahead);
+        crash(ahead, second, third);
+        log.failOver(original);
+        start(ahead, second);
+        write(ahead, "b");
+        assertRefuses(second, "a", "x", "y");
+    }
+
+    @Test
+    void recoversEncryptedLogFromMostAdvancedMember() {
+        cluster.members()
+                .forEach(member -> member.host()
+                        .disk()
+                        .setSealing(new SimSealing(new SplittableRandom(member.id()), true, "key")));
+        loseLastWrite();
+        log.failOver(new MemoryLog());
+        start(ahead, second, third);
+        recover(0, true);
+        assertThat(log.content().end()).isZero();
+        recover(0, false);
+        write(third, "b");
+        recover(0, false);
+        crash(ahead, second, third);
+        start(ahead, second, third);
+        assertAllServe("a", "lost", "b");
+        assertThat(output).containsOnlyOnce("member 2 joins the new log").endsWith("all members match the log");
+    }
+
+    @Test
+    void unreachableMemberNeedsChoiceAndJoinsLater() {
+        loseLastWrite();
+        log.failOver(new MemoryLog());
+        start(ahead, second);
+        assertThatThrownBy(() -> recover(0, false)).hasMessageContaining("--from=ID");
+        recover(1, false);
+        trim();
+        start(third);
+        assertRefuses(third, "a");
+        recover(0, false);
+        assertAllServe("a", "lost");
+    }
+
+    @Test
+    void forkNeedsChoiceAndOtherSideKeepsItsData() {
+        fork();
+        start(ahead);
+        assertThatThrownBy(() -> recover(1, false)).hasMessageContaining("member 2 may still use the old log");
+        crash(second, third);
+        assertThatThrownBy(() -> recover(1, false)).hasMessageContaining("its log is not empty");
+        log.failOver(new MemoryLog());
+        crash(ahead);
+        start(ahead, second, third);
+        assertThatThrownBy(() -> recover(0, false)).hasMessageContaining("--from=ID");
+        assertThat(output.getLast()).endsWith("writes since then: 2 on member 2, 1 on member 1");
+        recover(2, false);
+        trim();
+        write(third, "z");
+        assertThat(SimCluster.commandsOf(third)).containsExactly("a", "x", "y", "z");
+        assertRefuses(ahead, "a", "lost");
+    }
+
+    @Test
+    void memberOnAnotherEmptyLogDoesNotStartIt() {
+        loseLastWrite();
+        log.failOver(new MemoryLog());
+        log.route(3, new MemoryLog());
+        start(ahead, second, third);
+        assertThatThrownBy(() -> recover(0, false)).hasMessageContaining("member 3: it does not see the new log");
+        assertThat(log.content(3).end()).isZero();
+    }
+
+    /** Leaves all members down, and one of them with a write that the log has lost. */
+    private void loseLastWrite() {
+        start(ahead, second, third);
+        write(ahead, "a");
+        crash(second, third);
+        MemoryLog standby = log.content().copy();
+        write(ahead, "lost");
+        crash(ahead);
+        log.failOver(standby);
+    }
+
+    private void fork() {
+        loseLastWrite();
+        start(second, third);
+        write(second, "x");
+        write(second, "y");
+    }
+
+    /** Lets heartbeats push all writes out of the log. */
+    private void trim() {
+        long end = log.content().end();
+        cluster.members().stream()
+                .filter(SimMember::isRunning)
+                .forEach(member -> member.node().compact(member.machine().persist()));
+        simulation.runUntil(
+                "the log is trimmed",
+                () -> log.content().end() - log.content().size() > end + 100,
+                Duration.ofMinutes(10));
+    }
+
+    private void start(SimMember... members) {
+        List.of(members).forEach(SimMember::start);
+        settle();
+    }
+
+    /** The stores keep all entries, and the engines are not told. */
+    private static void crash(SimMember... members) {
+        for (SimMember member : members) {
+            member.machine().persist();
+            member.crash();
+        }
+    }
+
+    private void write(SimMember member, String command) {
+        settle();
+        cluster.proposeAndAwait(member, command);
+        settle();
+    }
+
+    private void settle() {
+        simulation.runFor(Duration.ofSeconds(10));
+    }
+
+    private boolean serves(SimMember member) {
+        Answer<Long> barrier = new Answer<>();
+        member.node().readBarrier(barrier);
+        simulation.runUntil("the read ends", barrier::isAnswered, SimCluster.PATIENCE);
+        return barrier.failure() == null;
+    }
+
+    private void assertAllServe(String... commands) {
+        for (SimMember member : cluster.members()) {
+            assertThat(serves(member)).isTrue();
+            assertThat(SimCluster.commandsOf(member)).containsExactly(commands);
+            assertThat(member.host().meters().value("quoin_shared_log_mismatch"))
+                    .isZero();
+            assertThat(member.host().meters().value("quoin_shared_log_records"))
+                    .isBetween(log.content().size() - 5.0, log.content().size() + 5.0);
+        }
+    }
+
+    private void assertRefuses(SimMember member, String... commands) {
+        assertThat(serves(member)).isFalse();
+        assertThat(member.node().trouble()).contains("it has lost records", "quoin recover-log");
+        assertThat(member.host().meters().value("quoin_shared_log_mismatch")).isOne();
+        assertThat(SimCluster.commandsOf(member)).containsExactly(commands);
+    }
+
+    private void recover(long source, boolean dryRun) {
+        new SharedLogEngineProvider().recoverLog(new LogRecovery() {
+            @Override
+            public Map<Long, String> members() {
+                return new TreeMap<>(Map.of(1L, "m1", 2L, "m2", 3L, "m3"));
+            }
+
+            @Override
+            public long source() {
+                return source;
+            }
+
+            @Override
+            public boolean isDryRun() {
+                return dryRun;
+            }
+
+            @Override
+            public byte[] call(long member, String method, byte[] request) {
+                URI url = URI.create("http://m" + member);
+                cluster.network().locate(url, member);
+                Answer<byte[]> response = new Answer<>();
+                toolPeers.call(url, method, request, response);
+                simulation.runUntil("a response", response::isAnswered, SimCluster.PATIENCE);
+                if (response.failure() != null) {
+                    throw new ClusterException(response.failure(), response.message());
+                }
+                return response.result();
+            }
+
+            @Override
+            public void pause() {
+                simulation.runFor(Duration.ofSeconds(1));
+            }
+
+            @Override
+            public void print(String line) {
+                output.add(line);
+            }
+        });
+    }
+}
