@@ -194,6 +194,7 @@ public final class Node implements AutoCloseable {
      */
     public void onDirectoryIdMismatch(Runnable task) {
         log.directoryIdGuard.onDirectoryIdMismatch(task);
+        log.maintenance.onDirectoryIdMismatch(task);
     }
 
     /**

@@ -13,6 +13,7 @@ import dev.quoin.server.config.Settings;
 import dev.quoin.server.config.UsageException;
 import dev.quoin.server.node.ConfigCommand;
 import dev.quoin.server.node.NodeProcess;
+import dev.quoin.server.node.RecoverLogCommand;
 import dev.quoin.server.node.StartSettings;
 import dev.quoin.server.plugin.PluginCatalog;
 import dev.quoin.server.plugin.PluginDirectories;
@@ -87,6 +88,7 @@ public final class Main {
         Runnable command = switch (name) {
             case "plugins" -> () -> PluginsCommand.run(words, plugins, home, out());
             case "config" -> () -> ConfigCommand.run(arguments, System.getenv(), plugins, out());
+            case "recover-log" -> () -> RecoverLogCommand.run(arguments, System.getenv(), plugins, out());
             case "assemble" -> () -> Assembly.run(words, home, plugins, out());
             case "utl" -> () -> Utl.run(words, plugins, out());
             default -> null;

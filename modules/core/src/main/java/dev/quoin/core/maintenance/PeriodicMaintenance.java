@@ -20,6 +20,7 @@ import dev.quoin.protocol.membership.ClusterMemberAttrSetRequest;
 import dev.quoin.protocol.rpc.Member;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 
 /**
  * Runs a member's periodic maintenance, a few times a second: it publishes the member's name and client URLs to the
@@ -45,6 +46,7 @@ public final class PeriodicMaintenance {
     private final Agent agent;
     private final CatchUpDetector catchingUp;
     private final List<Runnable> waiting = new ArrayList<>();
+    private final CompletableFuture<Void> idMismatch = new CompletableFuture<>();
     private boolean published;
 
     private int ticksUntilRetry;
@@ -72,6 +74,11 @@ public final class PeriodicMaintenance {
 
     public void start() {
         agent.offer(this::tick);
+    }
+
+    /** Runs a task if the state has another data directory ID for this member, which can then never become ready. */
+    public void onDirectoryIdMismatch(Runnable task) {
+        idMismatch.thenRun(task);
     }
 
     public void whenReady(Runnable task) {
@@ -113,11 +120,12 @@ public final class PeriodicMaintenance {
     private void publishIfNeeded() {
         try (StoreView view = store.openView()) {
             Member self = ClusterTable.member(view.backend(), info.id());
-            published = self != null
-                    && isKnownAs(self)
-                    && ClusterTable.directoryId(view.backend(), info.id()) == info.directoryId();
-
-            if (self != null && !published) {
+            long recorded = ClusterTable.directoryId(view.backend(), info.id());
+            published = self != null && isKnownAs(self) && recorded == info.directoryId();
+            // Without a quorum, there may be no peer that reports the mismatch.
+            if (recorded != 0 && recorded != info.directoryId() && !consensus.needsQuorum()) {
+                idMismatch.complete(null);
+            } else if (self != null && !published) {
                 publish();
             }
         }

@@ -12,6 +12,7 @@ public final class Help {
               quoin [flags]              run a node
               quoin plugins [NAME]       list the plugins with their flags, or describe one; --json
               quoin config [flags]       print the configuration of a node with these flags; --changed, --check, --yaml
+              quoin recover-log [flags]  start a new shared log after the old one has lost records; see its --help
               quoin assemble ...         build a distribution with selected parts; see its --help
               quoin utl migrate ...      move a stopped member's data to another backend
               quoin utl log dump ...     print a member's log

@@ -431,7 +431,10 @@ final class NodeAssembly implements AutoCloseable {
      */
     void whenDirectoryIdMismatch(Consumer<ConfigException> task) {
         node.onDirectoryIdMismatch(() -> task.accept(
-                new ConfigException(Admission.alreadyStarted(memberId).reason())));
+                new ConfigException(Admission.alreadyStarted(memberId).reason()
+                        + (providers.log() == null
+                                ? ""
+                                : "; if it is the only member, mount its volume, or restore a backup on a new log"))));
     }
 
     /** Opens the metrics ports. As in etcd, they serve while the member has no leader or is catching up. */

@@ -1,0 +1,68 @@
+package dev.quoin.tests.cluster;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.quoin.tests.harness.Command;
+import dev.quoin.tests.harness.CommandResult;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Tests the loss of a shared log, and the loss of the only member's data directory. */
+class LogRecoveryIT {
+    @TempDir
+    Path directory;
+
+    @Test
+    void movesMembersToNewLog() {
+        try (Members members =
+                onLog(Members.initialMembers(directory, 2), "lost").start()) {
+            Member behind = members.all().getFirst();
+            Member ahead = members.all().getLast();
+            behind.stop();
+            Eventually.until("the other member serves", ahead::readsLinearizably);
+            try (MemberClient client = ahead.client()) {
+                client.put("key", "last");
+            }
+            ahead.stop();
+
+            onLog(members, "new").all().forEach(Member::launch);
+            members.all()
+                    .forEach(member -> Eventually.until(
+                            member + " refuses", () -> member.timesLogged("run quoin recover-log") > 0));
+            CommandResult result = new Command(List.of(
+                            ahead.spec().program().executable().toString(),
+                            "recover-log",
+                            "--consensus=shared-log",
+                            "--initial-cluster=" + members.initialCluster(),
+                            "--initial-advertise-peer-urls=" + behind.spec().advertisedPeerUrl()))
+                    .run("", Eventually.TIMEOUT);
+
+            assertThat(result.exitCode()).as(result.errors()).isZero();
+            behind.awaitReady();
+            try (MemberClient client = behind.client()) {
+                assertThat(client.get("key", false)).isEqualTo("last");
+            }
+        }
+    }
+
+    @Test
+    void wipedOnlyMemberExitsWithAdvice() {
+        try (Members members =
+                onLog(Members.initialMembers(directory, 1), "log").start()) {
+            Member only = members.all().getFirst();
+            only.stop();
+            only.wipe();
+            CommandResult result = only.spec().command().run("", Eventually.TIMEOUT);
+            assertThat(result.exitCode()).isEqualTo(1);
+            assertThat(result.errors()).contains("restore a backup on a new log");
+        }
+    }
+
+    private Members onLog(Members members, String name) {
+        return members.each(spec -> spec.flag("--consensus", "shared-log")
+                .flag("--log", "folder")
+                .flag("--folder-path", directory.resolve(name).toString()));
+    }
+}
