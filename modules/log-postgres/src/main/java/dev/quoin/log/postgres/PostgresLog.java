@@ -44,7 +44,7 @@ final class PostgresLog implements SharedLog {
                         context.identity().clusterId(),
                         context.identity().memberId(),
                         (table.name() + database.url().parameters()).hashCode());
-        primaries = new Primaries(database);
+        primaries = new Primaries(database, oneCopy);
         PoolerCheck pooler = new PoolerCheck(database);
         writing = new Link(database, primaries, pooler, client + "appends", this::prepare);
         reading = new Link(database, primaries, pooler, client + "reads", connection -> {

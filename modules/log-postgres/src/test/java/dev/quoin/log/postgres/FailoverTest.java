@@ -51,6 +51,23 @@ class FailoverTest {
         return new Client(member, Client.config(folder, primary.endpoint() + "," + standby.endpoint()));
     }
 
+    /** Returns a client that requires synchronous standbys. Its timeout exceeds that of the test. */
+    private Client replicatedClient(PostgresServer first, PostgresServer second) {
+        Map<String, String> config = new HashMap<>(Client.config(folder, first.endpoint() + "," + second.endpoint()));
+        config.put("one-copy", "false");
+        config.put("timeout", "10m");
+        return new Client(1, config);
+    }
+
+    private static void awaitSynchronous(PostgresServer server, String name) {
+        server.set("synchronous_standby_names", name);
+        try (Sql sql = new Sql(server)) {
+            sql.awaitTrue("SELECT count(*) = 1 FROM pg_stat_replication WHERE sync_state = 'sync'");
+            // Commits wait for the standby only after the checkpointer has seen the setting.
+            sql.run("CHECKPOINT");
+        }
+    }
+
     /** Retries a call after each failure that is known to have had no effect, as a consensus engine does. */
     private static <T> T untilReached(Supplier<CompletableFuture<T>> question) {
         while (true) {
@@ -82,29 +99,57 @@ class FailoverTest {
     }
 
     @Test
+    void ignoresPromotedServerWithoutStandbys() {
+        awaitSynchronous(primary, "standby");
+        try (PostgresServer stray = primary.standby("stray");
+                Client running = replicatedClient(stray, primary)) {
+            stray.promote();
+            result(running.append(0, "a"));
+            // The reader connects only now, and finds both primaries.
+            assertThat(result(running.read(0))).containsExactly("a");
+            try (Client restarted = replicatedClient(stray, primary)) {
+                assertThat(result(restarted.append(1, "b"))).isEqualTo(2);
+            }
+        }
+    }
+
+    @Test
+    void refusesToChooseBetweenPrimariesWithOneCopy() {
+        try (Client running = client(1)) {
+            replicateFirstRecord(running);
+            standby.promote();
+            try (Client restarted = client(2)) {
+                assertThat(failure(restarted.append(1, "forked"))).hasMessageContaining("are both primaries");
+                assertThat(result(running.append(1, "b"))).isEqualTo(2);
+                standby.kill();
+                assertThat(result(restarted.append(2, "c"))).isEqualTo(3);
+            }
+        }
+    }
+
+    @Test
     void restartedClientIgnoresFormerPrimary() {
+        awaitSynchronous(primary, "standby");
         try (Client client = client(1)) {
             replicateFirstRecord(client);
         }
         standby.promote();
-        try (Client client = new Client(1, Client.config(folder, standby.endpoint()))) {
-            result(client.append(1, "b"));
-        }
-        try (Client restarted = client(1)) {
-            assertThat(result(restarted.append(2, "c"))).isEqualTo(3);
-            standby.kill();
-            // The reader has not connected before, so only the appender has seen the later timeline.
-            assertThat(failure(restarted.read(0))).hasMessageContaining("former primary");
+        try (var _ = standby.standby("second")) {
+            awaitSynchronous(standby, "second");
+            try (Client restarted = replicatedClient(primary, standby)) {
+                assertThat(result(restarted.append(1, "b"))).isEqualTo(2);
+                standby.kill();
+                // The reader has not connected before, so only the appender has seen the later timeline.
+                assertThat(failure(restarted.read(0))).hasMessageContaining("former primary");
+            }
         }
     }
 
     /** The timeout exceeds that of the test, so only the discovery of the promotion can end the waits. */
     @Test
     void leavesStuckPrimaryBeforeTimeout() {
-        Map<String, String> config =
-                new HashMap<>(Client.config(folder, primary.endpoint() + "," + standby.endpoint()));
-        config.put("timeout", "10m");
-        try (Client client = new Client(1, config);
+        awaitSynchronous(primary, "standby");
+        try (Client client = replicatedClient(primary, standby);
                 Sql blocker = new Sql(primary)) {
             replicateFirstRecord(client);
             assertThat(result(client.read(0))).containsExactly("a");
@@ -115,10 +160,13 @@ class FailoverTest {
 
             standby.promote();
 
-            assertThat(failure(stuck).reason()).isEqualTo(Reason.TIMEOUT);
-            assertThat(failure(read).reason()).isEqualTo(Reason.IO);
-            assertThat(result(client.append(1, "b"))).isEqualTo(2);
-            assertThat(result(client.read(1))).containsExactly("b");
+            try (var _ = standby.standby("second")) {
+                awaitSynchronous(standby, "second");
+                assertThat(failure(stuck).reason()).isEqualTo(Reason.TIMEOUT);
+                assertThat(failure(read).reason()).isEqualTo(Reason.IO);
+                assertThat(result(client.append(1, "b"))).isEqualTo(2);
+                assertThat(result(client.read(1))).containsExactly("b");
+            }
         }
     }
 

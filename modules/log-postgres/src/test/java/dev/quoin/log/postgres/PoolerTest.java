@@ -92,6 +92,21 @@ class PoolerTest {
         }
     }
 
+    @Test
+    void refusesPoolerThatRestartedInTransactionMode() throws IOException {
+        try (Client client = client()) {
+            ProcessHandle first;
+            try (BackgroundCommand pooler = pooler("session")) {
+                first = ProcessHandle.of(pooler.pid()).orElseThrow();
+                result(client.append(0, "a"));
+            }
+            first.onExit().join();
+            try (var _ = pooler("transaction")) {
+                assertThat(failure(client.read(0))).hasMessageContaining("pool_mode=session");
+            }
+        }
+    }
+
     private Client client() {
         Map<String, String> config = new HashMap<>(Client.config(directory, ports.clientEndpoint()));
         config.put("timeout", "60s");

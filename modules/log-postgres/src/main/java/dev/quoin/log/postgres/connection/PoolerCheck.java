@@ -6,8 +6,6 @@ import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import org.postgresql.PGConnection;
 
 /**
@@ -22,7 +20,6 @@ public final class PoolerCheck {
     private static final int ROUNDS = 3;
 
     private final Database database;
-    private final Set<String> checkedHosts = ConcurrentHashMap.newKeySet();
 
     /** Creates the check for all links of a log. */
     public PoolerCheck(Database database) {
@@ -30,18 +27,17 @@ public final class PoolerCheck {
     }
 
     /**
-     * Checks that a new connection has its own server process, until its host has passed once. This must precede the
-     * session settings, which a pooler would pass on to its other clients.
+     * Checks that a new connection has its own server process. No result is cached, because a pooler can change its
+     * mode. This must precede the session settings, which a pooler would pass on to its other clients.
      *
      * @throws ClusterException if a pooler shares the process
      */
     void require(Session session, String client) throws SQLException {
-        if (!checkedHosts.contains(session.host()) && isShared(session, client)) {
+        if (isShared(session, client)) {
             throw database.failure(
                     Reason.UNSUPPORTED,
                     "it may lose committed records: a pooler shares its sessions; set pool_mode=session");
         }
-        checkedHosts.add(session.host());
     }
 
     /** A transaction pooler either moves one client between server processes, or gives two clients the same one. */

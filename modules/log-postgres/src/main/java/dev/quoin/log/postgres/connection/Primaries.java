@@ -11,6 +11,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Future;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -21,11 +22,15 @@ import org.jspecify.annotations.Nullable;
 /**
  * Finds the current primary for all links of a log. Thread-safe.
  *
- * <p>After any connection has seen a timeline, no link stays on or returns to an earlier one. Otherwise a member could
- * read from a former primary while it appends to the new one.
+ * <p>All links use the same timeline. Otherwise a member could read from a former primary while it appends to the new
+ * one. It is the latest timeline whose primary was seen with its synchronous standbys, so a standby that was promoted
+ * by mistake does not displace a working primary. Until there is such a timeline, it is the latest one.
  *
  * <p>All hosts are tried concurrently, so a host that drops packets does not delay the others. While appends make no
  * progress, the hosts are polled for a promotion, so links leave a silent primary before their timeout.
+ *
+ * <p>If one copy is enough, every primary can commit, and nothing shows which one the other members use. There are then
+ * no polls, a later timeline is accepted only after all other hosts have failed, and two primaries are an error.
  */
 public final class Primaries implements AutoCloseable {
     /** The time for which appends must be stuck before the hosts are polled, and the interval of those polls. */
@@ -38,9 +43,10 @@ public final class Primaries implements AutoCloseable {
 
     private final Database database;
     private final List<String> hosts;
+    private final boolean oneCopy;
 
-    /** The latest timeline number of each system. */
-    private final Map<Long, Long> latest = new ConcurrentHashMap<>();
+    /** The timeline to use for each system. */
+    private final Map<Long, Choice> chosen = new ConcurrentHashMap<>();
 
     private final Set<Session> inUse = ConcurrentHashMap.newKeySet();
     private final AtomicBoolean waiting = new AtomicBoolean();
@@ -50,15 +56,29 @@ public final class Primaries implements AutoCloseable {
     /** The index of the host to choose if the timelines do not decide between several primaries. */
     private volatile int preferred;
 
-    /** Creates the search for the hosts in a database's URL. */
-    public Primaries(Database database) {
+    private record Choice(boolean canCommit, long number) {
+        Choice better(Choice other) {
+            if (canCommit != other.canCommit) {
+                return canCommit ? this : other;
+            }
+            return number >= other.number ? this : other;
+        }
+    }
+
+    /**
+     * Creates the search for the hosts in a database's URL.
+     *
+     * @param oneCopy whether the operator accepts a database without synchronous standbys
+     */
+    public Primaries(Database database, boolean oneCopy) {
         this.database = database;
+        this.oneCopy = oneCopy;
         this.hosts = database.url().hosts().stream().distinct().toList();
     }
 
     /** Starts to poll for promotions whenever appends are stuck. The polls use the given application name. */
     public void watch(String client) {
-        if (hosts.size() > 1) {
+        if (hosts.size() > 1 && !oneCopy) {
             hosts.forEach(host -> Thread.ofVirtual().name("log-watch").start(() -> watchHost(host, client)));
         }
     }
@@ -81,7 +101,7 @@ public final class Primaries implements AutoCloseable {
             LockSupport.parkNanos(POLL_NANOS);
             if (waited && appends.get() == before && !closed) {
                 try {
-                    open(host, client).connection().close();
+                    poll(host, client, before);
                 } catch (SQLException e) {
                     // The host is down or a standby.
                 }
@@ -89,7 +109,18 @@ public final class Primaries implements AutoCloseable {
         }
     }
 
-    /** Connects to the primary with the latest timeline. The caller must {@link #release} the session. */
+    /** Stays connected to a promoted host while appends are stuck, to notice at once when its standbys arrive. */
+    private void poll(String host, String client, long appendsBefore) throws SQLException {
+        Session session = open(host, client);
+        try (var _ = session.connection()) {
+            while (compareWithChosen(session) > 0 && appends.get() == appendsBefore && !closed) {
+                LockSupport.parkNanos(TICK_NANOS);
+                consider(session, session.hasSynchronousStandbys());
+            }
+        }
+    }
+
+    /** Connects to the current primary. The caller must {@link #release} the session. */
     Session connect(String client) throws SQLException {
         Map<String, CompletableFuture<Session>> attempts = new LinkedHashMap<>();
         try {
@@ -97,8 +128,8 @@ public final class Primaries implements AutoCloseable {
             attempts.remove(session.host());
             preferred = hosts.indexOf(session.host());
             inUse.add(session);
-            // A concurrent connection to a later timeline may have missed this session.
-            abortSuperseded();
+            // This also aborts the session if a concurrent connection has chosen another timeline.
+            consider(session, oneCopy);
             return session;
         } finally {
             attempts.values().forEach(attempt -> attempt.thenAccept(Session::abort));
@@ -117,7 +148,8 @@ public final class Primaries implements AutoCloseable {
     /** Returns the primary, or fails once every host has failed. Retries failed hosts while another is silent. */
     private Session search(Map<String, CompletableFuture<Session>> attempts, String client) throws SQLException {
         // A process that has seen no timeline cannot recognize a former primary, so it waits for all hosts.
-        boolean knowsTimeline = !latest.isEmpty();
+        Map<Long, Choice> known = Map.copyOf(chosen);
+        boolean knowsTimeline = !known.isEmpty();
         Map<String, SQLException> failures = new TreeMap<>();
         Semaphore finished = new Semaphore(0);
         hosts.forEach(host -> attempts.put(host, attempt(host, client, finished)));
@@ -128,17 +160,35 @@ public final class Primaries implements AutoCloseable {
             Session found = collect(attempts, failures);
             long elapsed = System.nanoTime() - begun;
             if (found != null) {
-                if (complete || (knowsTimeline && elapsed > GRACE_NANOS)) {
+                if (complete || (knowsTimeline && compareWithChosen(found) == 0 && elapsed > GRACE_NANOS)) {
+                    if (oneCopy) {
+                        requireSolePrimary(found, attempts);
+                    }
                     return found;
                 }
             } else if (failures.size() == hosts.size()) {
                 throw SqlStates.combine(failures);
-            } else if (elapsed > POLL_NANOS) {
+            } else if (elapsed > POLL_NANOS || !known.equals(chosen)) {
+                known = Map.copyOf(chosen);
                 hosts.forEach(host -> attempts.computeIfAbsent(host, failed -> attempt(failed, client, finished)));
                 begun = System.nanoTime();
             }
         }
         throw new SQLException("the link is closed");
+    }
+
+    private void requireSolePrimary(Session found, Map<String, CompletableFuture<Session>> attempts)
+            throws SQLException {
+        for (CompletableFuture<Session> attempt : attempts.values()) {
+            if (attempt.state() != Future.State.SUCCESS) {
+                continue;
+            }
+            Session other = attempt.join();
+            if (other.timeline().isOtherBranchOf(found.timeline()) && compareWithChosen(other) >= 0) {
+                String both = found.host() + " and " + other.host();
+                throw SqlStates.unavailable(both + " are both primaries: stop the one that the members do not use");
+            }
+        }
     }
 
     /** Moves the failed attempts to {@code failures}, and returns the first usable session, if there is one. */
@@ -154,9 +204,12 @@ public final class Primaries implements AutoCloseable {
             if (attempt.isCompletedExceptionally()) {
                 Throwable cause = attempt.exceptionNow();
                 failures.put(host, cause instanceof SQLException failure ? failure : new SQLException(cause));
-            } else if (isSuperseded(attempt.join())) {
+            } else if (compareWithChosen(attempt.join()) < 0) {
                 attempt.join().abort();
                 failures.put(host, SqlStates.unavailable("the server is a former primary, with an earlier timeline"));
+            } else if (!oneCopy && compareWithChosen(attempt.join()) > 0) {
+                attempt.join().abort();
+                failures.put(host, SqlStates.unavailable("the server was promoted, but lacks synchronous standbys"));
             } else {
                 return attempt.join();
             }
@@ -189,22 +242,32 @@ public final class Primaries implements AutoCloseable {
 
     private Session open(String host, String client) throws SQLException {
         Session session = Session.open(database, host, client);
-        latest.merge(session.timeline().system(), session.timeline().number(), Math::max);
-        abortSuperseded();
+        if (!oneCopy) {
+            try {
+                consider(session, session.hasSynchronousStandbys());
+            } catch (SQLException e) {
+                session.abort();
+                throw e;
+            }
+        }
         return session;
     }
 
-    private void abortSuperseded() {
+    /** Chooses the session's timeline if it is the best so far, and aborts the sessions on all but the chosen one. */
+    private void consider(Session candidate, boolean canCommit) {
+        Timeline timeline = candidate.timeline();
+        chosen.merge(timeline.system(), new Choice(canCommit, timeline.number()), Choice::better);
         for (Session session : List.copyOf(inUse)) {
-            if (isSuperseded(session) && inUse.remove(session)) {
+            if (compareWithChosen(session) != 0 && inUse.remove(session)) {
                 session.abort();
             }
         }
     }
 
-    private boolean isSuperseded(Session session) {
-        Timeline timeline = session.timeline();
-        return timeline.number() < latest.getOrDefault(timeline.system(), 0L);
+    /** Returns a negative number for an earlier timeline than the chosen one, and a positive number for a later one. */
+    private int compareWithChosen(Session session) {
+        Choice choice = chosen.get(session.timeline().system());
+        return choice == null ? 0 : Long.compare(session.timeline().number(), choice.number());
     }
 
     @Override

@@ -7,6 +7,13 @@ import java.sql.Statement;
 
 /** A connection to a server that was a primary when the connection was opened. */
 record Session(String host, Connection connection, Timeline timeline) {
+    /** Without the role {@code pg_read_all_stats}, the columns are null, and every connected standby counts. */
+    private static final String HAS_STANDBYS = """
+            SELECT wanted <> '' AND coalesce(substring(wanted, '^ *(?:any|first)? *([0-9]+) *[(]')::int, 1) <= (
+              SELECT count(*) FROM pg_stat_get_wal_senders()
+              WHERE state IS NULL OR state = 'streaming' AND sync_priority > 0)
+            FROM (SELECT lower(current_setting('synchronous_standby_names')) AS wanted) AS settings""";
+
     /** Connects to one host, and fails unless it is a primary. */
     static Session open(Database database, String host, String client) throws SQLException {
         Connection connection = database.connect(host, client);
@@ -20,6 +27,14 @@ record Session(String host, Connection connection, Timeline timeline) {
         } catch (SQLException e) {
             connection.abort(Runnable::run);
             throw e;
+        }
+    }
+
+    /** Returns true if commits wait for standbys, and enough of those are connected. */
+    boolean hasSynchronousStandbys() throws SQLException {
+        try (Statement statement = connection.createStatement();
+                ResultSet row = statement.executeQuery(HAS_STANDBYS)) {
+            return row.next() && row.getBoolean(1);
         }
     }
 

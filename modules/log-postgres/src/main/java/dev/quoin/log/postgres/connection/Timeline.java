@@ -19,6 +19,10 @@ record Timeline(long system, long number) {
             SELECT system_identifier, ('x' || left(pg_walfile_name(pg_current_wal_lsn()), 8))::bit(32)::int8
             FROM pg_control_system()""";
 
+    boolean isOtherBranchOf(Timeline other) {
+        return system == other.system && number != other.number;
+    }
+
     /** Returns the timeline of a primary. */
     static Timeline of(Connection primary) throws SQLException {
         try (Statement statement = primary.createStatement();
