@@ -65,7 +65,8 @@ postgres:
   table: quoin_log
   # A secret with the entry "password".
   passwordSecret: ""
-  # A secret whose entry "ca.crt" verifies the servers. The chart adds it to the URL as sslrootcert.
+  # A secret whose entry "ca.crt" verifies the servers. The chart adds it to the URL as sslrootcert, and adds
+  # sslmode=verify-full if the URL has no mode.
   caSecret: ""
   # Accepts a database without synchronous standbys.
   oneCopy: false

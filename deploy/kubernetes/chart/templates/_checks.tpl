@@ -19,9 +19,12 @@ read the cluster, so it skips these checks.
   {{- $members := 0 }}
   {{- $hasBackup := false }}
   {{- $hasPostgres := false }}
+  {{- $tableFlag := printf "--postgres-table=%s" ((.Values.postgres).table | default "quoin_log") }}
+  {{- $sameTable := false }}
   {{- range $container := $live.spec.template.spec.containers }}
     {{- range $container.command }}
       {{- $hasPostgres = or $hasPostgres (eq . "--log=postgres") }}
+      {{- $sameTable = or $sameTable (eq . $tableFlag) }}
       {{- if and (not $current) (hasPrefix "--data-dir=/var/lib/quoin/" .) }}
         {{- $current = trimPrefix "--data-dir=/var/lib/quoin/" . }}
       {{- else if and (not $members) (hasPrefix "--initial-cluster=" .) }}
@@ -51,6 +54,10 @@ read the cluster, so it skips these checks.
     {{- fail (printf "postgres.url would change the consensus engine of existing data. Add --reuse-values. %s" $skip) }}
   {{- end }}
 
+  {{- if and (.Values.postgres).url $sameTable (ne $directory $current) }}
+    {{- fail (printf "Restored members cannot use the old log. Restore with --consensus=shared-log, and add --set postgres.table=NEW_TABLE. %s" $skip) }}
+  {{- end }}
+
   {{- if and (.Values.postgres).url (gt $wanted $members) (not (.Values.postgres).join) }}
     {{- fail "The new pods would not join the cluster. Add --set postgres.join=true" }}
   {{- end }}
@@ -73,7 +80,11 @@ read the cluster, so it skips these checks.
       {{- if and (ge $i $wanted) $ready }}
         {{- fail (printf "replicas would fall from %d to %d, but %s-%d is still a member. Remove that member first. %s" $running $wanted $name $i $skip) }}
       {{- else if and (lt $i $first) (not $ready) }}
-        {{- fail (printf "%s-%d is not ready, and the rollout would stop another member. Repair it first. %s" $name $i $skip) }}
+        {{- $repair := "Repair it first." }}
+        {{- if $hasPostgres }}
+          {{- $repair = "Repair it first. If the repair is a change to the postgres values, upgrade with --set stopped=true, wait until the pods are gone, and upgrade with the new values and --set stopped=false." }}
+        {{- end }}
+        {{- fail (printf "%s-%d is not ready, and the rollout would stop another member. %s %s" $name $i $repair $skip) }}
       {{- end }}
     {{- end }}
   {{- end }}

@@ -117,6 +117,15 @@ spec:
             {{- $url := $postgres.url }}
             {{- if $postgres.caSecret }}
             {{- $url = printf "%s%ssslrootcert=/etc/quoin/postgres-ca/ca.crt" $url (ternary "&" "?" (contains "?" $url)) }}
+            {{- /* The mode "require" verifies the server in a libpq URL, but not in a JDBC URL. */}}
+            {{- $verifying := ternary "=verify-(ca|full)$" "=(verify-(ca|full)|require)$" (hasPrefix "jdbc:" $url) }}
+            {{- range regexFindAll "[?&]sslmode=[^&]*" $url -1 }}
+            {{- if not (regexMatch $verifying (lower .)) }}
+            {{- fail "The sslmode in postgres.url would ignore postgres.caSecret. Use sslmode=verify-full" }}
+            {{- end }}
+            {{- else }}
+            {{- $url = printf "%s&sslmode=verify-full" $url }}
+            {{- end }}
             {{- end }}
             - --consensus=shared-log
             - --log=postgres

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.quoin.tests.harness.Command;
+import dev.quoin.tests.harness.CommandResult;
 import dev.quoin.tests.harness.Programs;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -89,6 +90,17 @@ class ChartIT {
                 .doesNotContain("--auto-repair", "--postgres-one-copy");
     }
 
+    @Test
+    void postgresCaSecretAlwaysVerifiesServer() {
+        String values = "--set=postgres.caSecret=authority,postgres.url=";
+        assertThat(render(values + "postgresql://db/quoin"))
+                .contains("/quoin?sslrootcert=/etc/quoin/postgres-ca/ca.crt&sslmode=verify-full");
+        assertThat(render(values + "postgresql://db/quoin?sslmode=require")).doesNotContain("verify-full");
+        for (String url : List.of("postgresql://db/q?sslmode=prefer", "jdbc:postgresql://db/q?sslmode=require")) {
+            assertThat(template(values + url).errors()).contains("would ignore postgres.caSecret");
+        }
+    }
+
     /** With {@code --reuse-values}, a release of an earlier chart has no such section. */
     @Test
     void chartRunsRaftWithoutPostgresValues() {
@@ -131,12 +143,14 @@ class ChartIT {
     }
 
     private static String render(String... values) {
+        return template(values).expectSuccess().text();
+    }
+
+    private static CommandResult template(String... values) {
         String helm = Programs.onPath("helm").map(Path::toString).orElse("");
         assumeTrue(!helm.isEmpty(), "no helm on PATH: the manifests are not compared with the chart");
         return new Command(Stream.concat(Stream.of(helm, "template", "quoin", CHART.toString()), Stream.of(values))
                         .toList())
-                .run("", Duration.ofMinutes(1))
-                .expectSuccess()
-                .text();
+                .run("", Duration.ofMinutes(1));
     }
 }
