@@ -87,8 +87,12 @@ final class Run {
         }
         cluster.createMachines();
         SplittableRandom seed = new SplittableRandom(options.seed);
+        boolean outgrew = false;
         for (int i = 0; i < options.lossyFailovers; i++) {
-            new LossyFailover(cluster, journal, options.availability, seed.split()).run();
+            outgrew |= new LossyFailover(cluster, journal, options.availability, seed.split()).run();
+        }
+        if (!outgrew) {
+            journal.abort("no forked log outgrew the lost log, so no fork was tested: raise --lossy-failovers");
         }
     }
 

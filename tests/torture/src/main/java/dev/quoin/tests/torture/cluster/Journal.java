@@ -28,6 +28,7 @@ public final class Journal implements Violations, AutoCloseable {
     private final Map<String, Long> counters = new ConcurrentHashMap<>();
     private final AtomicReference<Failure> failure = new AtomicReference<>();
     private final CountDownLatch failed = new CountDownLatch(1);
+    private volatile boolean anyMemberServed;
 
     /**
      * The reason why a run ended early.
@@ -77,6 +78,14 @@ public final class Journal implements Violations, AutoCloseable {
     /** Raises a maximum of the report. */
     public void maximum(String name, long value) {
         counters.merge(name, value, Math::max);
+    }
+
+    void memberServed() {
+        anyMemberServed = true;
+    }
+
+    boolean hasAnyMemberServed() {
+        return anyMemberServed;
     }
 
     /** Returns the counters and maximums by name. */

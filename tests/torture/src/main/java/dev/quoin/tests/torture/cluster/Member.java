@@ -49,7 +49,6 @@ public final class Member {
     private volatile @Nullable Incarnation process;
     private boolean mayFail;
     private int starts;
-    private boolean hasServed;
 
     Member(int host, Setup setup, @Nullable Network network, @Nullable SslContext tls, Journal journal) {
         this.host = host;
@@ -211,8 +210,9 @@ public final class Member {
         Incarnation running = process;
         boolean exited = running != null && !running.mayFail() && hasExited();
         for (String line : log.newLines()) {
-            hasServed |= line.contains("ready to serve client requests");
-            if (line.contains("receiving the files of another member's store")) {
+            if (line.contains("ready to serve client requests")) {
+                journal.memberServed();
+            } else if (line.contains("receiving the files of another member's store")) {
                 journal.count("file transfers begun", 1);
             } else if (line.contains("installed the received files")) {
                 journal.count("file transfers installed", 1);
@@ -226,9 +226,9 @@ public final class Member {
         }
     }
 
-    /** Returns true if the machine's first process ended with a usage error or an error at startup. */
+    /** Returns true if the machine's first process ended with a usage or startup error before any member served. */
     private boolean hasRefusedFlags() {
-        return starts == 1 && !hasServed && (exitCode() == 1 || exitCode() == 2);
+        return starts == 1 && !journal.hasAnyMemberServed() && (exitCode() == 1 || exitCode() == 2);
     }
 
     /** Returns the exit code. The member must {@linkplain #hasExited have exited}. */
@@ -236,13 +236,19 @@ public final class Member {
         return process().orElseThrow().node().exitCode();
     }
 
-    String describeExit() {
+    /** Returns the exit code and the last output. The member must {@linkplain #hasExited have exited}. */
+    public String describeExit() {
         return this + " exited with code " + exitCode() + ". Its last output:\n" + log.tail();
     }
 
     /** Returns the last lines that the latest process has written. */
     public String lastOutput() {
         return log.tail();
+    }
+
+    /** Returns true if the last MiB of the latest process's output contains a text. */
+    public boolean hasLogged(String text) {
+        return log.contains(text);
     }
 
     /** Returns the response to a linearizable read, or empty if the member does not give one in time. */

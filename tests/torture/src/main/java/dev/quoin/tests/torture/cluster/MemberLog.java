@@ -35,6 +35,12 @@ final class MemberLog {
         return String.join("\n", lines.subList(Math.max(0, lines.size() - TAIL_LINES), lines.size()));
     }
 
+    /** Searches the recent output of the latest process. */
+    synchronized boolean contains(String text) {
+        long offset = Math.max(processStart, file.toFile().length() - SCAN_BYTES);
+        return read(offset, SCAN_BYTES).contains(text);
+    }
+
     /** Returns the complete lines that were added since the previous call. */
     synchronized List<String> newLines() {
         String text = read(scanned, SCAN_BYTES);

@@ -33,6 +33,14 @@ import java.util.concurrent.ThreadLocalRandom;
  * the run ends, because other faults may be active. The caller sets the time limit. One procedure runs at a time.
  */
 public final class Operator {
+    private static final List<String> CLONE_REFUSALS = List.of("another process is already running as member");
+    private static final List<String> WIPE_REFUSALS = List.of(
+            "has already been bootstrapped",
+            // A member that once joined may have an outdated --initial-cluster, or peers that another fault affects.
+            "error validating peerURLs",
+            "cannot fetch cluster info from peer urls",
+            "the shared log holds only recent writes");
+
     private static final Duration RETRY_INTERVAL = Duration.ofMillis(500);
     private static final int FATAL_EXIT_CODE = 3;
 
@@ -139,6 +147,8 @@ public final class Operator {
         while (!original.hasExited() && !copy.hasExited()) {
             journal.sleep(RETRY_INTERVAL);
         }
+        requireExpectedExit(original, CLONE_REFUSALS);
+        requireExpectedExit(copy, CLONE_REFUSALS);
         journal.count(original.hasExited() ? "cloned members that exited" : "clones that exited", 1);
         copy.kill();
         replace(original);
@@ -151,8 +161,15 @@ public final class Operator {
                 read(wiped);
             }
         });
+        requireExpectedExit(wiped, WIPE_REFUSALS);
         journal.count(wiped.hasExited() ? "wiped members that exited" : "wiped members that served", 1);
         replace(wiped);
+    }
+
+    private void requireExpectedExit(Member member, List<String> messages) {
+        journal.require(
+                !member.hasExited() || messages.stream().anyMatch(member::hasLogged),
+                () -> "expected one of the messages " + messages + ", but " + member.describeExit());
     }
 
     private void replace(Member member) {

@@ -15,7 +15,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.function.BooleanSupplier;
-import java.util.regex.Pattern;
 
 /**
  * Promotes a standby that lacks an acknowledged write. One member has missed that write too, and extends the new log.
@@ -25,7 +24,8 @@ public final class LossyFailover {
     private static final String KEY = "forked";
     private static final Duration CALL_TIMEOUT = Duration.ofSeconds(2);
     private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
-    private static final Pattern REFUSAL = Pattern.compile("lost records|cannot serve");
+    private static final String REFUSAL = "lost records";
+    private static final String SNAPSHOT_REQUEST = "requesting a snapshot";
 
     private final Cluster cluster;
     private final Journal journal;
@@ -45,8 +45,8 @@ public final class LossyFailover {
         this.database = cluster.service(ManualPostgres.class);
     }
 
-    /** Starts new members, and takes them through the failover. */
-    public void run() {
+    /** Takes new members through the failover. Returns true if the forked log outgrew the lost log. */
+    public boolean run() {
         cluster.bootstrap();
         List<Member> witnesses = new ArrayList<>(cluster.members());
         write(witnesses, "old");
@@ -54,7 +54,7 @@ public final class LossyFailover {
         unaware.terminate();
         long formerEnd = loseWrite(witnesses);
         unaware.start();
-        extendLog(unaware, formerEnd);
+        boolean outgrew = extendLog(unaware, formerEnd);
         witnesses.stream().filter(member -> member.process().isEmpty()).forEach(Member::start);
         cluster.members().forEach(this::check);
         for (Member member : witnesses) {
@@ -64,6 +64,7 @@ public final class LossyFailover {
         cluster.members().forEach(this::check);
         database.awaitHealthy();
         journal.count("fault lossy-failover", 1);
+        return outgrew;
     }
 
     /** Returns the last position of the log before the loss. */
@@ -95,10 +96,12 @@ public final class LossyFailover {
     }
 
     /** Writes until the log's length no longer reveals the loss, unless the member refuses. */
-    private void extendLog(Member member, long formerEnd) {
+    private boolean extendLog(Member member, long formerEnd) {
         await(() ->
                 member.tryPut("filler", "", CALL_TIMEOUT).isPresent() ? lastPosition() > formerEnd : refuses(member));
-        journal.count("forked logs that outgrew the lost log", lastPosition() > formerEnd ? 1 : 0);
+        boolean outgrew = lastPosition() > formerEnd;
+        journal.count("forked logs that outgrew the lost log", outgrew ? 1 : 0);
+        return outgrew;
     }
 
     private void check(Member member) {
@@ -107,6 +110,9 @@ public final class LossyFailover {
             journal.count("members that served after a loss", 1);
         } else {
             // A member may also wait for a snapshot that only the refusing members could send.
+            journal.require(
+                    decided || member.hasLogged(SNAPSHOT_REQUEST),
+                    () -> member + " neither serves nor reports the loss. Its last output:\n" + member.lastOutput());
             journal.count("members that " + (decided ? "refused" : "were unavailable") + " after a loss", 1);
         }
         journal.require(served.size() <= 1, () -> "after a lossy failover, linearizable reads differ: " + served);
@@ -122,8 +128,10 @@ public final class LossyFailover {
         return response.isPresent();
     }
 
-    private static boolean refuses(Member member) {
-        return member.hasExited() || REFUSAL.matcher(member.lastOutput()).find();
+    /** A member that refuses must keep running, because the recovery command needs its state. */
+    private boolean refuses(Member member) {
+        journal.require(!member.hasExited(), () -> "after a lossy failover, " + member.describeExit());
+        return member.hasLogged(REFUSAL);
     }
 
     private void stop(Member member) {
