@@ -37,6 +37,13 @@
       <version>${quoin.version}</version>
     </dependency>
     <dependency>
+      <!-- The compiler needs these annotations to read quoin-protocol. -->
+      <groupId>org.jspecify</groupId>
+      <artifactId>jspecify</artifactId>
+      <version>1.0.0</version>
+      <scope>provided</scope>
+    </dependency>
+    <dependency>
       <!-- The conformance kits and the embedded nodes that they start. -->
       <groupId>dev.quoin</groupId>
       <artifactId>quoin-junit</artifactId>
