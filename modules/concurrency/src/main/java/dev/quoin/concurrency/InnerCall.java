@@ -7,6 +7,7 @@ import dev.quoin.api.transport.StatusCode;
 import dev.quoin.core.relay.Relay;
 import java.nio.ByteBuffer;
 import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -39,6 +40,7 @@ final class InnerCall extends InProcessCall {
     private final ResponseListener listener;
     private final InnerBacklog backlog;
     private final BooleanSupplier isReady;
+    private final AtomicReference<@Nullable Runnable> delivery = new AtomicReference<>();
     /** Owned by the responding thread. */
     private boolean isRefused;
 
@@ -118,9 +120,17 @@ final class InnerCall extends InProcessCall {
         return !isRefused;
     }
 
+    /** Sets the task that delivers a stream's only message. A stream that waits for a login would lose it earlier. */
+    void whenRequested(Runnable task) {
+        delivery.set(task);
+    }
+
     @Override
     public void request(int messages) {
-        // The code that opened the call delivers its only message.
+        Runnable task = delivery.getAndSet(null);
+        if (task != null) {
+            loop().execute(task);
+        }
     }
 
     @Override

@@ -137,17 +137,21 @@ public final class LocalApi {
             }
         };
         Runnable resume = watch::resume;
-        CallListener stream = method.handler()
-                .open(new InnerCall(
-                        client,
-                        EtcdMethods.WATCH.path(),
-                        listener,
-                        backlog,
-                        () -> isReady.getAsBoolean() && backlog.hasSpace(resume)));
-        watch.stream = stream;
+        InnerCall call = new InnerCall(
+                client,
+                EtcdMethods.WATCH.path(),
+                listener,
+                backlog,
+                () -> isReady.getAsBoolean() && backlog.hasSpace(resume));
         WatchRequest create =
                 WatchRequest.newBuilder().setCreateRequest(request).build();
-        client.loop().execute(() -> stream.onMessage(ByteBuffer.wrap(create.toByteArray())));
+        call.whenRequested(() -> {
+            CallListener stream = watch.stream;
+            if (stream != null) {
+                stream.onMessage(ByteBuffer.wrap(create.toByteArray()));
+            }
+        });
+        watch.stream = method.handler().open(call);
         return watch;
     }
 

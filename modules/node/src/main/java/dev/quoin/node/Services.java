@@ -2,6 +2,7 @@ package dev.quoin.node;
 
 import dev.quoin.api.host.Agent;
 import dev.quoin.api.host.Host;
+import dev.quoin.api.transport.ApiHandler;
 import dev.quoin.api.transport.PageHandler;
 import dev.quoin.api.transport.Pages;
 import dev.quoin.concurrency.Contenders;
@@ -51,6 +52,7 @@ import dev.quoin.core.rpc.RevisionHashPage;
 import dev.quoin.core.rpc.StatusService;
 import dev.quoin.core.rpc.WritePath;
 import dev.quoin.core.watch.WatchLister;
+import dev.quoin.node.auth.AuthRetries;
 import dev.quoin.node.auth.ExternalGate;
 import dev.quoin.node.auth.ExternalLogins;
 import dev.quoin.node.health.HealthPages;
@@ -147,8 +149,10 @@ final class Services {
                 EtcdMethods.RECORDER_RECORD, new RecorderService(log.recorder, log.reads, storage.store)::open);
         WatchLister watches = new WatchLister(storage.watches, storage.auth.external::shownCaller);
         methods.unary(EtcdMethods.WATCHERS_LIST, (call, caller, request) -> watches.list(call));
+        ApiHandler retrying =
+                AuthRetries.around(methods, storage.auth.external, requestBudget(storage, "waiting-writes", limits));
         Contenders contenders = new Contenders(
-                new LocalApi(methods, waiting),
+                new LocalApi(retrying, waiting),
                 log.proposer,
                 storage.auth.authentication::root,
                 log.housekeeping,
@@ -156,15 +160,8 @@ final class Services {
                 storage.peerVersions::mayHaveEtcd);
         new LockService(contenders).register(methods);
         new ElectionService(contenders).register(methods);
-        clientApi = new ExternalGate(
-                methods,
-                storage.auth.external,
-                log.reads,
-                () -> new HeapBudget(
-                        storage.heap.parent(),
-                        "waiting-writes",
-                        Math.max(limits.heapBytes() / 8, 3L * limits.maxBytes())));
-        relay.start(methods, leaderStreams::memberStuck);
+        clientApi = new ExternalGate(retrying, storage.auth.external, log.reads, relay, this::gateBudget);
+        relay.start(clientApi.forRelayedCalls(), leaderStreams::memberStuck);
         HealthPages health = new HealthPages(
                 storage.store,
                 log.consensus,
@@ -174,6 +171,12 @@ final class Services {
                 host.meters());
         pages = health;
         peerPages = forPeers(health);
+    }
+
+    private HeapBudget gateBudget() {
+        RequestOptions limits = config.options().requests();
+        long bytes = Math.max(limits.heapBytes() / 8, 3L * limits.maxBytes());
+        return new HeapBudget(storage.heap.parent(), "waiting-writes", bytes);
     }
 
     private Relay relay(Agent agent) {

@@ -11,9 +11,16 @@ import dev.quoin.api.auth.Identity;
 import dev.quoin.api.auth.PasswordCheck;
 import dev.quoin.api.auth.TlsMaterial;
 import dev.quoin.api.auth.TokenCheck;
+import dev.quoin.api.transport.ApiHandler;
+import dev.quoin.api.transport.ApiMethod;
+import dev.quoin.api.transport.Call;
 import dev.quoin.api.transport.StatusCode;
 import dev.quoin.core.fixture.RecordedCall;
+import dev.quoin.core.relay.Relay;
+import dev.quoin.core.rpc.ForwardedCall;
+import dev.quoin.node.auth.ExternalGate;
 import dev.quoin.protocol.auth.Permission;
+import dev.quoin.protocol.auth.UserAddOptions;
 import dev.quoin.protocol.error.EtcdError;
 import dev.quoin.protocol.internal.InternalRaftRequest;
 import dev.quoin.protocol.internal.RequestHeader;
@@ -23,6 +30,7 @@ import dev.quoin.protocol.rpc.AuthRoleAddRequest;
 import dev.quoin.protocol.rpc.AuthRoleDeleteRequest;
 import dev.quoin.protocol.rpc.AuthRoleGrantPermissionRequest;
 import dev.quoin.protocol.rpc.AuthUserAddRequest;
+import dev.quoin.protocol.rpc.AuthUserDeleteRequest;
 import dev.quoin.protocol.rpc.AuthUserGetRequest;
 import dev.quoin.protocol.rpc.AuthUserGetResponse;
 import dev.quoin.protocol.rpc.AuthUserGrantRoleRequest;
@@ -30,21 +38,28 @@ import dev.quoin.protocol.rpc.AuthUserListRequest;
 import dev.quoin.protocol.rpc.AuthenticateRequest;
 import dev.quoin.protocol.rpc.AuthenticateResponse;
 import dev.quoin.protocol.rpc.PutRequest;
+import dev.quoin.protocol.rpc.PutResponse;
 import dev.quoin.protocol.rpc.WatchCreateRequest;
 import dev.quoin.protocol.rpc.WatchRequest;
 import dev.quoin.protocol.rpc.WatchResponse;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.security.MessageDigest;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests users whose passwords and tokens a provider checks. */
 class ExternalUsersTest {
@@ -258,6 +273,115 @@ class ExternalUsersTest {
         assertThat(put("signed")).isEmpty();
         identified = Identity.anonymous();
         assertThat(put("signed")).isEqualTo(INVALID);
+    }
+
+    @Test
+    void leaderBlocksUserWhomRelayingMemberStillAdmits() throws IOException {
+        put(logIn("ann"));
+        Identity sent = new Identity(lastEntry().getHeader().getUsername(), "on behalf of dir:ann");
+        assertThat(relayedPut(sent)).isEmpty();
+        addUser("dir:ann");
+        assertThat(relayedPut(sent)).isEqualTo(DENIED);
+    }
+
+    @Test
+    void leaderResolvesRelayedSession() throws Exception {
+        byte[] hash = MessageDigest.getInstance("SHA-256").digest(logIn("ann").getBytes(UTF_8));
+        String digest = HexFormat.of().formatHex(hash, 0, 16);
+        assertThat(relayedPut(new Identity("", "session " + digest))).isEmpty();
+        assertThat(relayedPut(new Identity("", "session unknown"))).isEqualTo(INVALID);
+        assertThat(put("quoin-session-" + digest)).isEqualTo(INVALID);
+    }
+
+    @Test
+    void stalledMemberSendsStreamWithUnknownSessionElsewhere() {
+        member.log().trouble = "the disk hangs";
+        member.log().lead(0);
+        member.log().holdBarriers();
+        RecordedCall stream = call("quoin-session-new", EtcdMethods.WATCH, WatchRequest.getDefaultInstance());
+        assertThat(stream.text()).isEqualTo(Relay.TRY_ELSEWHERE);
+    }
+
+    @Test
+    void openStreamLosesWithdrawnGroup() throws IOException {
+        WatchRequest create = WatchRequest.newBuilder()
+                .setCreateRequest(WatchCreateRequest.newBuilder().setKey(KEY))
+                .build();
+        result = CompletableFuture.completedFuture(Identity.anonymous());
+        identified = ANN;
+        RecordedCall stream = member.begin(EtcdMethods.WATCH, create, Map.of("token", "signed"));
+        member.run("the stream opens", () -> stream.requested() > 0);
+        identified = new Identity(ANN.name(), Identity.TOKEN, Set.of("dir:other"));
+        member.onLoop(() -> stream.listener().onMessage(ByteBuffer.wrap(create.toByteArray())));
+        runFor(1);
+        assertThat(WatchResponse.parseFrom(stream.messages().getLast()).getCancelReason())
+                .contains(INVALID);
+    }
+
+    @Test
+    void newRoleAccountFailsNoWriteInFlight() throws IOException {
+        String token = logIn("ann");
+        long revision = revisionAfterPut();
+        member.log().applyEvery(Duration.ofMillis(10));
+        RecordedCall first = member.begin(EtcdMethods.KV_PUT, PUT, Map.of("token", token));
+        List<RecordedCall> calls = new ArrayList<>(List.of(first));
+        for (int i = 0; i < 20; i++) {
+            calls.add(member.begin(EtcdMethods.KV_PUT, PUT, Map.of("token", root)));
+            member.host.simulation().runFor(Duration.ofMillis(5));
+        }
+        member.run("all calls end", () -> calls.stream().allMatch(RecordedCall::isEnded));
+        assertThat(calls).extracting(RecordedCall::text).containsOnly("");
+        assertThat(revisionAfterPut()).isEqualTo(revision + calls.size() + 1);
+    }
+
+    @Test
+    void limitsRoleAccountsUntilOneIsDeleted() {
+        for (int i = 0; i < 1000; i++) {
+            asRoot(
+                    EtcdMethods.AUTH_USER_ADD,
+                    AuthUserAddRequest.newBuilder()
+                            .setName("quoin-roles-" + i)
+                            .setOptions(UserAddOptions.newBuilder().setNoPassword(true))
+                            .build());
+        }
+        assertThat(put("opaque")).contains("too many role accounts");
+        asRoot(
+                EtcdMethods.AUTH_USER_DELETE,
+                AuthUserDeleteRequest.newBuilder().setName("quoin-roles-0").build());
+        assertThat(put("opaque")).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 1000})
+    void largeTokenResultsEvictNoPasswordSession(int count) throws IOException {
+        String token = logIn("ann");
+        Set<String> groups = new HashSet<>(ANN.groups());
+        for (int i = 0; i < count; i++) {
+            groups.add("g".repeat((3 << 20) / count) + i);
+        }
+        result = CompletableFuture.completedFuture(new Identity("dir:bob", Identity.TOKEN, groups));
+        assertThat(List.of(put("opaque"), put(token))).containsOnly("");
+    }
+
+    private long revisionAfterPut() throws IOException {
+        PutResponse response = PutResponse.parseFrom(asRoot(EtcdMethods.KV_PUT, PUT));
+        return response.getHeader().getRevision();
+    }
+
+    private String relayedPut(Identity sent) {
+        String path = EtcdMethods.KV_PUT.path();
+        RecordedCall call = new RecordedCall(path, member::onLoop, Map.of("token", "relayed"));
+        Call relayed = new ForwardedCall(call) {
+            @Override
+            public Identity identity() {
+                return sent;
+            }
+        };
+        ApiHandler api = ((ExternalGate) member.node.api()).forRelayedCalls();
+        ApiMethod.Unary put = (ApiMethod.Unary) Objects.requireNonNull(api.method(path));
+        member.onLoop(() -> put.handler().handle(relayed, ByteBuffer.wrap(PUT.toByteArray())));
+        member.run("the put ends", call::isEnded);
+        return call.text();
     }
 
     private void runFor(int seconds) {

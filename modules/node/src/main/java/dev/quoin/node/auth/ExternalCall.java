@@ -12,22 +12,24 @@ final class ExternalCall extends ForwardedCall {
     static final String ON_BEHALF_OF = "on behalf of ";
 
     private final LiveRules rules;
-    private final Supplier<Identity> user;
+    private final Identity user;
+    private final Supplier<Identity> current;
     private final Identity account;
 
-    /** Wraps a call. {@code user} returns the anonymous identity after the token has expired. */
-    ExternalCall(Call call, LiveRules rules, Supplier<Identity> user, String account) {
+    /** Wraps a call. It loses its access if {@code current} no longer returns the same user with the same groups. */
+    ExternalCall(Call call, LiveRules rules, Identity user, Supplier<Identity> current, String account) {
         super(call);
         this.rules = rules;
         this.user = user;
-        this.account = new Identity(account, ON_BEHALF_OF + user.get().name());
+        this.current = current;
+        this.account = new Identity(account, ON_BEHALF_OF + user.name());
     }
 
     /** Decides anew each time, because the core asks again after a read barrier and for each request on a stream. */
     @Override
     public Identity identity() {
-        Identity now = user.get();
-        if (!now.isByToken()) {
+        Identity now = current.get();
+        if (!now.equals(user)) {
             return Identity.anonymous();
         }
         return rules.now().grants(now.name()) == null ? account : now;

@@ -9,10 +9,14 @@ import dev.quoin.api.transport.ApiHandler;
 import dev.quoin.api.transport.ApiMethod;
 import dev.quoin.api.transport.Call;
 import dev.quoin.api.transport.CallListener;
+import dev.quoin.api.transport.StatusCode;
 import dev.quoin.api.transport.StreamHandler;
 import dev.quoin.api.transport.UnaryHandler;
 import dev.quoin.core.auth.identity.DeferredStream;
+import dev.quoin.core.auth.rules.CallKind;
+import dev.quoin.core.auth.rules.MethodRules;
 import dev.quoin.core.read.LinearizableReads;
+import dev.quoin.core.relay.Relay;
 import dev.quoin.core.response.CallResponses;
 import dev.quoin.core.response.HeapBudget;
 import dev.quoin.core.response.RequestException;
@@ -24,6 +28,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
@@ -41,9 +46,12 @@ public final class ExternalGate implements ApiHandler {
     private static final Pattern SIMPLE_TOKEN = Pattern.compile("[a-zA-Z]{16}\\.\\d+");
 
     private static final int CALL_BYTES = 512;
+    private static final int MAX_CACHED_GROUPS = 32;
 
     private final Map<String, ApiMethod> methods = new LinkedHashMap<>();
     private final Map<String, CompletableFuture<Identity>> checking = new ConcurrentHashMap<>();
+    private final ApiHandler api;
+    private final Relay relay;
     private final ExternalUsers users;
     private final @Nullable TokenCheck tokens;
     private final RoleAccounts accounts;
@@ -51,8 +59,15 @@ public final class ExternalGate implements ApiHandler {
     private final HeapBudget forProviders;
     private final HeapBudget forCluster;
 
+    /** Separate from the password sessions, which a member cannot recover after it has dropped them. */
+    private final Sessions checkedTokens;
+
     /** Wraps a complete API. Calls that wait for a provider have their own budget, which a dead provider exhausts. */
-    public ExternalGate(ApiHandler api, ExternalUsers users, LinearizableReads reads, Supplier<HeapBudget> budgets) {
+    public ExternalGate(
+            ApiHandler api, ExternalUsers users, LinearizableReads reads, Relay relay, Supplier<HeapBudget> budgets) {
+        this.api = api;
+        this.relay = relay;
+        this.checkedTokens = users.sessions().newTable();
         this.users = users;
         this.tokens = Optional.ofNullable(users.providers())
                 .flatMap(Authenticator::tokenCheck)
@@ -74,6 +89,43 @@ public final class ExternalGate implements ApiHandler {
         return methods.values();
     }
 
+    /** Returns the API for the calls that other members relay. Their rules and sessions may be stale. */
+    public ApiHandler forRelayedCalls() {
+        return new WrappedApi(api, this::wrapRelayed);
+    }
+
+    private ApiMethod wrapRelayed(ApiMethod method) {
+        return method instanceof ApiMethod.Unary unary
+                ? new ApiMethod.Unary(unary.path(), (call, request) -> handleRelayed(unary.handler(), call, request))
+                : method;
+    }
+
+    private void handleRelayed(UnaryHandler handler, Call call, ByteBuffer request) {
+        Identity sent = call.identity();
+        if (sent.method().startsWith(ExternalCall.ON_BEHALF_OF)) {
+            Identity user = new Identity(sent.method().substring(ExternalCall.ON_BEHALF_OF.length()), Identity.TOKEN);
+            handler.handle(new ExternalCall(call, users.rules(), user, () -> user, sent.name()), request);
+        } else if (!sent.isKnown() && sent.method().startsWith(UnresolvedCall.SESSION)) {
+            String digest = sent.method().substring(UnresolvedCall.SESSION.length());
+            admit(handler, new Arrival(call, Sessions.TOKEN_PREFIX, digest), request);
+        } else {
+            handler.handle(call, request);
+        }
+    }
+
+    /** Returns true if a read barrier would wait for this member's disk, while other members can serve the client. */
+    private boolean cannotCatchUp() {
+        return relay.isStuck() || relay.masksStall();
+    }
+
+    private static boolean canBeRelayed(Call call) {
+        MethodRules rules = MethodRules.find(call.method());
+        return rules != null
+                && rules.kind() != CallKind.LOCAL
+                && rules.kind() != CallKind.UNRELAYED
+                && call.header(Relay.LOCAL_ONLY) == null;
+    }
+
     private ApiMethod wrap(ApiMethod method) {
         return switch (method) {
             case ApiMethod.Unary unary ->
@@ -89,9 +141,16 @@ public final class ExternalGate implements ApiHandler {
             handler.handle(call, request);
             return;
         }
-        Arrival arrival = new Arrival(call, token);
+        admit(handler, new Arrival(call, token, null), request);
+    }
+
+    private void admit(UnaryHandler handler, Arrival arrival, ByteBuffer request) {
         if (arrival.tryIdentify()) {
             handler.handle(arrival.identified, request);
+            return;
+        }
+        if (arrival.isSession() && cannotCatchUp() && canBeRelayed(arrival.call)) {
+            handler.handle(new UnresolvedCall(arrival.call, arrival.digest()), request);
             return;
         }
         ByteBuffer copy = ByteBuffer.allocate(request.remaining())
@@ -105,7 +164,7 @@ public final class ExternalGate implements ApiHandler {
         if (token == null) {
             return handler.open(call);
         }
-        Arrival arrival = new Arrival(call, token);
+        Arrival arrival = new Arrival(call, token, null);
         if (arrival.tryIdentify()) {
             return handler.open(arrival.identified);
         }
@@ -122,24 +181,35 @@ public final class ExternalGate implements ApiHandler {
                         .toCompletableFuture()
                         .thenApply(user -> {
                             if (user.isKnown()) {
-                                users.sessions().add(users.sessions().create(token, user));
+                                checkedTokens.add(checkedTokens.create(token, trimmed(user)));
                             }
                             return user;
                         }));
         return result.whenComplete((_, _) -> checking.remove(token, result));
     }
 
+    /** Reduces a long list of groups to those that are roles. A short list stays, so that new roles apply at once. */
+    private Identity trimmed(Identity user) {
+        if (user.groups().size() <= MAX_CACHED_GROUPS) {
+            return user;
+        }
+        List<String> roles = RoleAccounts.roles(user, users.rules().now());
+        return new Identity(user.name(), user.method(), Set.copyOf(roles));
+    }
+
     /** A call with a token that may be external. Owned by the call's event loop. */
     private final class Arrival {
         private final Call call;
         private final String token;
+        private final @Nullable String relayedDigest;
         private Call identified;
         private Identity user = Identity.anonymous();
         private Supplier<Identity> current = Identity::anonymous;
 
-        Arrival(Call call, String token) {
+        Arrival(Call call, String token, @Nullable String relayedDigest) {
             this.call = call;
             this.token = token;
+            this.relayedDigest = relayedDigest;
             this.identified = call;
         }
 
@@ -164,11 +234,16 @@ public final class ExternalGate implements ApiHandler {
             return token.startsWith(Sessions.TOKEN_PREFIX);
         }
 
+        private String digest() {
+            return relayedDigest == null ? Texts.digest(token) : relayedDigest;
+        }
+
         private boolean findSession() {
-            Sessions.Session session = users.sessions().find(token);
+            Sessions table = isSession() ? users.sessions() : checkedTokens;
+            Sessions.Session session = table.find(digest());
             if (session != null) {
                 user = session.user();
-                current = () -> users.sessions().user(session);
+                current = () -> table.user(session);
             }
             return session != null;
         }
@@ -182,7 +257,7 @@ public final class ExternalGate implements ApiHandler {
         }
 
         private void actAs(String account) {
-            identified = new ExternalCall(call, users.rules(), current, account);
+            identified = new ExternalCall(call, users.rules(), user, current, account);
         }
 
         void await(int bytes, Runnable proceed) {
@@ -213,6 +288,11 @@ public final class ExternalGate implements ApiHandler {
 
         /** Catches up with the sessions and roles of the cluster, and then prepares the account. */
         private void awaitCluster(int bytes, Runnable proceed) {
+            if (cannotCatchUp()) {
+                call.preferOtherMembers();
+                call.fail(StatusCode.UNAVAILABLE, Relay.TRY_ELSEWHERE);
+                return;
+            }
             waitFor(forCluster, bytes, this::barrier, _ -> {
                 if (!user.isKnown() && !findSession()) {
                     proceed.run();

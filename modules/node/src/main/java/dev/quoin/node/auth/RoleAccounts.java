@@ -1,5 +1,6 @@
 package dev.quoin.node.auth;
 
+import com.google.protobuf.ByteString;
 import com.google.protobuf.MessageLite;
 import dev.quoin.api.auth.Identity;
 import dev.quoin.api.support.InProcessCall;
@@ -9,11 +10,14 @@ import dev.quoin.api.transport.StatusCode;
 import dev.quoin.core.auth.rules.Grants;
 import dev.quoin.core.auth.rules.Rules;
 import dev.quoin.core.auth.state.LiveRules;
+import dev.quoin.core.response.Decoding;
 import dev.quoin.protocol.auth.UserAddOptions;
 import dev.quoin.protocol.error.EtcdError;
 import dev.quoin.protocol.method.EtcdMethods;
 import dev.quoin.protocol.rpc.AuthUserAddRequest;
 import dev.quoin.protocol.rpc.AuthUserGrantRoleRequest;
+import dev.quoin.protocol.rpc.AuthUserListRequest;
+import dev.quoin.protocol.rpc.AuthUserListResponse;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Map;
@@ -31,10 +35,16 @@ import org.jspecify.annotations.Nullable;
 final class RoleAccounts {
     private static final String PREFIX = "quoin-roles-";
 
+    /** Accounts that are created at the same time can exceed this limit. */
+    private static final int MAX_ACCOUNTS = 1000;
+
     private final LiveRules rules;
     private final ApiHandler api;
 
-    private final Map<String, CompletableFuture<Boolean>> pending = new ConcurrentHashMap<>();
+    private final Map<String, CompletableFuture<ByteString>> pending = new ConcurrentHashMap<>();
+
+    /** The auth revision at which the limit was last reached. Refusals at this revision need no further count. */
+    private volatile long fullAt;
 
     RoleAccounts(LiveRules rules, ApiHandler api) {
         this.rules = rules;
@@ -74,17 +84,42 @@ final class RoleAccounts {
             return CompletableFuture.completedFuture(found == null ? user.name() : found);
         }
         String name = name(roles);
-        CompletableFuture<Boolean> created = pending.computeIfAbsent(name, _ -> create(name, roles));
+        CompletableFuture<ByteString> created = pending.computeIfAbsent(name, _ -> create(name, roles));
         return created.whenComplete((_, _) -> pending.remove(name, created)).thenApply(_ -> name);
     }
 
-    private CompletableFuture<Boolean> create(String name, List<String> roles) {
-        CompletableFuture<Boolean> done = asRoot(
-                EtcdMethods.AUTH_USER_ADD,
-                AuthUserAddRequest.newBuilder()
-                        .setName(name)
-                        .setOptions(UserAddOptions.newBuilder().setNoPassword(true))
-                        .build());
+    private CompletableFuture<Boolean> hasSpaceFor(String name) {
+        Rules now = rules.now();
+        boolean exists = now.grants(name) != null;
+        if (exists || now.revision() == fullAt) {
+            return CompletableFuture.completedFuture(exists);
+        }
+        return asRoot(EtcdMethods.AUTH_USER_LIST, AuthUserListRequest.getDefaultInstance())
+                .thenApply(response -> {
+                    boolean isFull = countAccounts(response) >= MAX_ACCOUNTS;
+                    fullAt = isFull ? now.revision() : 0;
+                    return !isFull;
+                });
+    }
+
+    private static long countAccounts(ByteString response) {
+        return Decoding.parse(() -> AuthUserListResponse.parseFrom(response)).getUsersList().stream()
+                .filter(user -> user.startsWith(PREFIX))
+                .count();
+    }
+
+    private CompletableFuture<ByteString> create(String name, List<String> roles) {
+        CompletableFuture<ByteString> done = hasSpaceFor(name).thenCompose(hasSpace -> {
+            if (!hasSpace) {
+                throw new IllegalStateException("too many role accounts; delete old users named " + PREFIX + "*");
+            }
+            return asRoot(
+                    EtcdMethods.AUTH_USER_ADD,
+                    AuthUserAddRequest.newBuilder()
+                            .setName(name)
+                            .setOptions(UserAddOptions.newBuilder().setNoPassword(true))
+                            .build());
+        });
         for (String role : roles) {
             done = done.thenCompose(_ -> asRoot(
                     EtcdMethods.AUTH_USER_GRANT_ROLE,
@@ -97,7 +132,7 @@ final class RoleAccounts {
     }
 
     /** Uses the client API, so that the change is audited and respects the heap limit. */
-    private CompletableFuture<Boolean> asRoot(EtcdMethods method, MessageLite request) {
+    private CompletableFuture<ByteString> asRoot(EtcdMethods method, MessageLite request) {
         RootCall call = new RootCall(method);
         ApiMethod.Unary served = (ApiMethod.Unary) Objects.requireNonNull(api.method(method.path()));
         served.handler().handle(call, ByteBuffer.wrap(request.toByteArray()));
@@ -106,7 +141,8 @@ final class RoleAccounts {
 
     /** Its steps run one after another and never block, so it needs no event loop. */
     private static final class RootCall extends InProcessCall {
-        final CompletableFuture<Boolean> done = new CompletableFuture<>();
+        final CompletableFuture<ByteString> done = new CompletableFuture<>();
+        private ByteString response = ByteString.EMPTY;
 
         RootCall(EtcdMethods method) {
             super(method.path());
@@ -134,13 +170,13 @@ final class RoleAccounts {
 
         @Override
         public void send(ByteBuffer message) {
-            // Only the status matters.
+            response = ByteString.copyFrom(message.duplicate());
         }
 
         @Override
         public void close(StatusCode code, String text) {
             if (code == StatusCode.OK || text.equals(EtcdError.USER_ALREADY_EXIST.text())) {
-                done.complete(true);
+                done.complete(response);
             } else {
                 done.completeExceptionally(
                         new IllegalStateException("cannot create the account for the user's roles: " + text));

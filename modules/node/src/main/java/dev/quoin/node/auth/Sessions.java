@@ -55,6 +55,11 @@ public final class Sessions {
         this.ttl = ttl;
     }
 
+    /** Returns an empty table with the same lifetime, and a memory limit of its own. */
+    Sessions newTable() {
+        return new Sessions(clock, ttl);
+    }
+
     Session create(String token, Identity user) {
         return new Session(Texts.digest(token), clock.wallMillis() + ttl.toMillis(), user);
     }
@@ -77,10 +82,10 @@ public final class Sessions {
         byDigest.put(session.digest, session);
     }
 
-    /** Returns the live session of a token, or null. */
+    /** Returns the live session for a token's digest, or null. */
     @Nullable
-    Session find(String token) {
-        Session session = byDigest.get(Texts.digest(token));
+    Session find(String digest) {
+        Session session = byDigest.get(digest);
         return session != null && isLive(session) ? session : null;
     }
 

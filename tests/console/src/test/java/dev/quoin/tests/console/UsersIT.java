@@ -134,4 +134,18 @@ class UsersIT {
         session.logIn("alice", "a");
         session.awaitText("All 3 members are reachable.");
     }
+
+    /** An external user's token belongs to another account than the login name, or comes without a name. */
+    @Test
+    void acceptsValidTokenWithoutReadableAccount() {
+        session.logIn("alice", "a");
+        session.awaitText("All 3 members are reachable.");
+        for (String name : new String[] {"bob", ""}) {
+            session.page().evaluate("""
+                    name => sessionStorage.setItem("quoin-session",
+                        JSON.stringify({...JSON.parse(sessionStorage.getItem("quoin-session")), name}))""", name);
+            session.page().reload();
+            session.awaitText("All 3 members are reachable.");
+        }
+    }
 }

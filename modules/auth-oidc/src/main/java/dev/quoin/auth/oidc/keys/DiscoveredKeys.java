@@ -25,7 +25,8 @@ public final class DiscoveredKeys implements KeyFetcher {
 
     @Override
     public String text() throws KeysException {
-        KeyFetcher found = KeyFetcher.of(keysUrl(metadata.text()), access);
+        String url = keysUrl(metadata.text());
+        KeyFetcher found = KeyFetcher.of(url, access.forDiscovered(issuer, url));
         keys = found;
         // A concurrent abort may have missed this fetcher.
         if (aborted) {

@@ -18,6 +18,16 @@ import org.jspecify.annotations.Nullable;
  * @param tokenFile a bearer token, or an empty string
  */
 public record IssuerAccess(String caFile, String tokenFile) {
+    /** Withholds the token from a URL outside the issuer's origin, unless the CA file authenticates its server. */
+    IssuerAccess forDiscovered(String issuer, String url) {
+        boolean isPinned = !caFile.isEmpty() && url.startsWith("https://");
+        return isPinned || origin(url).equalsIgnoreCase(origin(issuer)) ? this : new IssuerAccess(caFile, "");
+    }
+
+    private static String origin(String url) {
+        return url.replaceFirst("^(\\w+://[^/?#]*).*", "$1").replaceFirst("^(https:.*):443$", "$1");
+    }
+
     /** Returns the trusted CAs, or null for the system's. */
     public @Nullable KeyStore authorities() throws KeysException {
         if (caFile.isEmpty()) {

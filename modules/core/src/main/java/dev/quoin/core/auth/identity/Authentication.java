@@ -165,12 +165,14 @@ public final class Authentication implements Callers {
     /** Returns the permissions of a call. Looks up the token's user each time this method is called. */
     public Access access(Call call) {
         Caller caller = of(call);
-        if (caller.isFromProvider()
-                && hasManyRequests(call.method())
-                && !call.currentIdentity().isByToken()) {
+        if (caller.isFromProvider() && hasManyRequests(call.method()) && !isStill(caller, call.currentIdentity())) {
             throw new RequestException(EtcdError.INVALID_AUTH_TOKEN);
         }
         return access(caller);
+    }
+
+    private static boolean isStill(Caller caller, Identity current) {
+        return current.isByToken() && current.name().equals(caller.username());
     }
 
     /** Returns true for the streams on which a client can still send requests after its token has expired. */

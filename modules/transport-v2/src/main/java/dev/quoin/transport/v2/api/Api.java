@@ -156,10 +156,13 @@ public final class Api {
         ByteBuffer bytes = ByteBuffer.wrap(
                 WatchRequest.newBuilder().setCreateRequest(create).build().toByteArray());
         CallListener[] listener = new CallListener[1];
+        call.whenRequested(() -> {
+            if (!call.isCancelled()) {
+                guard(call, () -> listener[0].onMessage(bytes));
+            }
+        });
         client.loop()
                 .execute(() -> guard(call, () -> listener[0] = served.handler().open(call)));
-        // Deliver the request in a separate task, so that the listener is not called from within open.
-        client.loop().execute(() -> guard(call, () -> listener[0].onMessage(bytes)));
         long end = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(millis);
         try {
             boolean over = false;

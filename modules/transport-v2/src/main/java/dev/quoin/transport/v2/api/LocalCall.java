@@ -12,6 +12,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
 /** An in-process call made by this plugin. Its responses are queued for the calling thread. */
@@ -28,6 +29,7 @@ final class LocalCall extends InProcessCall {
     private final BlockingQueue<Part> parts = new LinkedBlockingQueue<>();
     private final AtomicInteger waiting = new AtomicInteger();
     private final AtomicLong admitted = new AtomicLong();
+    private final AtomicReference<@Nullable Runnable> delivery = new AtomicReference<>();
     private volatile boolean ended;
     private volatile boolean cancelled;
 
@@ -133,9 +135,18 @@ final class LocalCall extends InProcessCall {
         return !ended && !cancelled && waiting.get() == 0;
     }
 
-    /** Does nothing: the single request message is delivered immediately. */
+    /** Sets the task that delivers a stream's only message. A stream that waits for a login would lose it earlier. */
+    void whenRequested(Runnable task) {
+        delivery.set(task);
+    }
+
     @Override
-    public void request(int messages) {}
+    public void request(int messages) {
+        Runnable task = delivery.getAndSet(null);
+        if (task != null) {
+            loop().execute(task);
+        }
+    }
 
     @Override
     public boolean isCancelled() {

@@ -51,8 +51,9 @@ export async function recognise() {
   }
   const [by, encoded] = (await page("who")).split(" ");
   const other = decodeURIComponent(encoded ?? "");
-  const user = token ? name || other : other;
-  if (!user) return false;
+  // The member has accepted the token, even if it cannot name the user here. A token overrides a certificate.
+  const user = token ? name || (by === "certificate" ? "" : other) : other;
+  if (!user && !token) return false;
   try {
     session = await permitted(user, token ? (name ? "password" : "token") : by === "certificate" ? by : "token");
   } catch (error) {
@@ -66,12 +67,13 @@ export async function recognise() {
 /** @param {string} name @param {Session["by"]} by @returns {Promise<Session>} */
 async function permitted(name, by) {
   const session = { name, by, usersOn: true, admin: false, grants: /** @type {Grant[]} */ ([]), known: true };
+  if (!name) return { ...session, known: false };
   let roles;
   try {
     ({ roles } = await call("user", { name }));
   } catch (error) {
-    // An authentication provider may accept users that the cluster has no record of. Their grants are unknown.
-    if (error instanceof Refusal && error.message.includes("user name not found")) return { ...session, known: false };
+    // An external user acts under another name than the login name, or has no record. Their grants are unknown.
+    if (error instanceof Refusal && /user name not found|permission denied/.test(error.message)) return { ...session, known: false };
     throw error;
   }
   if (roles.includes("root")) return { ...session, admin: true };
