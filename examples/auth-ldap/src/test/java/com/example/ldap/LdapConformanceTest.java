@@ -98,10 +98,14 @@ class LdapConformanceTest extends AuthProviderConformance {
 
     private static Map<String, String> valid() {
         return Map.of(
-                "url", "ldaps://127.0.0.1:" + server.port(),
-                "ca-file", server.caFile().toString(),
-                "users", "ou=people,o=test",
-                "groups", "ou=groups,o=test");
+                "url",
+                "ldaps://127.0.0.1:" + server.port(),
+                "ca-file",
+                server.caFile().toString(),
+                "users",
+                "ou=people,o=test",
+                "groups",
+                "ou=groups,o=test");
     }
 
     private static Map<String, String> with(String key, String value) {
