@@ -14,6 +14,9 @@ public interface LogRecovery {
     /** Returns the ID of the member whose state the operator chose, or 0. */
     long source();
 
+    /** Returns true if the operator has confirmed that no member can use the old log any longer. */
+    boolean isOldLogDisabled();
+
     /** Returns true if nothing may be changed. */
     boolean isDryRun();
 

@@ -46,27 +46,31 @@ public final class RecoverLogCommand implements LogRecovery {
     private static final String FROM = "--from";
     private static final int MAX_MESSAGE_BYTES = 2 << 20;
     private static final String HELP = """
-            Usage: quoin recover-log [--dry-run] [--from=ID] [the flags or --config-file of any member]
+            Usage: quoin recover-log [--dry-run] [--from=ID] [--old-log-disabled] [the flags or --config-file of any member]
 
             Starts a new shared log from the most advanced member, after the old log has lost records.
             First restart all members on an empty log, and leave them running. The command reaches them
             at their peer URLs. It erases no writes, and can be repeated.
 
-              --dry-run   compare the members, and change nothing
-              --from=ID   keep this member's state, although other members have forked or are unreachable
+              --dry-run            compare the members, and change nothing
+              --from=ID            keep this member's state, although others have forked or are unreachable
+              --old-log-disabled   confirm that unreachable members can no longer use the old log
             """;
 
     private final PeerTransport peers;
     private final PrintStream out;
     private final long source;
     private final boolean dryRun;
+    private final boolean oldLogDisabled;
     private final Map<Long, List<String>> urls = new TreeMap<>(Long::compareUnsigned);
 
-    private RecoverLogCommand(PeerTransport peers, PrintStream out, long source, boolean dryRun) {
+    private RecoverLogCommand(
+            PeerTransport peers, PrintStream out, long source, boolean dryRun, boolean oldLogDisabled) {
         this.peers = peers;
         this.out = out;
         this.source = source;
         this.dryRun = dryRun;
+        this.oldLogDisabled = oldLogDisabled;
     }
 
     /** Runs the command with the arguments after {@code recover-log}. */
@@ -74,6 +78,7 @@ public final class RecoverLogCommand implements LogRecovery {
             List<String> arguments, Map<String, String> variables, PluginCatalog plugins, PrintStream out) {
         List<String> flags = new ArrayList<>(arguments);
         boolean dryRun = flags.remove("--dry-run");
+        boolean oldLogDisabled = flags.remove("--old-log-disabled");
         long source = takeSource(flags);
         Settings settings = StartSettings.read(flags, variables, plugins);
         if (settings.help() != HelpWanted.NONE) {
@@ -101,7 +106,7 @@ public final class RecoverLogCommand implements LogRecovery {
                                         List.of(),
                                         authenticator,
                                         MAX_MESSAGE_BYTES))) {
-            RecoverLogCommand command = new RecoverLogCommand(peers, out, source, dryRun);
+            RecoverLogCommand command = new RecoverLogCommand(peers, out, source, dryRun, oldLogDisabled);
             command.findMembers(options, settings.text("initial-cluster") != null);
             providers.consensus().recoverLog(command);
         }
@@ -170,6 +175,11 @@ public final class RecoverLogCommand implements LogRecovery {
     @Override
     public long source() {
         return source;
+    }
+
+    @Override
+    public boolean isOldLogDisabled() {
+        return oldLogDisabled;
     }
 
     @Override

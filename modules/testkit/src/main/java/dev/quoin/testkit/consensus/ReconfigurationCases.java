@@ -28,6 +28,7 @@ public interface ReconfigurationCases extends EngineCases {
         cluster.awaitAgreement();
         assertThat(second.node().status().learner()).isFalse();
         assertThat(first.node().isReadSafeNow()).isFalse();
+        cluster.simulation().runUntil("a leader", () -> second.node().status().leaderId() != 0, SimCluster.PATIENCE);
         cluster.proposeAndAwait(second, "b");
         assertThat(change(cluster, first, Kind.REMOVE, 2).failure()).isNull();
         second.crash();

@@ -34,6 +34,7 @@ class LogRecoveryIT {
             CommandResult result = new Command(List.of(
                             ahead.spec().program().executable().toString(),
                             "recover-log",
+                            "--old-log-disabled",
                             "--consensus=shared-log",
                             "--initial-cluster=" + members.initialCluster(),
                             "--initial-advertise-peer-urls=" + behind.spec().advertisedPeerUrl()))

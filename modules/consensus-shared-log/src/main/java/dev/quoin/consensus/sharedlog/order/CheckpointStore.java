@@ -18,6 +18,8 @@ public final class CheckpointStore {
     private final CheckpointFile file;
     private final LogKey key;
     private Checkpoint checkpoint;
+    private boolean tooShort;
+    private volatile boolean joinOnly;
 
     /**
      * Loads the checkpoint for a state with the given applied index.
@@ -35,6 +37,13 @@ public final class CheckpointStore {
                             + " add it again");
         }
         this.checkpoint = key.isKnown() ? found.withKey() : found;
+        tooShort = file.wasTooShort();
+        joinOnly = file.mayOnlyJoin();
+        try {
+            rewindKeys(applied);
+        } catch (IOException e) {
+            throw new ClusterException(Reason.IO, key + ": " + e.getMessage(), e);
+        }
     }
 
     /** Returns the current checkpoint. */
@@ -52,12 +61,12 @@ public final class CheckpointStore {
      *
      * @return true if this call wrote to the disk
      */
-    public boolean takeKey(byte[] header) throws IOException {
-        return keyed(key.take(header));
+    public boolean takeKey(long position, byte[] header) throws IOException {
+        return keyed(key.take(position, header));
     }
 
-    boolean addKey(long generation, byte[] header) throws IOException {
-        return keyed(key.add(generation, header));
+    boolean addKey(long position, long generation, byte[] header) throws IOException {
+        return keyed(key.add(position, generation, header));
     }
 
     private boolean keyed(boolean taken) throws IOException {
@@ -84,6 +93,7 @@ public final class CheckpointStore {
                 .founded(new Numbering(at, founding.index(), founding.members().size()))
                 .durable(applied, at, sum);
         file.saveMismatch(null);
+        saveTooShort(false);
         Claim previous = new Claim(founding.term(), Writer.NONE);
         save(founding.term() == 0 ? next : next.claimed(founding.index(), previous));
     }
@@ -100,6 +110,7 @@ public final class CheckpointStore {
     /** Prepares for installing a snapshot by saving a checkpoint that is valid for both the old and the new state. */
     public void replacing(Checkpoint other) throws IOException {
         file.saveMismatch(null);
+        saveTooShort(false);
         Checkpoint both = new Checkpoint(
                 other.numbering(),
                 checkpoint.claims(),
@@ -110,9 +121,49 @@ public final class CheckpointStore {
         save(both.claimed(other.index(), other.claim()));
     }
 
-    /** Drops the claims that were saved but not applied, because the log may have lost them. */
+    /** Drops the claims and keys that were saved but not applied, because the log may have lost them. */
     public void rewind(long applied) throws IOException {
         save(checkpoint.upTo(applied));
+        rewindKeys(applied);
+    }
+
+    /** Drops the keys beyond the state. If the log has lost one, no other member could read what it encrypts. */
+    public void rewindKeys(long applied) throws IOException {
+        long covered = checkpoint.resume(applied);
+        if (key.hasKeysAfter(covered)) {
+            saveWithoutKey();
+            key.dropAfter(covered);
+            keyed(key.isKnown());
+        }
+    }
+
+    private void saveWithoutKey() throws IOException {
+        Checkpoint old = checkpoint;
+        save(new Checkpoint(old.numbering(), old.claims(), old.index(), old.position(), old.sum(), false));
+    }
+
+    /** Returns true if the log has ended before the state. Only a matching checksum then lets the member continue. */
+    public boolean wasTooShort() {
+        return tooShort && checkpoint.numbering().isKnown();
+    }
+
+    /** Sets the result of {@link #wasTooShort}. */
+    public void saveTooShort(boolean value) throws IOException {
+        if (tooShort != value) {
+            file.saveTooShort(value);
+            tooShort = value;
+        }
+    }
+
+    /** Returns true if this member must not found a log, because its state may lack writes. Thread-safe. */
+    public boolean mayOnlyJoin() {
+        return joinOnly;
+    }
+
+    /** Sets the result of {@link #mayOnlyJoin}. */
+    public void saveJoinOnly(boolean value) throws IOException {
+        file.saveJoinOnly(value);
+        joinOnly = value;
     }
 
     /**
@@ -129,9 +180,8 @@ public final class CheckpointStore {
 
     /** Leaves the log, and keeps the state as the seed of a new one. After a crash, the call can be repeated. */
     public void leaveLog(long applied) throws IOException {
-        Checkpoint old = checkpoint;
-        save(new Checkpoint(old.numbering(), old.claims(), old.index(), old.position(), old.sum(), false));
+        saveWithoutKey();
         key.retire();
-        save(Checkpoint.seeded(applied, old.claim().term()));
+        save(Checkpoint.seeded(applied, checkpoint.claim().term()));
     }
 }

@@ -15,6 +15,11 @@ public final class History {
     private final int[] sums = new int[SIZE];
     private long last;
 
+    /** The checkpoint's position. A state of an earlier release has no other checksum, so this one never expires. */
+    private long anchor;
+
+    private int anchorSum;
+
     /** Records the checksums of a batch. */
     public synchronized void add(LogBatch batch) {
         long at = batch.first();
@@ -26,7 +31,9 @@ public final class History {
     }
 
     /** Replaces the checksums with those of a state that covers the log up to a position. */
-    synchronized void resume(long position, LongToIntFunction sumAt) {
+    synchronized void resume(long position, long checkpoint, LongToIntFunction sumAt) {
+        anchor = checkpoint;
+        anchorSum = sumAt.applyAsInt(checkpoint);
         last = position;
         for (long at = position; at > position - SIZE; at--) {
             sums[slot(at)] = at > 0 ? sumAt.applyAsInt(at) : 0;
@@ -47,7 +54,15 @@ public final class History {
 
     /** Returns the checksum of a position, or 0 when it is not known. */
     public synchronized int at(long position) {
+        if (position == anchor) {
+            return anchorSum;
+        }
         return position > last || position <= last - SIZE ? 0 : sums[slot(position)];
+    }
+
+    /** Returns the given position, or the checkpoint's if only that one has a checksum. */
+    public synchronized long comparable(long position) {
+        return at(position) == 0 && anchorSum != 0 ? anchor : position;
     }
 
     /** Returns true if another record than the one with this checksum was read at a position. */

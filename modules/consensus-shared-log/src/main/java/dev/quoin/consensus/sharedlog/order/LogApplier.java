@@ -70,7 +70,7 @@ public final class LogApplier {
         application.reload();
         claim = checkpoint.now().claim();
         position = covered();
-        history.resume(position, this::storedSum);
+        history.resume(position, Math.min(position, checkpoint.now().position()), this::storedSum);
         sum = history.at(position);
     }
 
@@ -193,7 +193,7 @@ public final class LogApplier {
         // encrypted with that key, so the key comes first in the log.
         boolean counts = !numbering.isKnown()
                 || Memberships.include(application.membership(), record.writer().member());
-        if (record.kind() == RecordKind.KEY && counts && checkpoint.addKey(record.term(), record.body())) {
+        if (record.kind() == RecordKind.KEY && counts && checkpoint.addKey(at, record.term(), record.body())) {
             LOG.atInfo().addKeyValue("generation", record.term()).log("adopted a key for the shared log");
             return false;
         }

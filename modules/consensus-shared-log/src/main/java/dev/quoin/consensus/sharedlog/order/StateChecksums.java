@@ -70,6 +70,7 @@ public final class StateChecksums {
     void applies(long index, boolean isWrite) {
         if (isWrite && stored(index) != 0) {
             sums[offset(index)] |= WRITE;
+            unsaved.set(offset(index) / BLOCK);
         }
         entry = index;
         entrySum = stored(index);

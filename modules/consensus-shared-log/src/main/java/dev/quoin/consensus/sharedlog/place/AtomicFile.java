@@ -54,6 +54,19 @@ final class AtomicFile {
         }
     }
 
+    boolean exists() {
+        return disk.exists(path);
+    }
+
+    /** Durably creates or deletes an empty file. */
+    void setExists(boolean exists) throws IOException {
+        if (exists) {
+            write(ByteBuffer.allocate(0));
+        } else {
+            delete();
+        }
+    }
+
     /** Deletes the file, if it exists. */
     void delete() throws IOException {
         if (disk.exists(path)) {

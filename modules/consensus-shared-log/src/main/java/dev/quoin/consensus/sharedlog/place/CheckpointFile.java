@@ -15,12 +15,16 @@ public final class CheckpointFile {
 
     private final AtomicFile file;
     private final AtomicFile mismatch;
+    private final AtomicFile tooShort;
+    private final AtomicFile joinOnly;
     private final MemberIdentity identity;
 
     /** Refers to the checkpoint file in a member's directory. */
     public CheckpointFile(Disk disk, Path directory, MemberIdentity identity) {
         this.file = new AtomicFile(disk, directory, "place");
         this.mismatch = new AtomicFile(disk, directory, "mismatch");
+        this.tooShort = new AtomicFile(disk, directory, "too-short");
+        this.joinOnly = new AtomicFile(disk, directory, "join-only");
         this.identity = identity;
     }
 
@@ -109,5 +113,25 @@ public final class CheckpointFile {
                     .putInt(found.sum())
                     .flip());
         }
+    }
+
+    /** Returns true if the log has ended before the state, and has not been found to match it since. */
+    public boolean wasTooShort() {
+        return tooShort.exists();
+    }
+
+    /** Durably sets the result of {@link #wasTooShort}. */
+    public void saveTooShort(boolean value) throws IOException {
+        tooShort.setExists(value);
+    }
+
+    /** Returns true if the last recovery chose another member's state. */
+    public boolean mayOnlyJoin() {
+        return joinOnly.exists();
+    }
+
+    /** Durably sets the result of {@link #mayOnlyJoin}. */
+    public void saveJoinOnly(boolean value) throws IOException {
+        joinOnly.setExists(value);
     }
 }

@@ -25,10 +25,16 @@ public final class LogKey {
     /** The name of the log in error messages. It is generic, because only the log plugin knows the real location. */
     private static final Path LOG = Path.of("the shared log");
 
+    private static final int UNDO_BYTES = 2 * Long.BYTES + 2 * Integer.BYTES;
+
     private final Sealing sealing;
     private final AtomicFile file;
     private final String owner;
     private final AtomicFile retired;
+
+    /** For each adoption, oldest first: its log position, and the generation and number of the keys before it. */
+    private final AtomicFile undo;
+
     private volatile Ring ring = Ring.EMPTY;
 
     /** All keys, newest first. Old keys stay, because a member may append a record before it reads a rotation. */
@@ -51,6 +57,7 @@ public final class LogKey {
         sealing = disk.sealing();
         file = new AtomicFile(disk, directory, "key");
         retired = new AtomicFile(disk, directory, "key.old");
+        undo = new AtomicFile(disk, directory, "key.undo");
         owner = "the log of cluster %x".formatted(cluster);
         try {
             ByteBuffer kept = file.read();
@@ -120,32 +127,87 @@ public final class LogKey {
     /**
      * Adopts another member's keys if they are newer than this member's.
      *
+     * @param position the log position up to which that member has read
      * @param header the result of {@link #header}
      * @return true if this call wrote to the disk
      * @throws ClusterException {@code CORRUPT} if the required master key is missing; the message names that key
      */
-    public boolean take(byte[] header) throws IOException {
+    public boolean take(long position, byte[] header) throws IOException {
         WrappedKeys keys = WrappedKeys.decode(LOG, header);
         if (header.length == 0 || keys.generation() <= ring.generation) {
             return false;
         }
-        save(open(LOG, keys));
+        adopt(position, open(LOG, keys));
         return true;
     }
 
     /** Like {@link #take}, for one key from the log. Only the first key of a generation is valid. */
-    public boolean add(long generation, byte[] header) throws IOException {
+    public boolean add(long position, long generation, byte[] header) throws IOException {
         if (generation <= ring.generation) {
             return false;
         }
-        save(new Ring(
-                generation,
-                Stream.concat(Stream.of(open(LOG, header)), ring.seals.stream()).toList()));
+        adopt(
+                position,
+                new Ring(
+                        generation,
+                        Stream.concat(Stream.of(open(LOG, header)), ring.seals.stream())
+                                .toList()));
         return true;
+    }
+
+    private void adopt(long position, Ring next) throws IOException {
+        ByteBuffer earlier = undoAfter(Long.MAX_VALUE).flip();
+        ByteBuffer all = ByteBuffer.allocate(earlier.limit() + UNDO_BYTES).put(earlier);
+        all.putLong(position).putLong(ring.generation).putInt(ring.seals.size());
+        undo.write(all.putInt(undoChecksum(all, earlier.limit())).flip());
+        save(next);
+    }
+
+    /** Returns the undo file's content, positioned at the first adoption after a log position. */
+    private ByteBuffer undoAfter(long position) throws IOException {
+        ByteBuffer all = undo.read();
+        if (all == null) {
+            return ByteBuffer.allocate(0);
+        }
+        for (int at = 0; at < all.limit(); at += UNDO_BYTES) {
+            if (all.limit() - at < UNDO_BYTES || all.getInt(at + UNDO_BYTES - Integer.BYTES) != undoChecksum(all, at)) {
+                throw new ClusterException(Reason.CORRUPT, undo.path() + " is damaged");
+            }
+            if (all.getLong(at) > position) {
+                return all.position(at);
+            }
+        }
+        return all.position(all.limit());
+    }
+
+    private static int undoChecksum(ByteBuffer all, int at) {
+        CRC32C crc = new CRC32C();
+        crc.update(all.slice(at, UNDO_BYTES - Integer.BYTES));
+        return (int) crc.getValue();
+    }
+
+    /** Returns true if a key was adopted after a log position. */
+    public boolean hasKeysAfter(long position) throws IOException {
+        return undoAfter(position).hasRemaining();
+    }
+
+    /** Drops the keys for which {@link #hasKeysAfter} is true. After a crash, the call can be repeated. */
+    public void dropAfter(long position) throws IOException {
+        ByteBuffer all = undoAfter(position);
+        long generation = all.getLong(all.position() + Long.BYTES);
+        int kept = all.getInt(all.position() + 2 * Long.BYTES);
+        if (kept == 0) {
+            ring = Ring.EMPTY;
+            file.delete();
+        } else if (kept < ring.seals.size()) {
+            save(new Ring(generation, ring.seals.subList(ring.seals.size() - kept, ring.seals.size())));
+        }
+        undo.write(all.flip());
     }
 
     /** Moves the keys aside, because a new log gets its own. */
     public void retire() throws IOException {
+        undo.delete();
         if (isKnown()) {
             retired.write(ByteBuffer.wrap(header()));
             file.delete();
@@ -153,7 +215,11 @@ public final class LogKey {
         }
     }
 
-    /** Encrypts a record's body if encryption is enabled and the record's kind requires encryption. */
+    /**
+     * Encrypts a record's body if encryption is enabled and the record's kind requires encryption.
+     *
+     * @throws ClusterException {@code IO} if there is no key, which the apply thread may drop at any time
+     */
     public LogRecord encrypt(LogRecord record) {
         boolean secret = switch (record.kind()) {
             case COMMAND, CHANGE, FOUNDING -> sealing.isOn();
@@ -164,7 +230,7 @@ public final class LogKey {
         }
         List<Seal> own = ring.seals;
         if (own.isEmpty()) {
-            throw new IllegalStateException("the log has no key yet");
+            throw new ClusterException(Reason.IO, "the log has no key yet");
         }
         return encrypted(record, own.getFirst().seal(context(record), record.body()));
     }

@@ -30,7 +30,8 @@ public record MemberReport(
         JOINING("is joining its log"),
         UNKNOWN("cannot read its log"),
         MISMATCHED("does not match its log"),
-        NEEDS_RESTART("does not match its log, and needs a restart");
+        NEEDS_RESTART("does not match its log, and needs a restart"),
+        WAITING("waits for a new log");
 
         final String text;
 
@@ -75,6 +76,10 @@ public record MemberReport(
     }
 
     private int at(long index) {
+        return flagged(index) & Integer.MAX_VALUE;
+    }
+
+    private int flagged(long index) {
         return index <= applied && applied - index < sums.length ? sums[(int) (applied - index)] : 0;
     }
 
@@ -98,6 +103,6 @@ public record MemberReport(
     }
 
     long writesFrom(long first) {
-        return indexes().filter(index -> index >= first && at(index) < 0).count();
+        return indexes().filter(index -> index >= first && flagged(index) < 0).count();
     }
 }

@@ -33,6 +33,7 @@ public final class RecoveryRun {
     public void run() {
         tool.members().forEach(this::survey);
         MemberReport source = chooseSource();
+        requireOneLog(reports);
         List<MemberReport> waiting = reports.stream()
                 .filter(each -> each.id() != source.id() && !hasLog(each))
                 .toList();
@@ -40,10 +41,7 @@ public final class RecoveryRun {
                 waiting.stream().filter(each -> !each.isPrefixOf(source)).toList();
         others.forEach(other -> tool.print(difference(source, other)));
         boolean complete = others.isEmpty() && reports.size() == tool.members().size();
-        if (!hasLog(source) && !complete && tool.source() == 0) {
-            throw refusal(
-                    "no member is known to have all writes: start the unreachable members, if any, or choose the state to keep with --from=ID");
-        }
+        requireConsent(source, !others.isEmpty());
         if (tool.isDryRun()) {
             tool.print("dry run: the cluster would continue from member " + source.name());
             return;
@@ -55,8 +53,36 @@ public final class RecoveryRun {
         List<MemberReport> joining =
                 waiting.stream().filter(each -> each.isPrefixOf(source)).toList();
         joining.forEach(member -> join(member, awaitFollowing(source)));
-        reports.stream().filter(each -> hasLog(each) || each.isPrefixOf(source)).forEach(this::awaitFollowing);
+        requireOneLog(reports.stream()
+                .filter(each -> hasLog(each) || each.isPrefixOf(source))
+                .map(this::awaitFollowing)
+                .toList());
         conclude(source, others, complete);
+    }
+
+    private void requireConsent(MemberReport source, boolean abandonsWrites) {
+        boolean abandonsMembers =
+                !hasLog(source) && reports.size() < tool.members().size();
+        if ((abandonsWrites || abandonsMembers) && tool.source() == 0) {
+            throw refusal(
+                    "no member is known to have all writes: start the unreachable members, if any, or choose the state to keep with --from=ID");
+        }
+        if (abandonsMembers && !tool.isOldLogDisabled()) {
+            throw refusal(
+                    "an unreachable member could serve from the old log and split the cluster: revoke all access to that log, and confirm with --old-log-disabled");
+        }
+    }
+
+    /** Unlike the checksums, the start of a log can be compared however far the members are apart. */
+    private static void requireOneLog(List<MemberReport> members) {
+        long logs = members.stream()
+                .filter(each -> each.status() == Status.FOLLOWING)
+                .mapToLong(MemberReport::seedIndex)
+                .distinct()
+                .count();
+        if (logs > 1) {
+            throw refusal("the members use different logs: " + RESTART);
+        }
     }
 
     private void survey(long id, String address) {
@@ -119,7 +145,9 @@ public final class RecoveryRun {
             throw refusal("member " + member.name() + " cannot rejoin the log of member " + source.name()
                     + ": check its log settings, or " + RESTART);
         }
-        move(member, source.position(), source.sum());
+        if (member.status() != Status.WAITING) {
+            move(member, source.position(), source.sum());
+        }
         tool.print("member " + member.name() + " joins the new log");
     }
 

@@ -109,7 +109,14 @@ final class Appends {
             inFlight++;
             orderedTerm = Math.max(orderedTerm, next.orderedTerm);
             lastBegun = now;
-            sender.send(next, next.records(self, key, mark));
+            List<byte[]> records;
+            try {
+                records = next.records(self, key, mark);
+            } catch (ClusterException e) {
+                failed(next, e);
+                return;
+            }
+            sender.send(next, records);
         }
     }
 

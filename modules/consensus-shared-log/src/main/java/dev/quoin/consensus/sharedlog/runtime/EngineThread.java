@@ -59,7 +59,7 @@ final class EngineThread implements EngineInbox, Leadership.Steps {
         records = new OwnRecords(self, context.identity(), this::feeder);
         appends = new Appends(
                 self, checkpoint.key(), records::mark, proposals, barriers, writer, options.maxUnreadBytes());
-        initializer = new LogInitializer(context, records, appends, checkpoint.key());
+        initializer = new LogInitializer(context, records, appends, checkpoint);
         leadership = new Leadership(self, options, context.host().random("shared-log"), this);
         handover = new LeaderTransfer(context.peers(), options.electionNanos());
         feeder = new LogFeeder(context, log, checkpoint, self, options, this);
@@ -143,9 +143,19 @@ final class EngineThread implements EngineInbox, Leadership.Steps {
             // that must not wait.
             appends.drop(Reason.NO_LEADER);
         }
-        if (!writer.isPaused(now) && !feeder.hasEnded() && !isStalledLeader(now)) {
-            appends.begin(now, initializer.ensureInitialized(), leadership.term());
+        beginAppends(now);
+    }
+
+    private void beginAppends(long now) {
+        boolean mayAppend = !initializer.awaitsFounder() || feeder.transfer().isWaiting();
+        if (mayAppend && !writer.isPaused(now) && !feeder.hasEnded() && !isStalledLeader(now)) {
+            appends.begin(now, initializer.ensureInitialized() && !isKeyInDoubt(), leadership.term());
         }
+    }
+
+    /** A command that is encrypted with a lost key would stop all members. */
+    private boolean isKeyInDoubt() {
+        return initializer.hasKey() && feeder.isInDoubt();
     }
 
     private void tick() {
@@ -164,7 +174,7 @@ final class EngineThread implements EngineInbox, Leadership.Steps {
         appends.expire(now, leaderless ? Reason.NO_LEADER : Reason.TIMEOUT, "the shared log did not respond in time");
         // A failed read is over only when a new record arrives, and the only member appends none while it is idle.
         boolean awaitsRecord =
-                leadership.isAlone() && !feeder.outage().message().isEmpty();
+                leadership.isAlone() && (!feeder.outage().message().isEmpty() || isKeyInDoubt());
         if ((writer.isFailing() || awaitsRecord) && appends.isIdle() && !feeder.hasEnded()) {
             // Find out whether the log has recovered.
             sendHeartbeat();

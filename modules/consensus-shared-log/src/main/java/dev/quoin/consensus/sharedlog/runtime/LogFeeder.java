@@ -30,6 +30,7 @@ import org.jspecify.annotations.Nullable;
 final class LogFeeder implements OrderListener, LogInput.Reader, StateTransfer.Listener {
     private static final int INBOX = 1024;
     private static final int MAX_READ_AHEAD = 2;
+    private static final long PROBE_NANOS = 1_000_000_000;
 
     private final ConsensusContext context;
     private final Writer self;
@@ -88,17 +89,22 @@ final class LogFeeder implements OrderListener, LogInput.Reader, StateTransfer.L
                 return;
             }
             broken(saved.error());
-            // Only the return of the lost record lifts the refusal.
-            input.probe(
-                    saved.position() - 1,
-                    batch -> {
-                        if (History.startsWith(batch, saved.position(), saved.sum())) {
-                            save(() -> checkpoint.saveMismatch(null));
-                            resume();
-                        }
-                    },
-                    cause -> {});
+            lookFor(saved);
         });
+    }
+
+    /** Polls for the lost record, because only its return lifts the refusal. */
+    private void lookFor(Mismatch lost) {
+        if (!lost.equals(mismatch) || lost.sum() == 0) {
+            return;
+        }
+        agent.schedule(PROBE_NANOS, () -> lookFor(lost));
+        if (input.isIdle()) {
+            input.find(lost, () -> {
+                save(() -> checkpoint.saveMismatch(null));
+                resume();
+            });
+        }
     }
 
     /** Handles an RPC of the recovery command. Thread-safe. */
@@ -113,10 +119,25 @@ final class LogFeeder implements OrderListener, LogInput.Reader, StateTransfer.L
     }
 
     /** Forgets the old log, and reads the configured one from its start. */
-    void leaveLog() {
+    void leaveLog(boolean joinOnly) {
+        save(() -> checkpoint.saveJoinOnly(joinOnly));
         save(() -> checkpoint.leaveLog(progress.applied()));
         trimmer.leaveLog();
         resume();
+    }
+
+    boolean mayOnlyJoin() {
+        return checkpoint.mayOnlyJoin();
+    }
+
+    void allowFounding() {
+        save(() -> checkpoint.saveJoinOnly(false));
+    }
+
+    @Override
+    public boolean needsProof() {
+        return checkpoint.wasTooShort()
+                && progress.applied() >= progress.numbering().lastFounder();
     }
 
     /** Returns true if the log lacks records that the state covers. Thread-safe. */
@@ -192,6 +213,8 @@ final class LogFeeder implements OrderListener, LogInput.Reader, StateTransfer.L
     public void endsBefore(long position) {
         if (position > order.covered()) {
             rewind();
+        } else {
+            save(() -> checkpoint.saveTooShort(true));
         }
     }
 
@@ -268,6 +291,9 @@ final class LogFeeder implements OrderListener, LogInput.Reader, StateTransfer.L
 
     @Override
     public void took(LogBatch batch) {
+        if (checkpoint.wasTooShort()) {
+            save(() -> checkpoint.saveTooShort(false));
+        }
         hasFollowed = true;
         batches.add(batch);
         readOn();

@@ -2,6 +2,7 @@ package dev.quoin.consensus.sharedlog.runtime;
 
 import dev.quoin.api.consensus.ConsensusContext;
 import dev.quoin.api.consensus.MemberChange;
+import dev.quoin.consensus.sharedlog.order.CheckpointStore;
 import dev.quoin.consensus.sharedlog.order.Progress;
 import dev.quoin.consensus.sharedlog.place.LogKey;
 import dev.quoin.consensus.sharedlog.record.Founding;
@@ -19,14 +20,16 @@ final class LogInitializer {
     private final OwnRecords records;
     private final Appends appends;
     private final LogKey key;
+    private final CheckpointStore checkpoint;
     private long offeredGeneration = -1;
     private boolean foundingOffered;
 
-    LogInitializer(ConsensusContext context, OwnRecords records, Appends appends, LogKey key) {
+    LogInitializer(ConsensusContext context, OwnRecords records, Appends appends, CheckpointStore checkpoint) {
         this.context = context;
         this.records = records;
         this.appends = appends;
-        this.key = key;
+        this.key = checkpoint.key();
+        this.checkpoint = checkpoint;
     }
 
     /**
@@ -36,6 +39,12 @@ final class LogInitializer {
      * @return true if the log has all required records
      */
     boolean ensureInitialized() {
+        if (awaitsFounder()) {
+            return false;
+        }
+        if (!key.isOlderThan(offeredGeneration)) {
+            offeredGeneration = -1;
+        }
         boolean founded = records.progress().numbering().isKnown();
         if (key.isMissing()) {
             offerKey(0);
@@ -43,6 +52,20 @@ final class LogInitializer {
             found();
         }
         return founded && !key.isMissing();
+    }
+
+    /** Returns true if another member must found the log. A recovery needs that log to stay empty until then. */
+    boolean awaitsFounder() {
+        Progress progress = records.progress();
+        return !progress.numbering().isKnown()
+                && (checkpoint.mayOnlyJoin()
+                        || (progress.applied() == 0
+                                && context.bootstrap().initialMembers().isEmpty()));
+    }
+
+    /** Returns true if commands are encrypted with a key that the log could lose. */
+    boolean hasKey() {
+        return key.isKnown();
     }
 
     /** Proposes a new key if the log's is older than a generation. The log must be initialized, and read to its end. */
@@ -70,7 +93,7 @@ final class LogInitializer {
         Progress progress = records.progress();
         List<MemberChange> members = context.bootstrap().initialMembers();
         boolean seeded = progress.applied() > 0;
-        if (!foundingOffered && (seeded || !members.isEmpty())) {
+        if (!foundingOffered && !awaitsFounder()) {
             foundingOffered = true;
             Founding founding = new Founding(
                     context.identity().clusterId(),

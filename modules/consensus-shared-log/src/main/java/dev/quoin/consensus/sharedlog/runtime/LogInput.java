@@ -86,6 +86,9 @@ final class LogInput {
         /** Called if the log ends before a position that was read. */
         void endsBefore(long position);
 
+        /** Returns true if only a matching checksum of the last known record allows reading on. */
+        boolean needsProof();
+
         /** Returns the progress of applying. */
         Progress progress();
     }
@@ -123,7 +126,9 @@ final class LogInput {
     /** Compares the known records from a position with the log, before any new record is passed on. */
     void doubt(long from) {
         inDoubt = position > 0;
-        recheckAfter = inDoubt ? Math.clamp(Math.min(from - 1, seen), 0, recheckAfter) : NO_RECHECK;
+        recheckAfter = inDoubt
+                ? Math.clamp(Math.min(Math.min(from, history.comparable(position)) - 1, seen), 0, recheckAfter)
+                : NO_RECHECK;
     }
 
     /** Suspends reading until {@link #moveTo} is called. */
@@ -155,6 +160,30 @@ final class LogInput {
     void probe(long after, Consumer<LogBatch> done, Consumer<ClusterException> failed) {
         probe = () -> request(after, 1, done.andThen(batch -> read()), failed.andThen(cause -> read()));
         read();
+    }
+
+    /** Runs a task if the log holds a lost record again. */
+    void find(Mismatch lost, Runnable found) {
+        Runnable compare = () -> request(
+                lost.position() - 1,
+                1,
+                batch -> {
+                    if (History.startsWith(batch, lost.position(), lost.sum())) {
+                        found.run();
+                    }
+                    read();
+                },
+                cause -> read());
+        if (lost.position() > 1) {
+            compare.run();
+        } else {
+            // Reading an empty log from its start would wait, and block the probes of a recovery.
+            request(1, 1, batch -> compare.run(), cause -> read());
+        }
+    }
+
+    boolean isIdle() {
+        return !reading;
     }
 
     /** Starts a read, unless one is in flight. */
@@ -255,12 +284,13 @@ final class LogInput {
                 return;
             }
         }
+        if (reader.needsProof() && history.at(position) == 0) {
+            reader.differs(new Mismatch(position, 0));
+            return;
+        }
         tooShort = false;
         outage.over(lastReadAt);
-        // An earlier release stored no checksums, and may have trimmed the last record that any member covers.
-        boolean needsLast =
-                inDoubt && seen < position && reader.progress().entrySum() != 0 && history.at(position) != 0;
-        if (batch.first() > position + (needsLast ? 0 : 1)) {
+        if (batch.first() > position + (needsLast() ? 0 : 1)) {
             reader.trimmed(batch.first() - 1);
             return;
         }
@@ -272,6 +302,12 @@ final class LogInput {
                     batch.first() + known,
                     batch.records().subList(known, batch.records().size())));
         }
+    }
+
+    /** An earlier release stored no checksums, and may have trimmed the last record that any member covers. */
+    private boolean needsLast() {
+        boolean required = reader.progress().entrySum() != 0 || reader.needsProof();
+        return required && inDoubt && seen < position && history.at(position) != 0;
     }
 
     private void recheck() {

@@ -26,6 +26,12 @@ record RecoveryHandler(MemberIdentity identity, LogFeeder feeder, LogInput input
         MoveRequest move = MoveRequest.decode(request);
         if (move == null || move.member() != identity.memberId() || move.position() < 0) {
             refuse(response, "the request is malformed");
+        } else if (status() == Status.WAITING
+                && move.position() == 0
+                && move.applied() == feeder.progress().applied()) {
+            // The member is already reading its log, and has found no founding record.
+            feeder.allowFounding();
+            response.done(new byte[0]);
         } else if (mayMove(move, response)) {
             if (move.position() == 0) {
                 start(move, response);
@@ -51,8 +57,11 @@ record RecoveryHandler(MemberIdentity identity, LogFeeder feeder, LogInput input
         if (!input.outage().message().isEmpty()) {
             return Status.UNKNOWN;
         }
-        if (feeder.transfer().isWaiting() || !feeder.progress().numbering().isKnown()) {
+        if (feeder.transfer().isWaiting()) {
             return Status.JOINING;
+        }
+        if (!feeder.progress().numbering().isKnown()) {
+            return feeder.mayOnlyJoin() ? Status.WAITING : Status.JOINING;
         }
         return input.isInDoubt() ? Status.UNKNOWN : Status.FOLLOWING;
     }
@@ -98,7 +107,7 @@ record RecoveryHandler(MemberIdentity identity, LogFeeder feeder, LogInput input
             LOG.atWarn()
                     .addKeyValue("index", move.applied())
                     .log("moving to a new shared log at the operator's request");
-            feeder.leaveLog();
+            feeder.leaveLog(move.position() != 0);
             response.done(new byte[0]);
         }
     }

@@ -195,7 +195,7 @@ final class StateTransfer {
 
     private void arrived(SnapshotHead head) {
         long applied = context.stateMachine().appliedIndex();
-        if (waiting && isFork(head, applied)) {
+        if (waiting && (isFork(head, applied) || lacksProof(head.proof(), applied))) {
             waiting = false;
             listener.forked();
         }
@@ -207,7 +207,8 @@ final class StateTransfer {
         }
         try {
             // Save the checkpoint first. It is valid for both the old and the new state.
-            checkpoint.takeKey(head.key());
+            checkpoint.rewindKeys(applied);
+            checkpoint.takeKey(head.position(), head.key());
             checkpoint.replacing(head.checkpoint());
         } catch (ClusterException e) {
             refusal = String.valueOf(e.getMessage());
@@ -220,6 +221,15 @@ final class StateTransfer {
         if (!agent.offer(() -> install(head))) {
             spool.forget();
         }
+    }
+
+    /** After the log was too short, this member may have the only copy of some writes. */
+    private boolean lacksProof(SnapshotHead.Proof proof, long applied) {
+        int own = checksums.at(applied);
+        boolean proven = own != 0 && proof.askedIndex() == applied && proof.askedSum() == own;
+        return checkpoint.wasTooShort()
+                && applied > checkpoint.now().numbering().members()
+                && !proven;
     }
 
     private boolean isFork(SnapshotHead head, long applied) {

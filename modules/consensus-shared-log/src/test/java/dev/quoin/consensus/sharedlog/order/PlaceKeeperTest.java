@@ -31,7 +31,7 @@ class PlaceKeeperTest {
         disk.settle();
         disk.setSealing(new SimSealing(new SplittableRandom(1), true, "a"));
         CheckpointStore keeper = open();
-        assertThat(keeper.takeKey(keeper.key().create())).isTrue();
+        assertThat(keeper.takeKey(0, keeper.key().create())).isTrue();
         assertThat(open().key().isKnown()).isTrue();
         disk.delete(FOLDER.resolve("key"));
         assertThatThrownBy(this::open)

@@ -37,8 +37,8 @@ class LogKeyTest {
     void keepsFirstKey() throws IOException {
         LogKey key = open();
         assertThat(key.isMissing()).isTrue();
-        assertThat(key.take(key.create())).isTrue();
-        assertThat(key.take(key.create())).as("a second key").isFalse();
+        assertThat(key.take(0, key.create())).isTrue();
+        assertThat(key.take(0, key.create())).as("a second key").isFalse();
         LogRecord encrypted = key.encrypt(COMMAND);
         assertThat(encrypted.body()).isNotEqualTo(BODY);
         disk.crash();
@@ -49,7 +49,7 @@ class LogKeyTest {
     @Test
     void rejectsModifiedRecords() throws IOException {
         LogKey key = open();
-        key.take(key.create());
+        key.take(0, key.create());
         byte[] whole = key.encrypt(COMMAND).encode();
         for (int at = 1; at < whole.length; at++) {
             byte[] damaged = whole.clone();
@@ -64,7 +64,7 @@ class LogKeyTest {
     @Test
     void reportsMissingKeyFile() throws IOException {
         LogKey key = open();
-        key.take(key.create());
+        key.take(0, key.create());
         LogRecord encrypted = key.encrypt(COMMAND);
         disk.delete(FOLDER.resolve("key"));
         assertThatThrownBy(() -> open().decrypt(9, encrypted)).hasMessageContaining("/log/key");

@@ -3,10 +3,15 @@ package dev.quoin.consensus.sharedlog.runtime;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.quoin.api.consensus.EngineNotes;
+import dev.quoin.api.consensus.Entry;
 import dev.quoin.api.consensus.LogRecovery;
+import dev.quoin.api.consensus.MemberChange;
 import dev.quoin.api.peer.ClusterException;
 import dev.quoin.api.peer.PeerTransport;
+import dev.quoin.consensus.sharedlog.order.StateChecksums;
 import dev.quoin.testkit.consensus.Answer;
+import dev.quoin.testkit.consensus.RecordingMachine;
 import dev.quoin.testkit.consensus.SimCluster;
 import dev.quoin.testkit.consensus.SimMember;
 import dev.quoin.testkit.host.SimSealing;
@@ -21,6 +26,9 @@ import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests which members serve after the log has lost records, and the recovery on a new log. */
 class LogLossTest {
@@ -33,6 +41,8 @@ class LogLossTest {
     private final SimMember third = cluster.member(3);
     private final PeerTransport toolPeers = cluster.network().connect(9);
     private final List<String> output = new ArrayList<>();
+    private boolean oldLogDisabled;
+    private String interruptAt = "";
 
     @Test
     void lostHeartbeatsStopNoMember() {
@@ -80,10 +90,7 @@ class LogLossTest {
 
     @Test
     void recoversEncryptedLogFromMostAdvancedMember() {
-        cluster.members()
-                .forEach(member -> member.host()
-                        .disk()
-                        .setSealing(new SimSealing(new SplittableRandom(member.id()), true, "key")));
+        cluster.members().forEach(member -> encrypt(member, true));
         loseLastWrite();
         log.failOver(new MemoryLog());
         start(ahead, second, third);
@@ -104,6 +111,8 @@ class LogLossTest {
         log.failOver(new MemoryLog());
         start(ahead, second);
         assertThatThrownBy(() -> recover(0, false)).hasMessageContaining("--from=ID");
+        assertThatThrownBy(() -> recover(1, false)).hasMessageContaining("--old-log-disabled");
+        oldLogDisabled = true;
         recover(1, false);
         trim();
         start(third);
@@ -118,6 +127,7 @@ class LogLossTest {
         start(ahead);
         assertThatThrownBy(() -> recover(1, false)).hasMessageContaining("member 2 may still use the old log");
         crash(second, third);
+        oldLogDisabled = true;
         assertThatThrownBy(() -> recover(1, false)).hasMessageContaining("its log is not empty");
         log.failOver(new MemoryLog());
         crash(ahead);
@@ -139,6 +149,208 @@ class LogLossTest {
         start(ahead, second, third);
         assertThatThrownBy(() -> recover(0, false)).hasMessageContaining("member 3: it does not see the new log");
         assertThat(log.content(3).end()).isZero();
+    }
+
+    @Test
+    void reportsMemberThatServesFromOldLog() {
+        loseLastWrite();
+        MemoryLog old = log.content();
+        log.failOver(new MemoryLog());
+        start(ahead, second);
+        oldLogDisabled = true;
+        recover(1, false);
+        outrunChecksums(ahead);
+        log.route(3, old);
+        start(third);
+        assertThatThrownBy(() -> recover(0, false)).hasMessageContaining("different logs");
+    }
+
+    @Test
+    void forkBesideServingMembersNeedsChoice() {
+        fork();
+        start(ahead);
+        assertThatThrownBy(() -> recover(0, true)).hasMessageContaining("--from=ID");
+        assertThatThrownBy(() -> recover(0, false)).hasMessageContaining("--from=ID");
+        assertThat(output).noneMatch(line -> line.contains("remove it"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true,true", "true,false", "false,true", "false,false"})
+    void lostKeyIsNotUsed(boolean rotation, boolean restart) {
+        cluster.members().forEach(member -> encrypt(member, rotation));
+        start(second);
+        start(ahead, third);
+        write(second, "a");
+        crash(ahead, third);
+        MemoryLog standby = log.content().copy();
+        encrypt(ahead, true);
+        ahead.configure(Map.of("key-generation", rotation ? "1" : "0"));
+        start(ahead);
+        crash(ahead);
+        if (restart) {
+            crash(second);
+        }
+        log.failOver(standby);
+        if (restart) {
+            start(second);
+        }
+        settle();
+        encrypt(third, true);
+        start(third);
+        write(second, "b");
+        write(third, "c");
+        start(ahead);
+        assertAllServe("a", "b", "c");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void stateWithoutChecksumsRefusesAnotherLog(boolean sawShortLog) {
+        start(ahead, second, third);
+        write(ahead, "a");
+        crash(second, third);
+        MemoryLog standby = log.content().copy();
+        write(ahead, "lost");
+        if (!sawShortLog) {
+            ahead.node().compact(ahead.machine().persist());
+        }
+        settle();
+        writeMany(ahead, 5000);
+        // An empty entry commits the erased notes, so the state looks like that of an earlier release.
+        RecordingMachine state = ahead.machine();
+        for (int slot = 0; slot < EngineNotes.SLOTS; slot++) {
+            state.notes().orElseThrow().put(slot, new byte[0]);
+        }
+        state.apply(List.of(
+                new Entry(state.appliedIndex() + 1, ahead.node().status().term(), new byte[0])));
+        crash(ahead);
+        log.failOver(standby);
+        if (sawShortLog) {
+            start(ahead);
+            crash(ahead);
+        }
+        start(second);
+        writeMany(second, 6000);
+        start(ahead);
+        assertThat(serves(ahead)).isFalse();
+        assertThat(ahead.node().trouble()).contains("does not match");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void interruptedJoinerStartsLogOnlyIfChosen(boolean chosen) {
+        loseLastWrite();
+        log.failOver(new MemoryLog());
+        start(ahead, second, third);
+        interruptAt = "member 2 joins the new log";
+        assertThatThrownBy(() -> recover(0, false)).hasMessage("interrupted");
+        interruptAt = "";
+        crash(ahead, second, third);
+        log.failOver(new MemoryLog());
+        start(ahead, second, third);
+        assertThat(log.content().end()).isZero();
+        recover(chosen ? 2 : 0, false);
+        write(third, "b");
+        assertThat(SimCluster.commandsOf(second)).isEqualTo(chosen ? List.of("a", "b") : List.of("a", "lost", "b"));
+    }
+
+    @Test
+    void memberThatSawShortLogRefusesUnprovenSnapshot() {
+        loseLastWrite();
+        start(ahead);
+        crash(ahead);
+        start(second, third);
+        outrunChecksums(second);
+        trim();
+        start(ahead);
+        assertRefuses(ahead, "a", "lost");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void formerPrimaryCausesNoLastingRefusal(boolean trimmed) {
+        start(ahead, second, third);
+        MemoryLog former = log.content().copy();
+        write(ahead, "a");
+        log.route(1, former);
+        settle();
+        assertRefuses(ahead, "a");
+        crash(ahead);
+        write(second, "b");
+        if (trimmed) {
+            trim();
+        }
+        log.route(1, log.content());
+        start(ahead);
+        assertThat(serves(ahead)).isTrue();
+        assertThat(ahead.host().disk().exists(SimMember.DIRECTORY.resolve("too-short")))
+                .isFalse();
+    }
+
+    @Test
+    void keepsLookingForLostRecord() {
+        MemoryLog original = log.content();
+        fork();
+        start(ahead);
+        crash(ahead, second, third);
+        log.failOver(new MemoryLog());
+        start(ahead);
+        log.failOver(original);
+        settle();
+        assertThat(serves(ahead)).isTrue();
+    }
+
+    @Test
+    void batchingDoesNotLookLikeFork() {
+        start(ahead, second, third);
+        crash(third);
+        write(ahead, "a");
+        addFourth();
+        start(third);
+        crash(ahead, second, third);
+        log.failOver(new MemoryLog());
+        start(ahead, second, third);
+        recover(0, false);
+        assertAllServe("a");
+    }
+
+    @Test
+    void addedMemberWithoutStateLeavesNewLogEmpty() {
+        cluster.members().forEach(member -> encrypt(member, true));
+        start(ahead, second, third);
+        write(ahead, "a");
+        addFourth();
+        crash(ahead, second, third);
+        SimMember added = cluster.join(4);
+        encrypt(added, true);
+        log.failOver(new MemoryLog());
+        start(ahead, second, third, added);
+        recover(0, false);
+        write(added, "b");
+        assertThat(SimCluster.commandsOf(added)).containsExactly("a", "b");
+    }
+
+    private void addFourth() {
+        ahead.node().change(SimCluster.change(MemberChange.Kind.ADD_VOTER, 4), new Answer<>());
+        settle();
+    }
+
+    private static void encrypt(SimMember member, boolean on) {
+        member.host().disk().setSealing(new SimSealing(new SplittableRandom(member.id()), on, "key"));
+    }
+
+    private void outrunChecksums(SimMember member) {
+        writeMany(member, StateChecksums.SIZE + 2000);
+    }
+
+    private void writeMany(SimMember member, int count) {
+        for (int i = 1; i <= count; i++) {
+            cluster.propose(member, "filler " + i);
+            if (i % 1000 == 0) {
+                simulation.runFor(Duration.ofSeconds(1));
+            }
+        }
+        settle();
     }
 
     /** Leaves all members down, and one of them with a write that the log has lost. */
@@ -232,6 +444,11 @@ class LogLossTest {
             }
 
             @Override
+            public boolean isOldLogDisabled() {
+                return oldLogDisabled;
+            }
+
+            @Override
             public boolean isDryRun() {
                 return dryRun;
             }
@@ -257,6 +474,9 @@ class LogLossTest {
             @Override
             public void print(String line) {
                 output.add(line);
+                if (line.equals(interruptAt)) {
+                    throw new IllegalStateException("interrupted");
+                }
             }
         });
     }
