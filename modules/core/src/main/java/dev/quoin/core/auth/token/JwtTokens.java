@@ -88,7 +88,20 @@ final class JwtTokens implements Tokens {
 
     @Override
     public boolean isOwn(String token) {
-        return verified(token) != null;
+        return checked.find(token) != null || hasOwnClaims(token) || verified(token) != null;
+    }
+
+    /** Recognizes the cluster's tokens even after their key has been replaced. */
+    private static boolean hasOwnClaims(String token) {
+        try {
+            Map<String, Object> claims = JWSObject.parse(token).getPayload().toJSONObject();
+            return claims != null
+                    && claims.containsKey(USER)
+                    && claims.containsKey(REVISION)
+                    && !claims.containsKey("iss");
+        } catch (ParseException | RuntimeException e) {
+            return false;
+        }
     }
 
     @Override

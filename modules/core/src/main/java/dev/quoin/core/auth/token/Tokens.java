@@ -56,7 +56,7 @@ public interface Tokens extends AutoCloseable {
         return false;
     }
 
-    /** Returns true if this member knows that the cluster issued a token, which may have expired. */
+    /** Returns true if a token appears to come from this cluster. It may be expired or forged. */
     default boolean isOwn(String token) {
         return false;
     }

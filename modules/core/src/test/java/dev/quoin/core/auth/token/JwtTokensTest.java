@@ -118,6 +118,11 @@ class JwtTokensTest {
         write("pub", publicPem(second));
         host.simulation().runFor(LOOK);
         assertThat(tokens.validate(old, 1)).as("signed by the old key").isNull();
+        assertThat(open("sign-method=ES256,pub-key=pub").isOwn(old)).isTrue();
+        byte[] claims = "{\"username\":\"u\",\"revision\":1,\"iss\":\"other\"}".getBytes(US_ASCII);
+        String payload = Base64.getUrlEncoder().withoutPadding().encodeToString(claims);
+        String foreign = old.replaceFirst("\\..*\\.", "." + payload + ".");
+        assertThat(tokens.isOwn(foreign)).isFalse();
         assertThat(tokens.validate(tokens.sign("u", 1, "id"), 1)).isNotNull();
         write("pub", "rubbish");
         host.simulation().runFor(LOOK);
