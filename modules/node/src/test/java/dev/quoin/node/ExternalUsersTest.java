@@ -37,6 +37,7 @@ import dev.quoin.protocol.rpc.AuthUserGrantRoleRequest;
 import dev.quoin.protocol.rpc.AuthUserListRequest;
 import dev.quoin.protocol.rpc.AuthenticateRequest;
 import dev.quoin.protocol.rpc.AuthenticateResponse;
+import dev.quoin.protocol.rpc.LeaseGrantRequest;
 import dev.quoin.protocol.rpc.PutRequest;
 import dev.quoin.protocol.rpc.PutResponse;
 import dev.quoin.protocol.rpc.WatchCreateRequest;
@@ -66,6 +67,7 @@ class ExternalUsersTest {
     private static final Identity ANN = new Identity("dir:ann", Identity.TOKEN, Set.of("dir:dev", "dir:other"));
     private static final String INVALID = EtcdError.INVALID_AUTH_TOKEN.text();
     private static final String DENIED = EtcdError.PERMISSION_DENIED.text();
+    private static final String BLOCKED = DENIED + ": the token is valid, but there is no user \"quoin-roles-blocked\"";
     private static final ByteString KEY = ByteString.copyFromUtf8("k");
     private static final PutRequest PUT = PutRequest.newBuilder().setKey(KEY).build();
 
@@ -181,7 +183,7 @@ class ExternalUsersTest {
         addRole();
         assertThat(put(token)).isEmpty();
         addUser("dir:ann");
-        assertThat(put(token)).isEqualTo(DENIED);
+        assertThat(put(token)).isEqualTo(BLOCKED);
     }
 
     @Test
@@ -281,7 +283,7 @@ class ExternalUsersTest {
         Identity sent = new Identity(lastEntry().getHeader().getUsername(), "on behalf of dir:ann");
         assertThat(relayedPut(sent)).isEmpty();
         addUser("dir:ann");
-        assertThat(relayedPut(sent)).isEqualTo(DENIED);
+        assertThat(relayedPut(sent)).isEqualTo(BLOCKED);
     }
 
     @Test
@@ -361,6 +363,17 @@ class ExternalUsersTest {
         }
         result = CompletableFuture.completedFuture(new Identity("dir:bob", Identity.TOKEN, groups));
         assertThat(List.of(put("opaque"), put(token))).containsOnly("");
+    }
+
+    @Test
+    void accountWithoutRolesBlocksLeasesExceptForIdentifiedUserWithoutGroups() throws IOException {
+        LeaseGrantRequest grant = LeaseGrantRequest.newBuilder().setTTL(60).build();
+        String token = logIn("ann");
+        addUser("dir:ann");
+        assertThat(call(token, EtcdMethods.LEASE_GRANT, grant).text()).isEqualTo(BLOCKED);
+        result = CompletableFuture.completedFuture(Identity.anonymous());
+        identified = new Identity(ANN.name(), Identity.TOKEN);
+        assertThat(call("signed", EtcdMethods.LEASE_GRANT, grant).text()).isEmpty();
     }
 
     private long revisionAfterPut() throws IOException {

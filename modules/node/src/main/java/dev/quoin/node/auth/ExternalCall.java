@@ -2,6 +2,7 @@ package dev.quoin.node.auth;
 
 import dev.quoin.api.auth.Identity;
 import dev.quoin.api.transport.Call;
+import dev.quoin.core.auth.rules.Grants;
 import dev.quoin.core.auth.state.LiveRules;
 import dev.quoin.core.rpc.ForwardedCall;
 import java.util.function.Supplier;
@@ -15,14 +16,21 @@ final class ExternalCall extends ForwardedCall {
     private final Identity user;
     private final Supplier<Identity> current;
     private final Identity account;
+    private final boolean needsRole;
 
-    /** Wraps a call. It loses its access if {@code current} no longer returns the same user with the same groups. */
-    ExternalCall(Call call, LiveRules rules, Identity user, Supplier<Identity> current, String account) {
+    /**
+     * Wraps a call. It loses its access if {@code current} no longer returns the same user with the same groups.
+     *
+     * @param needsRole true if the user is blocked while their own account has no roles
+     */
+    ExternalCall(
+            Call call, LiveRules rules, Identity user, Supplier<Identity> current, String account, boolean needsRole) {
         super(call);
         this.rules = rules;
         this.user = user;
         this.current = current;
         this.account = new Identity(account, ON_BEHALF_OF + user.name());
+        this.needsRole = needsRole;
     }
 
     /** Decides anew each time, because the core asks again after a read barrier and for each request on a stream. */
@@ -32,7 +40,11 @@ final class ExternalCall extends ForwardedCall {
         if (!now.equals(user)) {
             return Identity.anonymous();
         }
-        return rules.now().grants(now.name()) == null ? account : now;
+        Grants own = rules.now().grants(now.name());
+        if (own != null) {
+            return needsRole && !own.hasRoles() ? new Identity(RoleAccounts.BLOCKED, account.method()) : now;
+        }
+        return account;
     }
 
     @Override

@@ -104,7 +104,7 @@ public final class ExternalGate implements ApiHandler {
         Identity sent = call.identity();
         if (sent.method().startsWith(ExternalCall.ON_BEHALF_OF)) {
             Identity user = new Identity(sent.method().substring(ExternalCall.ON_BEHALF_OF.length()), Identity.TOKEN);
-            handler.handle(new ExternalCall(call, users.rules(), user, () -> user, sent.name()), request);
+            handler.handle(new ExternalCall(call, users.rules(), user, () -> user, sent.name(), true), request);
         } else if (!sent.isKnown() && sent.method().startsWith(UnresolvedCall.SESSION)) {
             String digest = sent.method().substring(UnresolvedCall.SESSION.length());
             admit(handler, new Arrival(call, Sessions.TOKEN_PREFIX, digest), request);
@@ -203,6 +203,7 @@ public final class ExternalGate implements ApiHandler {
         private final String token;
         private final @Nullable String relayedDigest;
         private Call identified;
+        private boolean hasSession;
         private Identity user = Identity.anonymous();
         private Supplier<Identity> current = Identity::anonymous;
 
@@ -242,6 +243,7 @@ public final class ExternalGate implements ApiHandler {
             Sessions table = isSession() ? users.sessions() : checkedTokens;
             Sessions.Session session = table.find(digest());
             if (session != null) {
+                hasSession = true;
                 user = session.user();
                 current = () -> table.user(session);
             }
@@ -257,7 +259,9 @@ public final class ExternalGate implements ApiHandler {
         }
 
         private void actAs(String account) {
-            identified = new ExternalCall(call, users.rules(), user, current, account);
+            // A user without groups whom identify() recognizes is treated like a local user, who needs no role.
+            boolean needsRole = hasSession || !user.groups().isEmpty();
+            identified = new ExternalCall(call, users.rules(), user, current, account, needsRole);
         }
 
         void await(int bytes, Runnable proceed) {

@@ -35,6 +35,9 @@ import org.jspecify.annotations.Nullable;
 final class RoleAccounts {
     private static final String PREFIX = "quoin-roles-";
 
+    /** Is never created, so the core also denies it the methods that need no role, such as granting a lease. */
+    static final String BLOCKED = PREFIX + "blocked";
+
     /** Accounts that are created at the same time can exceed this limit. */
     private static final int MAX_ACCOUNTS = 1000;
 

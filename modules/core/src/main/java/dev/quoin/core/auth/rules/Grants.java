@@ -30,6 +30,11 @@ public final class Grants {
         return roles.contains(role);
     }
 
+    /** Returns true if the user has any role. */
+    public boolean hasRoles() {
+        return !roles.isEmpty();
+    }
+
     /** Returns true if the user has the root role. */
     public boolean isRoot() {
         return root;
