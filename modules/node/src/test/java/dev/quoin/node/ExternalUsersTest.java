@@ -24,6 +24,7 @@ import dev.quoin.protocol.auth.UserAddOptions;
 import dev.quoin.protocol.error.EtcdError;
 import dev.quoin.protocol.internal.InternalRaftRequest;
 import dev.quoin.protocol.internal.RequestHeader;
+import dev.quoin.protocol.lock.LockRequest;
 import dev.quoin.protocol.method.EtcdMethods;
 import dev.quoin.protocol.rpc.AuthEnableRequest;
 import dev.quoin.protocol.rpc.AuthRoleAddRequest;
@@ -38,6 +39,7 @@ import dev.quoin.protocol.rpc.AuthUserListRequest;
 import dev.quoin.protocol.rpc.AuthenticateRequest;
 import dev.quoin.protocol.rpc.AuthenticateResponse;
 import dev.quoin.protocol.rpc.LeaseGrantRequest;
+import dev.quoin.protocol.rpc.LeaseRevokeRequest;
 import dev.quoin.protocol.rpc.PutRequest;
 import dev.quoin.protocol.rpc.PutResponse;
 import dev.quoin.protocol.rpc.WatchCreateRequest;
@@ -376,9 +378,43 @@ class ExternalUsersTest {
         assertThat(call("signed", EtcdMethods.LEASE_GRANT, grant).text()).isEmpty();
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void waitingLockOutlivesSessionUnlessUserIsBlocked(boolean blocked) throws IOException {
+        Permission.Builder locks = Permission.newBuilder()
+                .setKey(ByteString.copyFromUtf8("k/"))
+                .setRangeEnd(ByteString.copyFromUtf8("k0"))
+                .setPermType(Permission.Type.READWRITE);
+        asRoot(
+                EtcdMethods.AUTH_ROLE_GRANT_PERMISSION,
+                AuthRoleGrantPermissionRequest.newBuilder()
+                        .setName("dir:dev")
+                        .setPerm(locks)
+                        .build());
+        asRoot(EtcdMethods.LOCK_LOCK, lockWithNewLease(1));
+        RecordedCall waiter = member.begin(EtcdMethods.LOCK_LOCK, lockWithNewLease(2), Map.of("token", logIn("ann")));
+        runFor(31);
+        assertThat(waiter.isEnded()).isFalse();
+        root = logIn("root");
+        if (blocked) {
+            addUser("dir:ann");
+        }
+        LeaseRevokeRequest revoke = LeaseRevokeRequest.newBuilder().setID(1).build();
+        asRoot(EtcdMethods.LEASE_REVOKE, revoke);
+        member.run("the lock call ends", waiter::isEnded);
+        assertThat(waiter.isOk()).as(waiter.text()).isEqualTo(!blocked);
+    }
+
     private long revisionAfterPut() throws IOException {
         PutResponse response = PutResponse.parseFrom(asRoot(EtcdMethods.KV_PUT, PUT));
         return response.getHeader().getRevision();
+    }
+
+    private LockRequest lockWithNewLease(long id) {
+        asRoot(
+                EtcdMethods.LEASE_GRANT,
+                LeaseGrantRequest.newBuilder().setID(id).setTTL(600).build());
+        return LockRequest.newBuilder().setName(KEY).setLease(id).build();
     }
 
     private String relayedPut(Identity sent) {
