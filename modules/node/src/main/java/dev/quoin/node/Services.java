@@ -160,7 +160,8 @@ final class Services {
                 storage.peerVersions::mayHaveEtcd);
         new LockService(contenders).register(methods);
         new ElectionService(contenders).register(methods);
-        clientApi = new ExternalGate(retrying, storage.auth.external, log.reads, relay, this::gateBudget);
+        clientApi = new ExternalGate(
+                retrying, storage.auth.external, log.reads, relay, log.consensus, log.role, this::gateBudget);
         relay.start(clientApi.forRelayedCalls(), leaderStreams::memberStuck);
         HealthPages health = new HealthPages(
                 storage.store,

@@ -405,6 +405,17 @@ class ExternalUsersTest {
         assertThat(waiter.isOk()).as(waiter.text()).isEqualTo(!blocked);
     }
 
+    @Test
+    void isolatedMemberSendsUnknownSessionAway() {
+        member.log().isolated = true;
+        member.log().lead(0);
+        member.log().holdBarriers();
+        Map<String, String> headers = Map.of("token", "quoin-session-new", "hasleader", "true");
+        RecordedCall put = member.call(EtcdMethods.KV_PUT, PUT, headers);
+        assertThat(put.wasSentAway()).isTrue();
+        assertThat(put.text()).isEqualTo(EtcdError.NO_LEADER.text());
+    }
+
     private long revisionAfterPut() throws IOException {
         PutResponse response = PutResponse.parseFrom(asRoot(EtcdMethods.KV_PUT, PUT));
         return response.getHeader().getRevision();

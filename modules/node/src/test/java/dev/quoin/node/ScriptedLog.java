@@ -40,6 +40,7 @@ final class ScriptedLog implements ConsensusNode {
     boolean loseNextProposal;
     int barriers;
     boolean closed;
+    boolean isolated;
     String trouble = "";
 
     private final StateMachine machine;
@@ -173,6 +174,11 @@ final class ScriptedLog implements ConsensusNode {
         } else {
             onThread(() -> done.done(index));
         }
+    }
+
+    @Override
+    public boolean isIsolated() {
+        return isolated;
     }
 
     @Override

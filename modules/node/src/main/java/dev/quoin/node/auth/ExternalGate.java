@@ -4,6 +4,7 @@ import dev.quoin.api.auth.Authenticator;
 import dev.quoin.api.auth.Credentials;
 import dev.quoin.api.auth.Identity;
 import dev.quoin.api.auth.TokenCheck;
+import dev.quoin.api.consensus.ConsensusNode;
 import dev.quoin.api.consensus.Priority;
 import dev.quoin.api.transport.ApiHandler;
 import dev.quoin.api.transport.ApiMethod;
@@ -15,6 +16,7 @@ import dev.quoin.api.transport.UnaryHandler;
 import dev.quoin.core.auth.identity.DeferredStream;
 import dev.quoin.core.auth.rules.CallKind;
 import dev.quoin.core.auth.rules.MethodRules;
+import dev.quoin.core.membership.MemberRole;
 import dev.quoin.core.read.LinearizableReads;
 import dev.quoin.core.relay.Relay;
 import dev.quoin.core.response.CallResponses;
@@ -52,6 +54,8 @@ public final class ExternalGate implements ApiHandler {
     private final Map<String, CompletableFuture<Identity>> checking = new ConcurrentHashMap<>();
     private final ApiHandler api;
     private final Relay relay;
+    private final ConsensusNode consensus;
+    private final MemberRole role;
     private final ExternalUsers users;
     private final @Nullable TokenCheck tokens;
     private final RoleAccounts accounts;
@@ -64,9 +68,17 @@ public final class ExternalGate implements ApiHandler {
 
     /** Wraps a complete API. Calls that wait for a provider have their own budget, which a dead provider exhausts. */
     public ExternalGate(
-            ApiHandler api, ExternalUsers users, LinearizableReads reads, Relay relay, Supplier<HeapBudget> budgets) {
+            ApiHandler api,
+            ExternalUsers users,
+            LinearizableReads reads,
+            Relay relay,
+            ConsensusNode consensus,
+            MemberRole role,
+            Supplier<HeapBudget> budgets) {
         this.api = api;
         this.relay = relay;
+        this.consensus = consensus;
+        this.role = role;
         this.checkedTokens = users.sessions().newTable();
         this.users = users;
         this.tokens = Optional.ofNullable(users.providers())
@@ -295,6 +307,14 @@ public final class ExternalGate implements ApiHandler {
             if (cannotCatchUp()) {
                 call.preferOtherMembers();
                 call.fail(StatusCode.UNAVAILABLE, Relay.TRY_ELSEWHERE);
+                return;
+            }
+            // CallAdmission has the same two rules, but sees the call only after the barrier.
+            if (consensus.isIsolated()) {
+                call.preferOtherMembers();
+            }
+            if ("true".equals(call.header("hasleader")) && !role.hasLeader(consensus.status())) {
+                CallResponses.fail(call, EtcdError.NO_LEADER);
                 return;
             }
             waitFor(forCluster, bytes, this::barrier, _ -> {
