@@ -416,6 +416,26 @@ class ExternalUsersTest {
         assertThat(put.text()).isEqualTo(EtcdError.NO_LEADER.text());
     }
 
+    @Test
+    void openStreamMustAuthenticateAgainAfterRoleAccountIsDeleted() throws IOException {
+        WatchRequest create = WatchRequest.newBuilder()
+                .setCreateRequest(WatchCreateRequest.newBuilder().setKey(KEY))
+                .build();
+        String token = logIn("ann");
+        put(token);
+        String account = lastEntry().getHeader().getUsername();
+        RecordedCall stream = member.begin(EtcdMethods.WATCH, create, Map.of("token", token));
+        runFor(1);
+        asRoot(
+                EtcdMethods.AUTH_USER_DELETE,
+                AuthUserDeleteRequest.newBuilder().setName(account).build());
+        member.onLoop(() -> stream.listener().onMessage(ByteBuffer.wrap(create.toByteArray())));
+        runFor(1);
+        assertThat(WatchResponse.parseFrom(stream.messages().getLast()).getCancelReason())
+                .contains(INVALID);
+        assertThat(put(token)).isEmpty();
+    }
+
     private long revisionAfterPut() throws IOException {
         PutResponse response = PutResponse.parseFrom(asRoot(EtcdMethods.KV_PUT, PUT));
         return response.getHeader().getRevision();

@@ -23,6 +23,7 @@ final class ExternalCall extends ForwardedCall {
     private final Supplier<Identity> current;
     private final Identity account;
     private final boolean needsRole;
+    private final boolean accountExisted;
 
     /**
      * Wraps a call. It loses its access if {@code current} no longer returns the same user with the same groups.
@@ -37,6 +38,7 @@ final class ExternalCall extends ForwardedCall {
         this.current = WAITING_METHODS.contains(call.method()) ? () -> user : current;
         this.account = new Identity(account, ON_BEHALF_OF + user.name());
         this.needsRole = needsRole;
+        this.accountExisted = rules.now().grants(account) != null;
     }
 
     /** Decides anew each time, because the core asks again after a read barrier and for each request on a stream. */
@@ -50,7 +52,8 @@ final class ExternalCall extends ForwardedCall {
         if (own != null) {
             return needsRole && !own.hasRoles() ? new Identity(RoleAccounts.BLOCKED, account.method()) : now;
         }
-        return account;
+        // Only a new call recreates a deleted role account, so the client must authenticate again.
+        return accountExisted && rules.now().grants(account.name()) == null ? Identity.anonymous() : account;
     }
 
     @Override
