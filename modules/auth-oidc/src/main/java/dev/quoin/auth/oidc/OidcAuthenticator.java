@@ -38,8 +38,8 @@ final class OidcAuthenticator implements Authenticator {
      */
     @Override
     public Optional<TokenCheck> tokenCheck() {
-        return Optional.of((token, _) -> verifier.mayNeedNewKey(token)
-                ? keys.refresh().thenApply(_ -> Identity.anonymous())
+        return Optional.of((token, timeout) -> verifier.mayNeedNewKey(token)
+                ? keys.refresh(timeout.dividedBy(2)).thenApply(_ -> Identity.anonymous())
                 : CompletableFuture.completedFuture(Identity.anonymous()));
     }
 

@@ -7,6 +7,7 @@ import dev.quoin.api.auth.AuthContext;
 import dev.quoin.api.auth.Authenticator;
 import dev.quoin.api.auth.Authenticator.Listener;
 import dev.quoin.api.auth.Credentials;
+import dev.quoin.api.auth.Identity;
 import dev.quoin.testkit.host.SimHost;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -15,9 +16,12 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
+import java.util.Date;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 import org.junit.jupiter.api.AfterEach;
@@ -119,11 +123,29 @@ final class KeyRotationTest {
         assertThat(knows(fresh.token("alice"))).isTrue();
     }
 
+    @Test
+    void expiredTokenWaitsForNoRefresh() {
+        open(new Issuer("fresh"));
+        String expired = new Issuer("old").token(claims -> claims.expirationTime(Date.from(Instant.EPOCH)));
+        assertThat(check(expired)).isCompleted();
+    }
+
+    /** The simulation does not run, so the refresh never ends. */
+    @Test
+    void refusesUnknownKeyWhileRefreshHangs() throws Exception {
+        open(new Issuer("fresh"));
+        String token = new Issuer("old").token("alice");
+        Identity user = check(token, Duration.ofMillis(2)).get(1, TimeUnit.MINUTES);
+        assertThat(user).isEqualTo(Identity.anonymous());
+        assertThat(check(token)).isCompleted();
+    }
+
     private CompletableFuture<?> check(String token) {
-        return opened.tokenCheck()
-                .orElseThrow()
-                .check(token, Duration.ofSeconds(5))
-                .toCompletableFuture();
+        return check(token, Duration.ofHours(1));
+    }
+
+    private CompletableFuture<Identity> check(String token, Duration timeout) {
+        return opened.tokenCheck().orElseThrow().check(token, timeout).toCompletableFuture();
     }
 
     @ParameterizedTest

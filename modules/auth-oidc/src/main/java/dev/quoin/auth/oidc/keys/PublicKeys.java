@@ -6,6 +6,7 @@ import dev.quoin.api.host.Host;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -77,11 +78,15 @@ public final class PublicKeys implements AutoCloseable {
     /**
      * Requests a rate-limited refresh, and returns the keys after it, even if it has failed. The fetch starts after
      * this call, because an earlier one could miss a key that the issuer has just added.
+     *
+     * @param maxWait the time after which all callers that share this refresh get the old keys. Callers that join it
+     *     later get them at once, so a frozen issuer cannot keep the check threads busy.
      */
-    public synchronized CompletionStage<Version> refresh() {
+    public synchronized CompletionStage<Version> refresh(Duration maxWait) {
         if (requested == null) {
             CompletableFuture<Version> result = new CompletableFuture<>();
-            requested = result;
+            // The agent's timers do not fire while it is blocked in a fetch.
+            requested = result.completeOnTimeout(current, maxWait.toNanos(), TimeUnit.NANOSECONDS);
             long delay = nextRefresh - host.clock().nanoTime();
             Runnable fetch = () -> refreshNow(result);
             if (delay > 0 || !agent.offer(fetch)) {

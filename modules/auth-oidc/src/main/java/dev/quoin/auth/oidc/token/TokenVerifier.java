@@ -79,11 +79,14 @@ public final class TokenVerifier {
         }
     }
 
-    /** Returns true if the token claims to come from the issuer, but none of the current keys verifies it. */
+    /** Returns true if an unexpired token claims to come from the issuer, but no current key verifies it. */
     public boolean mayNeedNewKey(String token) {
         try {
             SignedJWT parsed = SignedJWT.parse(token);
-            return rules.issuer().equals(parsed.getJWTClaimsSet().getIssuer())
+            Date until = parsed.getJWTClaimsSet().getExpirationTime();
+            return until != null
+                    && until.getTime() + SKEW_MILLIS > clock.wallMillis()
+                    && rules.issuer().equals(parsed.getJWTClaimsSet().getIssuer())
                     && ALGORITHMS.contains(parsed.getHeader().getAlgorithm())
                     && !isSigned(parsed, keys.current());
         } catch (ParseException | JOSEException | RuntimeException e) {
