@@ -138,7 +138,16 @@ class UsersIT {
     /** An external user's token belongs to another account than the login name, or comes without a name. */
     @Test
     void acceptsValidTokenWithoutReadableAccount() {
-        session.logIn("alice", "a");
+        checkUnderOtherNames("alice", "a", 0);
+    }
+
+    @Test
+    void recognizesAdministratorWithoutReadableAccount() {
+        checkUnderOtherNames("root", "r", 1);
+    }
+
+    private void checkUnderOtherNames(String user, String password, int usersLinks) {
+        session.logIn(user, password);
         session.awaitText("All 3 members are reachable.");
         for (String name : new String[] {"bob", ""}) {
             session.page().evaluate("""
@@ -146,6 +155,7 @@ class UsersIT {
                         JSON.stringify({...JSON.parse(sessionStorage.getItem("quoin-session")), name}))""", name);
             session.page().reload();
             session.awaitText("All 3 members are reachable.");
+            assertThat(session.link("Users")).hasCount(usersLinks);
         }
     }
 }

@@ -67,13 +67,13 @@ export async function recognise() {
 /** @param {string} name @param {Session["by"]} by @returns {Promise<Session>} */
 async function permitted(name, by) {
   const session = { name, by, usersOn: true, admin: false, grants: /** @type {Grant[]} */ ([]), known: true };
-  if (!name) return { ...session, known: false };
+  if (!name) return withoutRecord(session);
   let roles;
   try {
     ({ roles } = await call("user", { name }));
   } catch (error) {
     // An external user acts under another name than the login name, or has no record. Their grants are unknown.
-    if (error instanceof Refusal && /user name not found|permission denied/.test(error.message)) return { ...session, known: false };
+    if (error instanceof Refusal && /user name not found|permission denied/.test(error.message)) return withoutRecord(session);
     throw error;
   }
   if (roles.includes("root")) return { ...session, admin: true };
@@ -83,6 +83,21 @@ async function permitted(name, by) {
     }
   }
   return session;
+}
+
+/**
+ * Completes a session whose roles cannot be read. Only an administrator may list the roles of the cluster.
+ *
+ * @param {Session} session @returns {Promise<Session>}
+ */
+async function withoutRecord(session) {
+  try {
+    await call("roles");
+    return { ...session, admin: true };
+  } catch (error) {
+    if (!isRejection(error)) throw error;
+    return { ...session, known: false };
+  }
 }
 
 /** @param {string} name @param {string} password */
