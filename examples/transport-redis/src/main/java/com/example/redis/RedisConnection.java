@@ -7,6 +7,7 @@ import com.google.protobuf.MessageLite;
 import dev.quoin.api.support.CallException;
 import dev.quoin.api.support.SocketConnection;
 import dev.quoin.api.support.SocketTransport;
+import dev.quoin.protocol.error.EtcdError;
 import dev.quoin.protocol.method.EtcdMethods;
 import dev.quoin.protocol.rpc.AuthenticateRequest;
 import dev.quoin.protocol.rpc.AuthenticateResponse;
@@ -23,10 +24,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.Set;
 
 /** Translates the commands of one client. The transport provides TLS, limits and a thread that may block. */
 final class RedisConnection implements SocketTransport.Session {
     private static final int MAX_ARGUMENTS = 128;
+    private static final Set<String> STALE_TOKEN_ERRORS =
+            Set.of(EtcdError.INVALID_AUTH_TOKEN.text(), EtcdError.AUTH_OLD_REVISION.text());
 
     private final SocketConnection connection;
     private Optional<String> token = Optional.empty();
@@ -41,6 +45,8 @@ final class RedisConnection implements SocketTransport.Session {
             execute(readCommand());
         } catch (CallException e) {
             writeLine("-ERR " + e.getMessage());
+            // Connection pools send AUTH only on a new connection.
+            return !STALE_TOKEN_ERRORS.contains(e.getMessage());
         } catch (ProtocolException e) {
             // The start of the next command is unknown, so the connection must end.
             writeLine("-ERR Protocol error: " + e.getMessage());
@@ -71,9 +77,7 @@ final class RedisConnection implements SocketTransport.Session {
         }
     }
 
-    /**
-     * Gets a token. A failed login keeps the previous user. After the token expires, the client must send AUTH again.
-     */
+    /** Gets a token. A failed login keeps the previous user. */
     private void logIn(ByteString user, ByteString password) throws IOException, CallException {
         ByteBuffer response = call(
                 EtcdMethods.AUTHENTICATE,
