@@ -16,7 +16,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 class PluginBugsTest {
     private static final String SELECTION = System.getProperty(
             "quoin.bugs",
-            "no-fsync|signed-cursor-bounds|content-not-synced|records-not-synced|blocks-on-first-use|static-token-map");
+            "no-fsync|signed-cursor-bounds|content-not-synced|records-not-synced|blocks-on-first-use|static-token-map|https-in-clear-text|client-certificates-ignored");
 
     @TempDir
     Path directory;
