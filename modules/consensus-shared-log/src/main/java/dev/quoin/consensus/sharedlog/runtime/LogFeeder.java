@@ -30,6 +30,7 @@ import org.jspecify.annotations.Nullable;
 final class LogFeeder implements OrderListener, LogInput.Reader, StateTransfer.Listener {
     private static final int INBOX = 1024;
     private static final int MAX_READ_AHEAD = 2;
+    private static final long SCAN_NANOS = 100_000_000;
     private static final long PROBE_NANOS = 1_000_000_000;
 
     private final ConsensusContext context;
@@ -262,6 +263,30 @@ final class LogFeeder implements OrderListener, LogInput.Reader, StateTransfer.L
         }
         input.pause();
         transfer.begin(progress);
+        if (clones.since() == Mark.NOT_READ) {
+            scanLater(new CloneScan(self));
+        }
+    }
+
+    private void scanLater(CloneScan scan) {
+        agent.schedule(SCAN_NANOS, () -> {
+            if (!transfer.isWaiting()) {
+                return;
+            }
+            scanLater(scan);
+            if (transfer.isUnanswered() && input.isIdle()) {
+                input.scan(scan.position(), batch -> {
+                    if (scan.findsOriginal(batch)) {
+                        exitAsClone();
+                    }
+                });
+            }
+        });
+    }
+
+    private void exitAsClone() {
+        exit("another process is already running as member " + Long.toHexString(self.member())
+                + ": stop that process, or give this one its own identity with member add");
     }
 
     private void exit(String reason) {
@@ -322,8 +347,7 @@ final class LogFeeder implements OrderListener, LogInput.Reader, StateTransfer.L
             context.host().fatal("cannot save the shared log checkpoint: " + e.getMessage(), e);
         }
         if (clones.isClone()) {
-            exit("another process is already running as member " + Long.toHexString(self.member())
-                    + ": stop that process, or give this one its own identity with member add");
+            exitAsClone();
         }
         if (clones.takeResponse()) {
             pendingTasks.add(engine::sendHeartbeat);

@@ -182,6 +182,11 @@ final class LogInput {
         }
     }
 
+    /** Reads the records after a position without applying them. No other read may be in flight. */
+    void scan(long after, Consumer<LogBatch> done) {
+        request(after, MAX_BYTES, done.andThen(batch -> read()), cause -> read());
+    }
+
     boolean isIdle() {
         return !reading;
     }

@@ -116,6 +116,11 @@ final class StateTransfer {
         return waiting ? "the shared log was trimmed past this member's state: waiting for a snapshot" : "";
     }
 
+    /** Returns true if a request had to be repeated, and no snapshot is arriving. */
+    boolean isUnanswered() {
+        return earlierRequests > 1 && !spool.isBusy();
+    }
+
     boolean isWaiting() {
         return waiting;
     }

@@ -59,7 +59,23 @@ class IdentityTest {
         assertThat(other.fatalReason()).contains("the data directory is empty");
     }
 
+    @Test
+    void laterProcessExitsWhileItWaitsForSnapshot() throws IOException {
+        original.start();
+        cluster.proposeAndAwait(cluster.awaitLeader(), "a");
+        original.node().compact(original.machine().persist());
+        simulation.runFor(Duration.ofSeconds(5));
+        startOther(List.of());
+        simulation.runFor(Duration.ofSeconds(10));
+        assertThat(other.fatalReason()).contains("another process is already running as member 1");
+        cluster.proposeAndAwait(original, "b");
+    }
+
     private ConsensusNode startOther() throws IOException {
+        return startOther(List.of(SimCluster.change(MemberChange.Kind.ADD_VOTER, 1)));
+    }
+
+    private ConsensusNode startOther(List<MemberChange> founders) throws IOException {
         other.expectFatal();
         other.disk().createDirectories(SimMember.DIRECTORY);
         ConsensusNode node = engine.open(
@@ -68,7 +84,7 @@ class IdentityTest {
                         other,
                         SimMember.DIRECTORY,
                         new MemberIdentity(0xc1, 1),
-                        new Bootstrap(List.of(SimCluster.change(MemberChange.Kind.ADD_VOTER, 1))),
+                        new Bootstrap(founders),
                         new RecordingMachine(new RecordingMachine.Durable()),
                         new SimNetwork(simulation).connect(1)));
         node.start();
