@@ -20,9 +20,17 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads and writes the contexts file, whose format is described in {@code docs/quoinctl.md}. The file may contain
- * passwords, so it is created with owner-only permissions and is rejected if other users have access. Each update
- * replaces the file atomically.
+ * Reads and writes the contexts file. The file may contain passwords, so it is created with owner-only permissions and
+ * is rejected if other users have access. Each update replaces the file atomically.
+ *
+ * <p>The file is a JSON object in UTF-8, with these fields:
+ *
+ * <ul>
+ *   <li>{@code version} is always 1. A file with another version is rejected.
+ *   <li>{@code current} names the default context, if any.
+ *   <li>{@code contexts} maps each context's name to an object with its global flags, without leading dashes. Each
+ *       value is a list with one element, as in {@code "endpoints": ["a:2379,b:2379"]}. File paths are absolute.
+ * </ul>
  */
 public final class Contexts {
     static final int VERSION = 1;
