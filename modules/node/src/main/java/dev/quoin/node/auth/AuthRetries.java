@@ -28,6 +28,7 @@ public final class AuthRetries {
             EtcdMethods.KV_DELETE_RANGE.path(),
             EtcdMethods.KV_TXN.path(),
             EtcdMethods.LEASE_REVOKE.path(),
+            EtcdMethods.LEASE_LEASES.path(),
             EtcdMethods.LEASE_TIME_TO_LIVE.path());
 
     /** A new account raises the revision once for each of its roles. */

@@ -115,6 +115,11 @@ public final class ExternalGate implements ApiHandler {
     private void handleRelayed(UnaryHandler handler, Call call, ByteBuffer request) {
         Identity sent = call.identity();
         if (sent.method().startsWith(ExternalCall.ON_BEHALF_OF)) {
+            if (RoleAccounts.isDeleted(sent.name(), users.rules().now())) {
+                // Only a member with current rules recreates the account.
+                call.fail(StatusCode.UNAVAILABLE, Relay.TRY_ELSEWHERE);
+                return;
+            }
             Identity user = new Identity(sent.method().substring(ExternalCall.ON_BEHALF_OF.length()), Identity.TOKEN);
             handler.handle(new ExternalCall(call, users.rules(), user, () -> user, sent.name(), true), request);
         } else if (!sent.isKnown() && sent.method().startsWith(UnresolvedCall.SESSION)) {

@@ -62,6 +62,11 @@ final class RoleAccounts {
                 .toList();
     }
 
+    /** Returns true if a name belongs to a role account that does not exist. */
+    static boolean isDeleted(String name, Rules rules) {
+        return name.startsWith(PREFIX) && !name.equals(BLOCKED) && rules.grants(name) == null;
+    }
+
     private static String name(List<String> roles) {
         return PREFIX + Texts.digest(Texts.join(roles.stream()));
     }

@@ -3,10 +3,11 @@ package dev.quoin.node.auth;
 import dev.quoin.api.auth.Identity;
 import dev.quoin.api.host.Clock;
 import java.time.Duration;
-import java.util.ArrayDeque;
-import java.util.Deque;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.SequencedSet;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
@@ -22,7 +23,11 @@ public final class Sessions {
     static final String TOKEN_PREFIX = "quoin-session-";
 
     private static final long MAX_BYTES = 4 << 20;
-    private static final int SESSION_BYTES = 256;
+    private static final int SESSION_BYTES = 512;
+
+    /** In a full table, a user with more sessions displaces their own, and so cannot log out other users. */
+    private static final int FAIR_SESSIONS = 64;
+
     private static final int GROUP_BYTES = 56;
 
     private final Clock clock;
@@ -30,7 +35,8 @@ public final class Sessions {
     private final Map<String, Session> byDigest = new ConcurrentHashMap<>();
 
     // Guarded by this object's lock.
-    private final Deque<Session> byAge = new ArrayDeque<>();
+    private final SequencedSet<Session> byAge = new LinkedHashSet<>();
+    private final Map<String, SequencedSet<Session>> byUser = new HashMap<>();
     private long bytes;
 
     record Session(String digest, long endMillis, Identity user) {
@@ -72,14 +78,26 @@ public final class Sessions {
     }
 
     synchronized void add(Session session) {
-        bytes += session.heapBytes();
-        while (!byAge.isEmpty() && (bytes > MAX_BYTES || !isLive(byAge.getFirst()))) {
-            Session oldest = byAge.removeFirst();
-            bytes -= oldest.heapBytes();
-            byDigest.remove(oldest.digest, oldest);
+        if (!byAge.add(session)) {
+            return;
         }
-        byAge.add(session);
+        bytes += session.heapBytes();
         byDigest.put(session.digest, session);
+        SequencedSet<Session> own = byUser.computeIfAbsent(session.user.name(), _ -> new LinkedHashSet<>());
+        own.add(session);
+        while (byAge.size() > 1 && !isLive(byAge.getFirst())) {
+            remove(byAge.getFirst());
+        }
+        while (byAge.size() > 1 && bytes > MAX_BYTES) {
+            remove((own.size() > FAIR_SESSIONS ? own : byAge).getFirst());
+        }
+    }
+
+    private void remove(Session session) {
+        byAge.remove(session);
+        bytes -= session.heapBytes();
+        byDigest.remove(session.digest, session);
+        byUser.computeIfPresent(session.user.name(), (_, own) -> own.remove(session) && own.isEmpty() ? null : own);
     }
 
     /** Returns the live session for a token's digest, or null. */
