@@ -95,6 +95,8 @@ final class DurableEnd {
             }
             long last = row.getLong(1);
             if (last < after) {
+                // A former primary is short too, but it lacks the standbys to commit.
+                durability.confirm(connection, Reason.IO);
                 throw database.failure(
                         Reason.CORRUPT, "the log ends at " + last + " and held " + after + " before: it lost records");
             }

@@ -10,6 +10,9 @@ import dev.quoin.api.peer.ClusterException;
 import dev.quoin.api.peer.ClusterException.Reason;
 import dev.quoin.tests.harness.postgres.PostgresPrograms;
 import dev.quoin.tests.harness.postgres.PostgresServer;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
@@ -167,6 +170,33 @@ class FailoverTest {
                 assertThat(result(client.append(1, "b"))).isEqualTo(2);
                 assertThat(result(client.read(1))).containsExactly("b");
             }
+        }
+    }
+
+    @Test
+    void startsWithoutWaitingForSilentHost() throws IOException {
+        awaitSynchronous(primary, "standby");
+        try (ServerSocket silent = new ServerSocket(0, 50, InetAddress.getLoopbackAddress())) {
+            Map<String, String> config = new HashMap<>(
+                    Client.config(folder, "127.0.0.1:" + silent.getLocalPort() + "," + primary.endpoint()));
+            // The TLS negotiation has a short timeout of its own.
+            config.putAll(Map.of("one-copy", "false", "timeout", "10m", "url", config.get("url") + "?sslmode=disable"));
+            try (Client client = new Client(1, config)) {
+                assertThat(result(client.append(0, "a"))).isOne();
+            }
+        }
+    }
+
+    @Test
+    void shortLogIsLossOnlyWithSynchronousStandbys() {
+        awaitSynchronous(primary, "standby");
+        Map<String, String> config = new HashMap<>(Client.config(folder, primary.endpoint()));
+        config.put("one-copy", "false");
+        try (Client client = new Client(1, config)) {
+            result(client.append(0, "a"));
+            assertThat(failure(client.read(2)).reason()).isEqualTo(Reason.CORRUPT);
+            standby.kill();
+            assertThat(failure(client.read(2)).reason()).isEqualTo(Reason.IO);
         }
     }
 

@@ -72,6 +72,26 @@ public final class LogApplier {
         position = covered();
         history.resume(position, Math.min(position, checkpoint.now().position()), this::storedSum);
         sum = history.at(position);
+        Numbering numbering = checkpoint.now().numbering();
+        if (numbering.isKnown() && position > numbering.founded()) {
+            checksums.skipTo(numbering.indexOf(position));
+        }
+    }
+
+    /** Returns false if the record at the founding position shows that the state comes from another log. */
+    public boolean isOwnFounding(byte[] bytes) {
+        Numbering own = checkpoint.now().numbering();
+        try {
+            LogRecord record = LogRecord.decode(bytes, own.founded());
+            if (record.kind() != RecordKind.FOUNDING) {
+                return false;
+            }
+            Founding founding = Founding.decode(checkpoint.key().decrypt(own.founded(), record));
+            return founding.cluster() == cluster && founding.index() == own.index();
+        } catch (ClusterException e) {
+            // Another log has another key.
+            return false;
+        }
     }
 
     private int storedSum(long at) {

@@ -17,6 +17,9 @@ public final class StateChecksums {
     /** The maximum number of checksums. */
     public static final int SIZE = BLOCK * EngineNotes.SLOTS;
 
+    /** Stands for the unknown checksum of a record that did not become an entry. No checksum has this value. */
+    public static final int NO_ENTRY = Integer.MIN_VALUE;
+
     private static final int NOTE_BYTES = Long.BYTES + BLOCK * Integer.BYTES;
     private static final int WRITE = Integer.MIN_VALUE;
 
@@ -66,6 +69,13 @@ public final class StateChecksums {
         unsaved.set(slot);
     }
 
+    /** Records that no record after the last entry, up to an index, became an entry. */
+    void skipTo(long last) {
+        for (long index = Math.max(entry, last - SIZE) + 1; index <= last; index++) {
+            put(index, NO_ENTRY);
+        }
+    }
+
     /** Records that the record at an index becomes an entry. An election is an entry, but not a write. */
     void applies(long index, boolean isWrite) {
         if (isWrite && stored(index) != 0) {
@@ -93,7 +103,13 @@ public final class StateChecksums {
 
     /** Like {@link #at}, with the sign bit set for a write. */
     public int flagged(long index) {
-        return index == entry ? entrySum : stored(index);
+        int sum = index == entry ? entrySum : stored(index);
+        return sum == NO_ENTRY ? 0 : sum;
+    }
+
+    /** Like {@link #at}, but may also return {@link #NO_ENTRY}. */
+    public int proofAt(long index) {
+        return stored(index) == NO_ENTRY ? NO_ENTRY : at(index);
     }
 
     private int stored(long index) {

@@ -58,6 +58,9 @@ final class LogFeeder implements OrderListener, LogInput.Reader, StateTransfer.L
     /** True once this process has continued its state from a log. */
     private volatile boolean hasFollowed;
 
+    /** True if the log was too short. Unlike the saved flag, this covers an empty or different log. */
+    private boolean sawShortLog;
+
     LogFeeder(
             ConsensusContext context,
             SharedLog log,
@@ -124,6 +127,7 @@ final class LogFeeder implements OrderListener, LogInput.Reader, StateTransfer.L
         save(() -> checkpoint.saveJoinOnly(joinOnly));
         save(() -> checkpoint.leaveLog(progress.applied()));
         trimmer.leaveLog();
+        sawShortLog = false;
         resume();
     }
 
@@ -137,7 +141,7 @@ final class LogFeeder implements OrderListener, LogInput.Reader, StateTransfer.L
 
     @Override
     public boolean needsProof() {
-        return checkpoint.wasTooShort()
+        return (sawShortLog || checkpoint.wasTooShort())
                 && progress.applied() >= progress.numbering().lastFounder();
     }
 
@@ -214,9 +218,17 @@ final class LogFeeder implements OrderListener, LogInput.Reader, StateTransfer.L
     public void endsBefore(long position) {
         if (position > order.covered()) {
             rewind();
-        } else {
-            save(() -> checkpoint.saveTooShort(true));
+        } else if (progress.numbering().isKnown()) {
+            sawShortLog = true;
+            if (!checkpoint.wasTooShort()) {
+                input.ifSameLog(() -> save(() -> checkpoint.saveTooShort(true)));
+            }
         }
+    }
+
+    @Override
+    public boolean isOwnFounding(byte[] record) {
+        return order.isOwnFounding(record);
     }
 
     @Override
@@ -233,6 +245,17 @@ final class LogFeeder implements OrderListener, LogInput.Reader, StateTransfer.L
     @Override
     public void forked() {
         differs(new Mismatch(order.covered(), history.at(order.covered())));
+    }
+
+    @Override
+    public void unproven() {
+        // This is not saved, so that a restart asks the other members again.
+        mismatch = new Mismatch(order.covered(), 0);
+        broken(new ClusterException(
+                Reason.CORRUPT,
+                "no snapshot confirms this member's last entry, and the shared log was once too short:"
+                        + " if it has lost records, run quoin recover-log; otherwise restart this member after all"
+                        + " others are upgraded and running, or remove it and add it again"));
     }
 
     /** Forgets the records that had no effect on the state, such as heartbeats. */
@@ -258,8 +281,9 @@ final class LogFeeder implements OrderListener, LogInput.Reader, StateTransfer.L
         if (progress.applied() == 0
                 && !progress.numbering().isKnown()
                 && context.bootstrap().initialMembers().size() == 1) {
-            exit(
-                    "the data directory is empty, and the shared log holds only recent writes: mount this member's volume, or restore a backup on a new log");
+            exit("the data directory is empty, and the shared log holds only recent writes:"
+                    + " mount this member's volume; if it is lost and other members exist, remove this member and add"
+                    + " it again; if none exists, restore a backup on a new log");
         }
         input.pause();
         transfer.begin(progress);
@@ -295,6 +319,7 @@ final class LogFeeder implements OrderListener, LogInput.Reader, StateTransfer.L
 
     @Override
     public void transferred() {
+        sawShortLog = false;
         hasFollowed = true;
         resume();
     }
@@ -316,6 +341,7 @@ final class LogFeeder implements OrderListener, LogInput.Reader, StateTransfer.L
 
     @Override
     public void took(LogBatch batch) {
+        sawShortLog = false;
         if (checkpoint.wasTooShort()) {
             save(() -> checkpoint.saveTooShort(false));
         }

@@ -86,6 +86,9 @@ final class LogInput {
         /** Called if the log ends before a position that was read. */
         void endsBefore(long position);
 
+        /** Returns false if the record at the founding position belongs to another log. */
+        boolean isOwnFounding(byte[] record);
+
         /** Returns true if only a matching checksum of the last known record allows reading on. */
         boolean needsProof();
 
@@ -126,9 +129,13 @@ final class LogInput {
     /** Compares the known records from a position with the log, before any new record is passed on. */
     void doubt(long from) {
         inDoubt = position > 0;
-        recheckAfter = inDoubt
-                ? Math.clamp(Math.min(Math.min(from, history.comparable(position)) - 1, seen), 0, recheckAfter)
-                : NO_RECHECK;
+        long comparable = history.comparable(position);
+        long first = Math.min(from, history.at(comparable) == 0 ? founded() : comparable);
+        recheckAfter = inDoubt ? Math.clamp(Math.min(first - 1, seen), 0, recheckAfter) : NO_RECHECK;
+    }
+
+    private long founded() {
+        return reader.progress().numbering().founded();
     }
 
     /** Suspends reading until {@link #moveTo} is called. */
@@ -180,6 +187,25 @@ final class LogInput {
             // Reading an empty log from its start would wait, and block the probes of a recovery.
             request(1, 1, batch -> compare.run(), cause -> read());
         }
+    }
+
+    /** Runs a task unless the short log is empty or was founded differently. No other read may be in flight. */
+    void ifSameLog(Runnable task) {
+        long founded = founded();
+        Consumer<LogBatch> compare = batch -> {
+            if (tooShort
+                    && (batch.first() > founded
+                            || reader.isOwnFounding(batch.records().getFirst()))) {
+                task.run();
+            }
+            readLater();
+        };
+        // The first read fails on an empty log, where the second would wait.
+        request(founded, 1, batch -> request(founded - 1, 1, compare, cause -> readLater()), cause -> readLater());
+    }
+
+    private void readLater() {
+        agent.schedule(RETRY_NANOS, this::read);
     }
 
     /** Reads the records after a position without applying them. No other read may be in flight. */
@@ -248,9 +274,11 @@ final class LogInput {
         outage.failed(
                 tooShort ? new ClusterException(Reason.CORRUPT, cause.getMessage() + Mismatch.ADVICE) : cause,
                 clock.nanoTime());
-        agent.schedule(RETRY_NANOS, this::read);
         if (tooShort) {
             reader.endsBefore(position);
+        }
+        if (!reading) {
+            readLater();
         }
         reader.waits();
     }
@@ -282,12 +310,8 @@ final class LogInput {
             return;
         }
         int known = Math.clamp(position + 1 - batch.first(), 0, batch.records().size());
-        for (int i = 0; i < known; i++) {
-            long at = batch.first() + i;
-            if (history.contradicts(at, History.sum(batch.records().get(i)))) {
-                reader.differs(new Mismatch(at, history.at(at)));
-                return;
-            }
+        if (!matches(batch, known)) {
+            return;
         }
         if (reader.needsProof() && history.at(position) == 0) {
             reader.differs(new Mismatch(position, 0));
@@ -307,6 +331,24 @@ final class LogInput {
                     batch.first() + known,
                     batch.records().subList(known, batch.records().size())));
         }
+    }
+
+    /** Compares the first records of a batch with the known ones, and reports a difference. */
+    private boolean matches(LogBatch batch, int known) {
+        for (int i = 0; i < known; i++) {
+            long at = batch.first() + i;
+            byte[] record = batch.records().get(i);
+            if (history.contradicts(at, History.sum(record))) {
+                reader.differs(new Mismatch(at, history.at(at)));
+                return false;
+            }
+            if (at == founded() && history.at(position) == 0 && !reader.isOwnFounding(record)) {
+                refused(new ClusterException(
+                        Reason.CORRUPT, "this member's state does not match the shared log's founding record"));
+                return false;
+            }
+        }
+        return true;
     }
 
     /** An earlier release stored no checksums, and may have trimmed the last record that any member covers. */

@@ -1,6 +1,7 @@
 package dev.quoin.consensus.sharedlog.runtime;
 
 import dev.quoin.api.consensus.ConsensusContext;
+import dev.quoin.api.consensus.Membership;
 import dev.quoin.api.host.Agent;
 import dev.quoin.api.peer.ClusterException;
 import dev.quoin.api.peer.ClusterException.Reason;
@@ -56,6 +57,7 @@ final class StateTransfer {
 
     private long earlierRequests;
     private long request;
+    private int unprovenSnapshots;
 
     /** The last request that was appended, and when. Used only by the engine's thread. */
     private @Nullable Appended appended;
@@ -69,6 +71,9 @@ final class StateTransfer {
 
         /** Called instead if the snapshot does not descend from this member's state, and would erase writes. */
         void forked();
+
+        /** Called instead if no sender could prove that its snapshot descends from this member's state. */
+        void unproven();
     }
 
     /** Creates the transfer and removes any leftover snapshot file. */
@@ -105,6 +110,7 @@ final class StateTransfer {
                 .log("the shared log was trimmed past this member's state; requesting a snapshot");
         waiting = true;
         earlierRequests = 0;
+        unprovenSnapshots = 0;
         requestSnapshot();
     }
 
@@ -177,7 +183,7 @@ final class StateTransfer {
             SnapshotHead.Proof proof = SnapshotHead.Proof.NONE;
             if (asked.body().length >= Long.BYTES) {
                 long index = ByteBuffer.wrap(asked.body()).getLong();
-                proof = new SnapshotHead.Proof(progress.sum(), index, checksums.at(index));
+                proof = new SnapshotHead.Proof(progress.sum(), index, checksums.proofAt(index));
             }
             outgoing.send(
                     member,
@@ -200,9 +206,13 @@ final class StateTransfer {
 
     private void arrived(SnapshotHead head) {
         long applied = context.stateMachine().appliedIndex();
-        if (waiting && (isFork(head, applied) || lacksProof(head.proof(), applied))) {
+        if (waiting && isFork(head, applied)) {
             waiting = false;
             listener.forked();
+        }
+        if (waiting && lacksProof(head.proof(), applied)) {
+            discardUnproven(head.meta().membership());
+            return;
         }
         if (!waiting
                 || head.meta().index() < applied
@@ -228,6 +238,17 @@ final class StateTransfer {
         }
     }
 
+    /** The senders take turns, so the requests end after one snapshot for each other member. */
+    private void discardUnproven(Membership members) {
+        spool.forget();
+        LOG.warn("discarded a snapshot whose sender cannot confirm this member's last entry");
+        unprovenSnapshots++;
+        if (unprovenSnapshots >= members.voters().size() + members.learners().size() - 1) {
+            waiting = false;
+            listener.unproven();
+        }
+    }
+
     /** After the log was too short, this member may have the only copy of some writes. */
     private boolean lacksProof(SnapshotHead.Proof proof, long applied) {
         int own = checksums.at(applied);
@@ -241,9 +262,10 @@ final class StateTransfer {
         Numbering own = checkpoint.now().numbering();
         SnapshotHead.Proof proof = head.proof();
         boolean lacksLastEntry = head.meta().index() < applied && head.position() >= own.positionOf(applied);
-        return (own.isKnown() && (!own.equals(head.numbering()) || lacksLastEntry))
-                || (proof.askedIndex() <= applied
-                        && History.differ(checksums.at(proof.askedIndex()), proof.askedSum()));
+        boolean contradicts = proof.askedSum() == StateChecksums.NO_ENTRY
+                ? proof.askedIndex() == applied
+                : proof.askedIndex() <= applied && History.differ(checksums.at(proof.askedIndex()), proof.askedSum());
+        return contradicts || (own.isKnown() && (!own.equals(head.numbering()) || lacksLastEntry));
     }
 
     private void install(SnapshotHead head) {

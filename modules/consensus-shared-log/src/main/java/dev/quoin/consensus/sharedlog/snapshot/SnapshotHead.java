@@ -37,7 +37,7 @@ public record SnapshotHead(
      *
      * @param sum the checksum of the record at the snapshot's position
      * @param askedIndex the receiver's applied index, as its request states it
-     * @param askedSum the checksum of the record at that index
+     * @param askedSum the checksum of the record at that index, or a negative value if that record is not an entry
      */
     public record Proof(int sum, long askedIndex, int askedSum) {
         /** The value for a sender or receiver of an earlier release. */

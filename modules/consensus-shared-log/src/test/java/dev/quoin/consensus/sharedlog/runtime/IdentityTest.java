@@ -56,7 +56,8 @@ class IdentityTest {
         simulation.runFor(Duration.ofSeconds(5));
         original.kill();
         startOther();
-        assertThat(other.fatalReason()).contains("the data directory is empty");
+        assertThat(other.fatalReason())
+                .contains("the data directory is empty", "other members exist, remove this member");
     }
 
     @Test

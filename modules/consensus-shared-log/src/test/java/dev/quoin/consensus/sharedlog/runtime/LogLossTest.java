@@ -8,8 +8,11 @@ import dev.quoin.api.consensus.Entry;
 import dev.quoin.api.consensus.LogRecovery;
 import dev.quoin.api.consensus.MemberChange;
 import dev.quoin.api.peer.ClusterException;
+import dev.quoin.api.peer.MemberIdentity;
 import dev.quoin.api.peer.PeerTransport;
 import dev.quoin.consensus.sharedlog.order.StateChecksums;
+import dev.quoin.consensus.sharedlog.place.Checkpoint;
+import dev.quoin.consensus.sharedlog.place.CheckpointFile;
 import dev.quoin.testkit.consensus.Answer;
 import dev.quoin.testkit.consensus.RecordingMachine;
 import dev.quoin.testkit.consensus.SimCluster;
@@ -18,6 +21,7 @@ import dev.quoin.testkit.host.SimSealing;
 import dev.quoin.testkit.host.Simulation;
 import dev.quoin.testkit.log.MemoryLog;
 import dev.quoin.testkit.log.SimulatedLog;
+import java.io.IOException;
 import java.net.URI;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -216,13 +220,7 @@ class LogLossTest {
         }
         settle();
         writeMany(ahead, 5000);
-        // An empty entry commits the erased notes, so the state looks like that of an earlier release.
-        RecordingMachine state = ahead.machine();
-        for (int slot = 0; slot < EngineNotes.SLOTS; slot++) {
-            state.notes().orElseThrow().put(slot, new byte[0]);
-        }
-        state.apply(List.of(
-                new Entry(state.appliedIndex() + 1, ahead.node().status().term(), new byte[0])));
+        eraseChecksums(ahead);
         crash(ahead);
         log.failOver(standby);
         if (sawShortLog) {
@@ -328,6 +326,83 @@ class LogLossTest {
         recover(0, false);
         write(added, "b");
         assertThat(SimCluster.commandsOf(added)).containsExactly("a", "b");
+    }
+
+    @Test
+    void snapshotDoesNotEraseWriteAtIndexOfSkippedHeartbeat() {
+        loseLastWrite();
+        start(second, third);
+        trim();
+        crash(second, third);
+        start(second, third);
+        write(second, "x");
+        trim();
+        start(ahead);
+        assertRefuses(ahead, "a", "lost");
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 5, 5000})
+    void stateWithoutChecksumsServesAgainAfterWrongLog(int records) throws IOException {
+        start(ahead, second, third);
+        write(ahead, "a");
+        eraseChecksums(ahead);
+        crash(ahead);
+        CheckpointFile file = new CheckpointFile(ahead.host().disk(), SimMember.DIRECTORY, new MemberIdentity(0xc1, 1));
+        Checkpoint saved = file.open(ahead.machine().appliedIndex());
+        file.save(saved.durable(saved.index(), saved.position(), 0));
+        MemoryLog wrong = new MemoryLog();
+        for (int i = 0; i < records; i++) {
+            wrong.client().append(i, List.of(new byte[] {1}), new Answer<>());
+        }
+        log.route(1, wrong);
+        start(ahead);
+        assertThat(serves(ahead)).isFalse();
+        crash(ahead);
+        log.route(1, log.content());
+        start(ahead);
+        assertAllServe("a");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void unprovenSnapshotCausesNoLastingRefusal(boolean proverIsDown) {
+        start(second);
+        start(ahead, third);
+        MemoryLog former = log.content().copy();
+        write(ahead, "a");
+        log.route(1, former);
+        settle();
+        crash(ahead);
+        log.route(1, log.content());
+        write(second, "b");
+        eraseChecksums(second);
+        crash(second, third);
+        start(second);
+        start(third);
+        write(second, "c");
+        trim();
+        if (proverIsDown) {
+            crash(third);
+            start(ahead);
+            assertRefuses(ahead, "a");
+            assertThat(ahead.node().trouble()).contains("restart this member");
+            crash(ahead);
+            start(third);
+        }
+        start(ahead);
+        assertThat(serves(ahead)).isTrue();
+        assertThat(SimCluster.commandsOf(ahead)).containsExactly("a", "b", "c");
+    }
+
+    /** An empty entry commits the erased notes, so the state looks like that of an earlier release. */
+    private static void eraseChecksums(SimMember member) {
+        RecordingMachine state = member.machine();
+        for (int slot = 0; slot < EngineNotes.SLOTS; slot++) {
+            state.notes().orElseThrow().put(slot, new byte[0]);
+        }
+        state.apply(List.of(
+                new Entry(state.appliedIndex() + 1, member.node().status().term(), new byte[0])));
     }
 
     private void addFourth() {

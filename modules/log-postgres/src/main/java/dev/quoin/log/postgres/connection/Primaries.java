@@ -147,7 +147,8 @@ public final class Primaries implements AutoCloseable {
 
     /** Returns the primary, or fails once every host has failed. Retries failed hosts while another is silent. */
     private Session search(Map<String, CompletableFuture<Session>> attempts, String client) throws SQLException {
-        // A process that has seen no timeline cannot recognize a former primary, so it waits for all hosts.
+        // A process that has seen no timeline cannot recognize a former primary, so it waits for all hosts,
+        // unless the primary has its synchronous standbys.
         Map<Long, Choice> known = Map.copyOf(chosen);
         boolean knowsTimeline = !known.isEmpty();
         Map<String, SQLException> failures = new TreeMap<>();
@@ -160,7 +161,8 @@ public final class Primaries implements AutoCloseable {
             Session found = collect(attempts, failures);
             long elapsed = System.nanoTime() - begun;
             if (found != null) {
-                if (complete || (knowsTimeline && compareWithChosen(found) == 0 && elapsed > GRACE_NANOS)) {
+                boolean trusted = knowsTimeline || chosenCanCommit(found);
+                if (complete || (trusted && compareWithChosen(found) == 0 && elapsed > GRACE_NANOS)) {
                     if (oneCopy) {
                         requireSolePrimary(found, attempts);
                     }
@@ -175,6 +177,11 @@ public final class Primaries implements AutoCloseable {
             }
         }
         throw new SQLException("the link is closed");
+    }
+
+    private boolean chosenCanCommit(Session session) {
+        Choice choice = chosen.get(session.timeline().system());
+        return !oneCopy && choice != null && choice.canCommit();
     }
 
     private void requireSolePrimary(Session found, Map<String, CompletableFuture<Session>> attempts)
