@@ -143,7 +143,7 @@ final class Options {
     @Option(
             names = "--distribution",
             paramLabel = "DIR",
-            description = "Distribution to test (default: the build of this checkout).")
+            description = "Distribution to test (default: the server that the tools use).")
     Path distribution = Path.of(System.getProperty("quoin.home", ""));
 
     @Option(
@@ -168,6 +168,9 @@ final class Options {
             split = ",",
             description = "Faults to inject (default: all that are possible here): ${COMPLETION-CANDIDATES}.")
     Set<Fault> faults = EnumSet.noneOf(Fault.class);
+
+    @Option(names = "--without-faults", paramLabel = "NAME", split = ",", description = "Faults to leave out.")
+    Set<Fault> withoutFaults = EnumSet.noneOf(Fault.class);
 
     @Option(names = "--no-faults", description = "Runs only the traffic and the checks.")
     boolean noFaults;
@@ -251,6 +254,7 @@ final class Options {
 
     CommandLine commandLine() {
         return new CommandLine(this)
+                .setCommandName(System.getProperty("quoin.command", "quoin torture"))
                 .setOverwrittenOptionsAllowed(true)
                 .registerConverter(Duration.class, Options::duration)
                 .registerConverter(Fault.class, name -> constant(Fault.values(), name))
@@ -276,6 +280,7 @@ final class Options {
                         volumeMegabytes)
                 .forEach((flag, value) -> require(value > 0, flag + " must be at least 1, not " + value));
         require(!noFaults || faults.isEmpty(), "--faults and --no-faults exclude each other");
+        require(withoutFaults.isEmpty() || faults.isEmpty(), "--faults and --without-faults exclude each other");
         require(!allDrills || drills.isEmpty(), "--drills and --all-drills exclude each other");
         require(!tls || hasDrills(), "--tls needs --drills or --all-drills");
         require(logServer == null || log() != Setup.Log.RAFT, "--log-server needs --log with a shared log");

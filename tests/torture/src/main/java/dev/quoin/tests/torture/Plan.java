@@ -58,7 +58,9 @@ final class Plan {
         Options.require(options.replicas == 0 || !hasOldEtcd(), "--replicas with --etcd-members needs etcd 3.7");
         boolean all = options.faults.isEmpty() && !options.noFaults && !options.hasScript();
         for (Fault fault : all ? EnumSet.allOf(Fault.class) : options.faults) {
-            missing(fault).ifPresentOrElse(what -> omitted.put(fault, what), () -> faults.add(fault));
+            if (!options.withoutFaults.contains(fault)) {
+                missing(fault).ifPresentOrElse(what -> omitted.put(fault, what), () -> faults.add(fault));
+            }
         }
         omitted.forEach((fault, what) -> Options.require(all, "the fault " + fault + " needs " + what));
     }

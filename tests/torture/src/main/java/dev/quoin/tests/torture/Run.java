@@ -164,7 +164,7 @@ final class Run {
             do {
                 journal.sleep(options.pause);
                 nemesis.runRound();
-            } while (journal.now() < end || !traffic.hasRunEveryWorkload());
+            } while (journal.now() < end || !traffic.hasRunEveryWorkload() || nemesis.hasPendingUpgrades());
         }
         health.requireIdle();
         health.requireConverged();

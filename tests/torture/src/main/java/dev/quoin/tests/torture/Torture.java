@@ -37,9 +37,9 @@ public final class Torture {
                             ? runHere(options, arguments)
                             : runInChild(options, arguments));
         } catch (CommandLine.ParameterException | IllegalArgumentException e) {
-            System.err.println("quoin torture: " + e.getMessage());
+            System.err.println(commandLine.getCommandName() + ": " + e.getMessage());
         } catch (IOException e) {
-            System.err.println("quoin torture: " + e);
+            System.err.println(commandLine.getCommandName() + ": " + e);
         }
         System.exit(INVALID);
     }

@@ -107,9 +107,14 @@ public final class Nemesis {
         return injections.stream().map(Injection::fault).toList();
     }
 
+    /** Returns true if the next round upgrades a member. */
+    public boolean hasPendingUpgrades() {
+        return faults.contains(Fault.UPGRADE) && !cluster.outdated().isEmpty();
+    }
+
     private List<Injection> plan(Round round, Optional<Member> leader) {
         List<Injection> injections = new ArrayList<>();
-        if (faults.contains(Fault.UPGRADE) && !cluster.outdated().isEmpty()) {
+        if (hasPendingUpgrades()) {
             injections.add(new Injection(Fault.UPGRADE, round.any(cluster.outdated())));
         } else {
             draw(round)

@@ -32,6 +32,7 @@ public final class Health implements Monitor {
 
     private static final int PROBE_BYTES = 32 << 10;
     private static final Duration START_BOUND = Duration.ofMinutes(5);
+    private static final Duration PROGRESS_INTERVAL = Duration.ofSeconds(20);
     private static final Duration POLL_INTERVAL = Duration.ofMillis(50);
     private static final Duration RETRY_INTERVAL = Duration.ofMillis(250);
 
@@ -131,8 +132,15 @@ public final class Health implements Monitor {
     }
 
     private void await(BooleanSupplier condition, long deadline, Supplier<String> violation) {
+        long nextProgress = journal.now() + PROGRESS_INTERVAL.toNanos();
         while (!condition.getAsBoolean()) {
             journal.require(journal.now() < deadline, () -> violation.get() + " (bound: " + bound.toSeconds() + " s)");
+            long now = journal.now();
+            if (now >= nextProgress && now < deadline) {
+                long seconds = Duration.ofNanos(deadline - now).toSeconds();
+                journal.event("  waiting up to " + seconds + " s more; so far, " + violation.get());
+                nextProgress = now + PROGRESS_INTERVAL.toNanos();
+            }
             journal.sleep(POLL_INTERVAL);
         }
         // A task also ends if the run has failed.
