@@ -151,8 +151,14 @@ final class Inventory {
         }
         Files.write(home.resolve("licences/parts.txt"), lines);
         if (!unknown.isEmpty()) {
-            PluginWarnings.add("no licence is known for " + String.join(", ", unknown)
-                    + ": assemble from a release archive, and give each plugin Maven coordinates or a bom.json");
+            StringJoiner advice = new StringJoiner(", and ");
+            if (unknown.stream().anyMatch(file -> file.startsWith("lib"))) {
+                advice.add("assemble from a release archive");
+            }
+            if (unknown.stream().anyMatch(file -> file.startsWith("plugins"))) {
+                advice.add("put the bom.json of cyclonedx-maven-plugin into the directory of each third-party plugin");
+            }
+            PluginWarnings.add("no licence is known for " + String.join(", ", unknown) + ": " + advice);
         }
     }
 
