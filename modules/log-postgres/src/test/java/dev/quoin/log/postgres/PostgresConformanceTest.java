@@ -10,6 +10,7 @@ import dev.quoin.tests.harness.postgres.PostgresServer;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -52,5 +53,13 @@ class PostgresConformanceTest extends SharedLogConformance {
     @Override
     protected Map<String, String> unreachable() {
         return Client.config(folder, Ports.free().clientEndpoint());
+    }
+
+    @Override
+    protected Optional<Runnable> serviceRestart() {
+        return Optional.of(() -> {
+            server.kill();
+            server.start();
+        });
     }
 }

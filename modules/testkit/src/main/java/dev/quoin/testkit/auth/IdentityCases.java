@@ -153,7 +153,7 @@ interface IdentityCases extends AuthCases {
         Map<Credentials, String> known = harness().known();
         assumeTrue(
                 known.keySet().stream().anyMatch(credentials -> credentials.token() != null),
-                "the provider does not support tokens");
+                "altered tokens were not passed to identify, because known() has no token");
         // The genuine tokens come first, so that they are in any cache.
         harness().names(known);
         known.forEach((genuine, user) -> {

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Tests that a node admits exactly the users that the provider recognizes by token. The tests are skipped if
- * {@code quoin-junit} is not on the test path or the provider does not support tokens. A test class that extends
+ * {@code quoin-junit} is not on the test path or {@code known} has no token. A test class that extends
  * {@link AuthProviderConformance} inherits these tests.
  */
 @Rule("A member must admit exactly the users that the provider identifies by token.")
@@ -78,7 +78,7 @@ public interface LoginCases extends AuthSubject {
                 tokens.put(token, known.getValue());
             }
         }
-        assumeFalse(tokens.isEmpty(), "the provider does not support tokens");
+        assumeFalse(tokens.isEmpty(), "logins on a member were not checked, because known() has no token for identify");
         return launcher.start(folder.resolve("node"), provider, flags, users ? Set.copyOf(tokens.values()) : Set.of());
     }
 }

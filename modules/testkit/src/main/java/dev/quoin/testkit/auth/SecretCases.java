@@ -44,8 +44,8 @@ interface SecretCases extends AuthCases {
                 .toList();
         assumeFalse(
                 secrets.isEmpty(),
-                "logging of secrets was not checked: there is no token or secret setting of at least "
-                        + MIN_SECRET_LENGTH + " characters");
+                "logging of secrets was not checked: there is no token in known() or secret setting of at least "
+                        + MIN_SECRET_LENGTH + " characters; this test does not use passwords() or checkedTokens()");
         String output = capture(() -> {
             try (Authenticator opened = harness().open(configuration)) {
                 known.keySet().forEach(opened::identify);

@@ -74,7 +74,10 @@ interface LocalLogCases extends LogCases {
     private LocalDirectory directory(String otherwise) throws Exception {
         Optional<LocalDirectory> directory = LocalDirectory.find(
                 harness().config().values(), () -> LogHarness.append(harness().open(), "probe"));
-        assumeTrue(directory.isPresent(), otherwise + ": the log's configuration does not name a local directory");
+        assumeTrue(
+                directory.isPresent(),
+                otherwise + ": the log's configuration does not name a local directory"
+                        + " (for a remote log, quoin-tools check never exits with code 0: run the torture test)");
         return directory.orElseThrow();
     }
 

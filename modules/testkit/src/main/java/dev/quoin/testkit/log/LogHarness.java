@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /** Manages one initially empty log and its clients, and provides helpers for tests. */
 public final class LogHarness implements AutoCloseable {
@@ -22,13 +23,23 @@ public final class LogHarness implements AutoCloseable {
     private final SharedLogProvider provider;
     private final Map<String, String> config;
     private final Map<String, String> unreachable;
+    private final Optional<Runnable> serviceRestart;
     private final KitHost host = new KitHost();
     private final List<SharedLog> clients = new ArrayList<>();
 
     LogHarness(SharedLogProvider provider, Map<String, String> config, Map<String, String> unreachable) {
+        this(provider, config, unreachable, Optional.empty());
+    }
+
+    LogHarness(
+            SharedLogProvider provider,
+            Map<String, String> config,
+            Map<String, String> unreachable,
+            Optional<Runnable> serviceRestart) {
         this.provider = provider;
         this.config = config;
         this.unreachable = unreachable;
+        this.serviceRestart = serviceRestart;
     }
 
     SharedLogProvider provider() {
@@ -45,6 +56,10 @@ public final class LogHarness implements AutoCloseable {
 
     Map<String, String> unreachable() {
         return unreachable;
+    }
+
+    Optional<Runnable> serviceRestart() {
+        return serviceRestart;
     }
 
     /** Opens a client of the log. */

@@ -2,6 +2,7 @@ package dev.quoin.testkit.log;
 
 import dev.quoin.api.log.SharedLogProvider;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 
@@ -42,6 +43,14 @@ public abstract class SharedLogConformance implements AppendCases, ReadCases, Tr
         return Map.of();
     }
 
+    /**
+     * Returns an action that restarts the service with the same address and data, and waits until it accepts appends.
+     * If the result is empty, the kit does not check reconnection.
+     */
+    protected Optional<Runnable> serviceRestart() {
+        return Optional.empty();
+    }
+
     @Override
     public LogHarness harness() {
         return harness;
@@ -49,7 +58,7 @@ public abstract class SharedLogConformance implements AppendCases, ReadCases, Tr
 
     @BeforeEach
     void begin() {
-        harness = new LogHarness(provider(), newLog(), unreachable());
+        harness = new LogHarness(provider(), newLog(), unreachable(), serviceRestart());
     }
 
     @AfterEach
