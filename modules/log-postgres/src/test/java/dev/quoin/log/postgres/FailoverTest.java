@@ -117,6 +117,32 @@ class FailoverTest {
     }
 
     @Test
+    void unprivilegedClientIgnoresPromotedServerWithAsynchronousStandby() {
+        try (Sql sql = new Sql(primary)) {
+            sql.run("CREATE USER plain PASSWORD $$" + PostgresServer.PASSWORD + "$$");
+            sql.run("GRANT CREATE ON SCHEMA public TO plain");
+        }
+        awaitSynchronous(primary, "standby");
+        try (PostgresServer stray = primary.standby("stray")) {
+            stray.promote();
+            stray.set("synchronous_standby_names", "standby");
+            Map<String, String> config =
+                    new HashMap<>(Client.config(folder, stray.endpoint() + "," + primary.endpoint()));
+            config.putAll(Map.of("one-copy", "false", "timeout", "10m", "user", "plain"));
+            try (var _ = stray.standby("archive");
+                    Sql sql = new Sql(stray)) {
+                sql.awaitTrue("SELECT count(*) = 1 FROM pg_stat_replication WHERE state = 'streaming'");
+                try (Client client = new Client(1, config)) {
+                    assertThat(result(client.append(0, "a"))).isOne();
+                    // The probes of the promoted server must end, and must not count as commits.
+                    sql.awaitTrue("SELECT count(*) = 0 FROM pg_stat_activity WHERE usename = 'plain'");
+                    assertThat(result(client.read(0))).containsExactly("a");
+                }
+            }
+        }
+    }
+
+    @Test
     void refusesToChooseBetweenPrimariesWithOneCopy() {
         try (Client running = client(1)) {
             replicateFirstRecord(running);

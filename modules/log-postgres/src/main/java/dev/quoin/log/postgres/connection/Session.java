@@ -3,16 +3,28 @@ package dev.quoin.log.postgres.connection;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.sql.SQLWarning;
 import java.sql.Statement;
 
 /** A connection to a server that was a primary when the connection was opened. */
 record Session(String host, Connection connection, Timeline timeline) {
-    /** Without the role {@code pg_read_all_stats}, the columns are null, and every connected standby counts. */
+    /** The second column is true if the user lacks {@code pg_read_all_stats}. The first then counts all WAL senders. */
     private static final String HAS_STANDBYS = """
             SELECT wanted <> '' AND coalesce(substring(wanted, '^ *(?:any|first)? *([0-9]+) *[(]')::int, 1) <= (
               SELECT count(*) FROM pg_stat_get_wal_senders()
-              WHERE state IS NULL OR state = 'streaming' AND sync_priority > 0)
+              WHERE state IS NULL OR state = 'streaming' AND sync_priority > 0),
+              EXISTS (SELECT FROM pg_stat_get_wal_senders() WHERE state IS NULL)
             FROM (SELECT lower(current_setting('synchronous_standby_names')) AS wanted) AS settings""";
+
+    /** A commit that waits for the synchronous standbys, and writes no rows. */
+    private static final String PROBE = """
+            BEGIN;
+            SET LOCAL synchronous_commit = on;
+            SET LOCAL client_min_messages = warning;
+            SELECT pg_logical_emit_message(true, 'quoin', '');
+            COMMIT""";
+
+    private static final int PROBE_SECONDS = 1;
 
     /** Connects to one host, and fails unless it is a primary. */
     static Session open(Database database, String host, String client) throws SQLException {
@@ -34,7 +46,21 @@ record Session(String host, Connection connection, Timeline timeline) {
     boolean hasSynchronousStandbys() throws SQLException {
         try (Statement statement = connection.createStatement();
                 ResultSet row = statement.executeQuery(HAS_STANDBYS)) {
-            return row.next() && row.getBoolean(1);
+            return row.next() && row.getBoolean(1) && (!row.getBoolean(2) || confirmsCommit());
+        }
+    }
+
+    private boolean confirmsCommit() throws SQLException {
+        try (Statement statement = connection.createStatement()) {
+            statement.setQueryTimeout(PROBE_SECONDS);
+            statement.execute(PROBE);
+            // If the timeout cancels the wait, the commit succeeds with a warning.
+            for (SQLWarning warning = statement.getWarnings(); warning != null; warning = warning.getNextWarning()) {
+                if (SqlStates.isCancelledWait(warning)) {
+                    return false;
+                }
+            }
+            return true;
         }
     }
 
