@@ -78,8 +78,27 @@ public final class LogApplier {
         }
     }
 
-    /** Returns false if the record at the founding position shows that the state comes from another log. */
-    public boolean isOwnFounding(byte[] bytes) {
+    /** Returns false if records that were read from the founding position, or after its trimming, show another log. */
+    public boolean isOwnLog(LogBatch start) {
+        if (start.first() <= checkpoint.now().numbering().founded()) {
+            return isOwnFounding(start.records().getFirst());
+        }
+        // A misconfigured member of another cluster may append to this cluster's log, so one own mark is enough.
+        Set<Long> clusters = new HashSet<>();
+        for (byte[] bytes : start.records()) {
+            try {
+                LogRecord record = LogRecord.decode(bytes, start.first());
+                if (record.kind() == RecordKind.MARK) {
+                    clusters.add(record.number());
+                }
+            } catch (ClusterException e) {
+                // An unreadable record names no cluster.
+            }
+        }
+        return clusters.isEmpty() || clusters.contains(cluster);
+    }
+
+    private boolean isOwnFounding(byte[] bytes) {
         Numbering own = checkpoint.now().numbering();
         try {
             LogRecord record = LogRecord.decode(bytes, own.founded());

@@ -97,18 +97,23 @@ final class LogFeeder implements OrderListener, LogInput.Reader, StateTransfer.L
         });
     }
 
-    /** Polls for the lost record, because only its return lifts the refusal. */
+    /** Polls for the lost record, whose return lifts the refusal. If it is trimmed, a proven snapshot does. */
     private void lookFor(Mismatch lost) {
         if (!lost.equals(mismatch) || lost.sum() == 0) {
             return;
         }
         agent.schedule(PROBE_NANOS, () -> lookFor(lost));
         if (input.isIdle()) {
-            input.find(lost, () -> {
-                save(() -> checkpoint.saveMismatch(null));
-                resume();
+            input.find(lost, this::dropMismatch, () -> {
+                save(() -> checkpoint.saveTooShort(true)); // Saved first, so that proof is required after a crash too.
+                dropMismatch();
             });
         }
+    }
+
+    private void dropMismatch() {
+        save(() -> checkpoint.saveMismatch(null));
+        resume();
     }
 
     /** Handles an RPC of the recovery command. Thread-safe. */
@@ -227,8 +232,8 @@ final class LogFeeder implements OrderListener, LogInput.Reader, StateTransfer.L
     }
 
     @Override
-    public boolean isOwnFounding(byte[] record) {
-        return order.isOwnFounding(record);
+    public boolean isOwnLog(LogBatch start) {
+        return order.isOwnLog(start);
     }
 
     @Override

@@ -11,6 +11,7 @@ import dev.quoin.api.peer.Completion;
 import dev.quoin.consensus.sharedlog.order.History;
 import dev.quoin.consensus.sharedlog.order.Progress;
 import dev.quoin.consensus.sharedlog.place.Mismatch;
+import java.util.List;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -59,6 +60,7 @@ final class LogInput {
 
     private long lastReadAt;
     private boolean knowsStart;
+    private boolean reportedTrimmed;
     private @Nullable Runnable probe;
     private volatile boolean inDoubt;
     private volatile boolean tooShort;
@@ -86,8 +88,8 @@ final class LogInput {
         /** Called if the log ends before a position that was read. */
         void endsBefore(long position);
 
-        /** Returns false if the record at the founding position belongs to another log. */
-        boolean isOwnFounding(byte[] record);
+        /** Returns false if the first retained records from the founding position belong to another log. */
+        boolean isOwnLog(LogBatch start);
 
         /** Returns true if only a matching checksum of the last known record allows reading on. */
         boolean needsProof();
@@ -169,14 +171,20 @@ final class LogInput {
         read();
     }
 
-    /** Runs a task if the log holds a lost record again. */
-    void find(Mismatch lost, Runnable found) {
+    /**
+     * Runs {@code found} if the log holds a lost record again. Runs {@code trimmed} instead, at most once per process,
+     * if only a snapshot can still confirm the state.
+     */
+    void find(Mismatch lost, Runnable found, Runnable trimmed) {
         Runnable compare = () -> request(
                 lost.position() - 1,
                 1,
                 batch -> {
                     if (History.startsWith(batch, lost.position(), lost.sum())) {
                         found.run();
+                    } else if (!reportedTrimmed && isProvableOnlyBySnapshot(batch.first())) {
+                        reportedTrimmed = true;
+                        trimmed.run();
                     }
                     read();
                 },
@@ -189,19 +197,26 @@ final class LogInput {
         }
     }
 
-    /** Runs a task unless the short log is empty or was founded differently. No other read may be in flight. */
+    private boolean isProvableOnlyBySnapshot(long firstRetained) {
+        Progress state = reader.progress();
+        return firstRetained > state.position() && state.sum() != 0 && state.entrySum() != 0;
+    }
+
+    /** Runs a task unless the short log is empty or is another log. No other read may be in flight. */
     void ifSameLog(Runnable task) {
         long founded = founded();
         Consumer<LogBatch> compare = batch -> {
-            if (tooShort
-                    && (batch.first() > founded
-                            || reader.isOwnFounding(batch.records().getFirst()))) {
+            if (tooShort && reader.isOwnLog(batch)) {
                 task.run();
             }
             readLater();
         };
         // The first read fails on an empty log, where the second would wait.
-        request(founded, 1, batch -> request(founded - 1, 1, compare, cause -> readLater()), cause -> readLater());
+        request(
+                founded,
+                1,
+                batch -> request(founded - 1, MAX_BYTES, compare, cause -> readLater()),
+                cause -> readLater());
     }
 
     private void readLater() {
@@ -342,7 +357,7 @@ final class LogInput {
                 reader.differs(new Mismatch(at, history.at(at)));
                 return false;
             }
-            if (at == founded() && history.at(position) == 0 && !reader.isOwnFounding(record)) {
+            if (at == founded() && history.at(position) == 0 && !reader.isOwnLog(new LogBatch(at, List.of(record)))) {
                 refused(new ClusterException(
                         Reason.CORRUPT, "this member's state does not match the shared log's founding record"));
                 return false;

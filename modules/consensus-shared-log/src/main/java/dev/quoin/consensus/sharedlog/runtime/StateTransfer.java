@@ -251,11 +251,14 @@ final class StateTransfer {
 
     /** After the log was too short, this member may have the only copy of some writes. */
     private boolean lacksProof(SnapshotHead.Proof proof, long applied) {
-        int own = checksums.at(applied);
-        boolean proven = own != 0 && proof.askedIndex() == applied && proof.askedSum() == own;
         return checkpoint.wasTooShort()
                 && applied > checkpoint.now().numbering().members()
-                && !proven;
+                && !confirms(proof, applied);
+    }
+
+    private boolean confirms(SnapshotHead.Proof proof, long applied) {
+        int own = checksums.at(applied);
+        return own != 0 && proof.askedIndex() == applied && proof.askedSum() == own;
     }
 
     private boolean isFork(SnapshotHead head, long applied) {
@@ -269,8 +272,16 @@ final class StateTransfer {
     }
 
     private void install(SnapshotHead head) {
+        long applied = context.stateMachine().appliedIndex();
+        if (checksums.at(applied) != 0 && !confirms(head.proof(), applied)) {
+            // A refusal would block rolling upgrades, because earlier releases send no proof.
+            LOG.atWarn()
+                    .addKeyValue("index", applied)
+                    .log("installing a snapshot whose sender cannot confirm this member's last entry:"
+                            + " if the shared log has lost writes, this member loses them too");
+        }
         try {
-            if (head.meta().index() > context.stateMachine().appliedIndex()) {
+            if (head.meta().index() > applied) {
                 spool.install(head, context.stateMachine());
             }
             waiting = false;

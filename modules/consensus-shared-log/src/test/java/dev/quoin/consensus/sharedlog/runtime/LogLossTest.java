@@ -3,6 +3,10 @@ package dev.quoin.consensus.sharedlog.runtime;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import ch.qos.logback.classic.Level;
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.read.ListAppender;
 import dev.quoin.api.consensus.EngineNotes;
 import dev.quoin.api.consensus.Entry;
 import dev.quoin.api.consensus.LogRecovery;
@@ -13,6 +17,9 @@ import dev.quoin.api.peer.PeerTransport;
 import dev.quoin.consensus.sharedlog.order.StateChecksums;
 import dev.quoin.consensus.sharedlog.place.Checkpoint;
 import dev.quoin.consensus.sharedlog.place.CheckpointFile;
+import dev.quoin.consensus.sharedlog.record.LogRecord;
+import dev.quoin.consensus.sharedlog.record.RecordKind;
+import dev.quoin.consensus.sharedlog.record.Writer;
 import dev.quoin.testkit.consensus.Answer;
 import dev.quoin.testkit.consensus.RecordingMachine;
 import dev.quoin.testkit.consensus.SimCluster;
@@ -33,6 +40,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.slf4j.LoggerFactory;
 
 /** Tests which members serve after the log has lost records, and the recovery on a new log. */
 class LogLossTest {
@@ -393,6 +401,87 @@ class LogLossTest {
         start(ahead);
         assertThat(serves(ahead)).isTrue();
         assertThat(SimCluster.commandsOf(ahead)).containsExactly("a", "b", "c");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void warnsOnlyOfUnprovenSnapshot(boolean proven) {
+        start(ahead, second, third);
+        write(ahead, "a");
+        crash(ahead);
+        write(second, "b");
+        if (!proven) {
+            outrunChecksums(second);
+        }
+        trim();
+        Logger logger = (Logger) LoggerFactory.getLogger(StateTransfer.class);
+        Level level = logger.getLevel();
+        ListAppender<ILoggingEvent> lines = new ListAppender<>();
+        lines.start();
+        logger.setLevel(Level.WARN);
+        logger.addAppender(lines);
+        try {
+            start(ahead);
+        } finally {
+            logger.detachAppender(lines);
+            logger.setLevel(level);
+        }
+        assertThat(serves(ahead)).isTrue();
+        assertThat(lines.list)
+                .filteredOn(line -> line.getMessage().startsWith("installing a snapshot whose sender cannot"))
+                .hasSize(proven ? 0 : 1);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0xc1,true", "0xc2,false"})
+    void shortTrimmedLogCountsAsLossOnlyInOwnCluster(long clusterId, boolean saved) {
+        start(ahead, second, third);
+        write(ahead, "a");
+        crash(ahead);
+        MemoryLog trimmed = heartbeats(clusterId, 20);
+        trimmed.client().trim(15, new Answer<>());
+        log.route(1, trimmed);
+        start(ahead);
+        assertRefuses(ahead, "a");
+        assertThat(ahead.host().disk().exists(SimMember.DIRECTORY.resolve("too-short")))
+                .isEqualTo(saved);
+    }
+
+    @Test
+    void provenSnapshotLiftsMismatch() {
+        start(ahead, second, third);
+        write(ahead, "a");
+        crash(ahead);
+        log.route(1, heartbeats(0xc2, 5000));
+        start(ahead);
+        assertRefuses(ahead, "a");
+        crash(ahead);
+        write(second, "b");
+        trim();
+        log.route(1, log.content());
+        start(ahead);
+        assertThat(serves(ahead)).isTrue();
+        assertThat(SimCluster.commandsOf(ahead)).containsExactly("a", "b");
+    }
+
+    @Test
+    void unprovenSnapshotDoesNotLiftMismatch() {
+        fork();
+        start(ahead);
+        crash(ahead);
+        outrunChecksums(second);
+        trim();
+        start(ahead);
+        assertRefuses(ahead, "a", "lost");
+    }
+
+    private static MemoryLog heartbeats(long clusterId, int count) {
+        MemoryLog content = new MemoryLog();
+        for (int i = 0; i < count; i++) {
+            byte[] mark = new LogRecord(RecordKind.MARK, new Writer(7, 1), i, clusterId).encode();
+            content.client().append(i, List.of(mark), new Answer<>());
+        }
+        return content;
     }
 
     /** An empty entry commits the erased notes, so the state looks like that of an earlier release. */
