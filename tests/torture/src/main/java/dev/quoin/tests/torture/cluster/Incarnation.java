@@ -35,6 +35,7 @@ public final class Incarnation {
     private final @Nullable SslContext tls;
     private final @Nullable Volume volume;
     private final Node node;
+    private final MemberLog log;
     private final boolean etcd;
     private final @Nullable RootToken root;
     private final AtomicLong knownSnapshots = new AtomicLong();
@@ -50,6 +51,7 @@ public final class Incarnation {
             @Nullable SslContext tls,
             @Nullable Volume volume,
             Node node,
+            MemberLog log,
             boolean etcd,
             boolean auth,
             boolean mayFail) {
@@ -58,6 +60,7 @@ public final class Incarnation {
         this.tls = tls;
         this.volume = volume;
         this.node = node;
+        this.log = log;
         this.etcd = etcd;
         this.root = auth ? new RootToken() : null;
         this.mayFail = mayFail;
@@ -146,6 +149,11 @@ public final class Incarnation {
     /** Returns the highest revision that this process has returned for a serializable read. */
     public AtomicLong servedRevision() {
         return servedRevision;
+    }
+
+    /** Returns true if this process has relayed requests, so that its responses may have been ahead of its data. */
+    public boolean hasRelayed() {
+        return log.contains("relaying client requests to the leader");
     }
 
     /** Returns true if a fault entitles this process to exit, and to return any error. */

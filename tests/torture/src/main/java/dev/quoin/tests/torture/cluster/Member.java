@@ -169,7 +169,7 @@ public final class Member {
         wrapper.addAll(enterHost);
         starts++;
         process = new Incarnation(
-                toString(), address, tls, volume, spec.through(wrapper).launch(), isEtcd(), auth, mayFail);
+                toString(), address, tls, volume, spec.through(wrapper).launch(), log, isEtcd(), auth, mayFail);
     }
 
     /** Ends the process with SIGKILL, if there is one. */

@@ -132,7 +132,13 @@ final class Session implements AutoCloseable {
             judge.acknowledged(revision, checkers -> checkers.operations().range(began, request, response));
         } else if (revision >= oldest) {
             process.servedRevision().accumulateAndGet(revision, Math::max);
-            judge.check(revision, checkers -> checkers.operations().range(began, request, response));
+            // A member that can no longer relay returns its own, older data: see docs/guarantees.md.
+            boolean fellBack = revision < began && process.hasRelayed();
+            if (fellBack) {
+                journal.count("serializable reads behind a relayed one", 1);
+            }
+            long floor = fellBack ? revision : began;
+            judge.check(revision, checkers -> checkers.operations().range(floor, request, response));
         }
         return response;
     }
