@@ -81,7 +81,8 @@ class TransportUrlsIT {
                         .asString(UTF_8)
                         .isEqualTo("+OK\r\n");
             }
-            assertThat(node.log()).anyMatch(line -> line.contains("too many connections"));
+            node.stop();
+assertThat(node.log()).anyMatch(line -> line.contains("too many connections"));
         } finally {
             for (Socket socket : sockets) {
                 socket.close();
