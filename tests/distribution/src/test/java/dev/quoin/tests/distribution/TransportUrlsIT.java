@@ -82,7 +82,7 @@ class TransportUrlsIT {
                         .isEqualTo("+OK\r\n");
             }
             node.stop();
-assertThat(node.log()).anyMatch(line -> line.contains("too many connections"));
+            assertThat(node.log()).anyMatch(line -> line.contains("too many connections"));
         } finally {
             for (Socket socket : sockets) {
                 socket.close();
