@@ -2,9 +2,9 @@ package dev.quoin.tests.distribution;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 
 import dev.quoin.testkit.auth.Authority;
+import dev.quoin.tests.harness.Poll;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
@@ -91,19 +91,13 @@ class TransportUrlsIT {
     }
 
     private static String awaitRedisLine(RunningNode node, String text) {
-        return assertTimeoutPreemptively(
+        return Poll.untilSuccess(
+                text,
                 Duration.ofMinutes(1),
-                () -> {
-                    while (true) {
-                        for (String line : node.log()) {
-                            if (line.contains("\"traffic\":\"redis\"") && line.contains(text)) {
-                                return line;
-                            }
-                        }
-                        Thread.sleep(20);
-                    }
-                },
-                () -> node.log().toString());
+                () -> node.log().stream()
+                        .filter(line -> line.contains("\"traffic\":\"redis\"") && line.contains(text))
+                        .findFirst()
+                        .orElseThrow(() -> new IllegalStateException(node.log().toString())));
     }
 
     private void install(UnaryOperator<String> edit) throws IOException {
