@@ -7,6 +7,8 @@ import dev.quoin.api.host.Host;
 import dev.quoin.api.host.Meters;
 import dev.quoin.api.storage.StorageBackend;
 import dev.quoin.api.storage.StorageException;
+import dev.quoin.core.tuning.Tuning;
+import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -54,6 +56,7 @@ public final class LogTrimmer implements AutoCloseable {
     private final Host host;
     private final LongSupplier appliedBytes;
     private final Meters.Histogram syncs;
+    private final int burstFactor;
     private long lastSync;
     private long lastBytes;
     private long seenIndex;
@@ -75,6 +78,7 @@ public final class LogTrimmer implements AutoCloseable {
         this.backend = backend;
         this.consensus = consensus;
         this.policy = policy;
+        this.burstFactor = Math.max(1, Tuning.of(host.knobs()).burstSyncFactor());
         this.syncs = host.meters()
                 .histogram(
                         "quoin_store_sync_duration_seconds",
@@ -163,7 +167,9 @@ public final class LogTrimmer implements AutoCloseable {
             return false;
         }
         long interval = policy.syncInterval().toNanos() * (maxBytes < policy.syncBytes() ? 1 : AMPLE_INTERVAL_FACTOR);
-        return behind >= policy.syncEntries() || bytes >= maxBytes || nanos >= interval;
+        // Reaching the entry limit within 1 ms per entry is a burst.
+        boolean isBurst = TimeUnit.NANOSECONDS.toMillis(nanos) < policy.syncEntries();
+        return behind / (isBurst ? burstFactor : 1) >= policy.syncEntries() || bytes >= maxBytes || nanos >= interval;
     }
 
     @Override

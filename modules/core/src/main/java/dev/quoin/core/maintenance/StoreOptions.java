@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  * @param quotaBytes the logical size above which writes are refused; 0 or less for no limit
  * @param quotaWithEtcdBytes etcd's default quota, if {@code quotaBytes} is only this member's default, which
  *     {@link QuotaSize} adjusts to the cluster; 0 if {@code quotaBytes} applies as given
- * @param syncEntries the number of applied entries that triggers a sync
+ * @param syncEntries the number of applied entries that triggers a sync, unless they arrive in a burst
  * @param syncBytes the size of applied requests that triggers a sync
  * @param syncInterval the time after which a sync is triggered if anything was applied and the volume is nearly full.
  *     Otherwise, the time is 6 times as long

@@ -31,6 +31,8 @@ import dev.quoin.api.host.Knobs;
  *     started. The start does not wait for a scan, but a diverged member serves clients until the check ends
  * @param indexAboveBytes the store size above which a store with large values gets a version index. Lists of keys then
  *     read no values, but each write has one more row
+ * @param burstSyncFactor multiplies the entries between store syncs at more than 1,000 entries/s. Small writes then
+ *     need fewer merges of files, but a restart after a crash replays more of them
  */
 public record Tuning(
         int knownBlocks,
@@ -44,7 +46,8 @@ public record Tuning(
         int sortBytes,
         int ownLeafBytes,
         int checkAfterStartBytes,
-        int indexAboveBytes) {
+        int indexAboveBytes,
+        int burstSyncFactor) {
     /** The default values, for tools that have no host to read them from. */
     public static final Tuning DEFAULT = of((name, defaultValue) -> defaultValue);
 
@@ -62,6 +65,7 @@ public record Tuning(
                 knobs.number("core.sort-bytes", 32 << 20),
                 knobs.number("core.own-leaf-bytes", 6 << 10),
                 knobs.number("core.check-after-start-bytes", 256 << 20),
-                knobs.number("core.index-above-bytes", 32 << 20));
+                knobs.number("core.index-above-bytes", 32 << 20),
+                knobs.number("core.burst-sync-factor", 5));
     }
 }

@@ -41,6 +41,7 @@ final class CoreUnderTest implements AutoCloseable {
     private final FeatureOptions options;
     private final List<byte[]> log = new ArrayList<>();
     private SimulatedNode running;
+    private StorageBackend backend;
 
     CoreUnderTest(StorageBackendProvider provider, Path directory, long seed) {
         this(provider, directory, seed, FeatureOptions.DEFAULT);
@@ -71,8 +72,9 @@ final class CoreUnderTest implements AutoCloseable {
         return new BackendHome() {
             @Override
             public StorageBackend open() {
-                return provider.open(
+                backend = provider.open(
                         provider.configSpec().read(Map.of()), new StorageBackendContext(directory, Tables.ALL));
+                return backend;
             }
 
             @Override
@@ -114,6 +116,11 @@ final class CoreUnderTest implements AutoCloseable {
     /** Advances virtual time. */
     void pass(Duration time) {
         host.simulation().runFor(time);
+    }
+
+    /** Returns the number of entries that a restart after a crash would replay. */
+    long unsyncedEntries() {
+        return backend.appliedIndex() - backend.durableIndex();
     }
 
     void restart() {
