@@ -39,6 +39,8 @@ public final class PeerCodec {
     private static final int MIN_ENTRY_BYTES = 4;
     private static final int BOUND_PROPOSAL = 64;
 
+    private static final List<MessageType> TYPES = List.of(MessageType.values());
+
     private PeerCodec() {}
 
     /**
@@ -180,7 +182,7 @@ public final class PeerCodec {
     }
 
     private static MessageType typeOf(int code) {
-        for (MessageType type : MessageType.values()) {
+        for (MessageType type : TYPES) {
             if (type.code() == code) {
                 return type;
             }
