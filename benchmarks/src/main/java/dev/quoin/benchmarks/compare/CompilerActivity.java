@@ -26,10 +26,6 @@ final class CompilerActivity {
         }
     }
 
-    boolean isJvm(String server) {
-        return readings.containsKey(server);
-    }
-
     /** Returns true if the compilers used less than 2% of each server's CPU time in its last five turns. */
     boolean isQuiet() {
         for (Deque<Map<String, Long>> recent : readings.values()) {

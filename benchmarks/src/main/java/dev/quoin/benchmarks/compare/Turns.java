@@ -90,7 +90,7 @@ final class Turns {
         }
     }
 
-    /** Warms up all servers for the minimum time. All JVMs then continue together, so that they have the same age. */
+    /** Warms up all servers for the same time. A server that stopped earlier would be measured with less data. */
     private void warmUp() throws IOException {
         CompilerActivity compilers = new CompilerActivity();
         Duration spent = Duration.ZERO;
@@ -106,9 +106,7 @@ final class Turns {
                 if (spent.isZero()) {
                     measurements.progress(firstRound, server.label(), "warming up for " + workload.text());
                 }
-                if (required || compilers.isJvm(server.label())) {
-                    target.load().run(workload, time, Long.MAX_VALUE);
-                }
+                target.load().run(workload, time, Long.MAX_VALUE);
                 compilers.add(server.label(), server.process().account().cpuNanosByThread());
             }
             spent = spent.plus(time);

@@ -1,10 +1,15 @@
 package dev.quoin.benchmarks.load;
 
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
 import java.util.SplittableRandom;
+import org.jspecify.annotations.Nullable;
 
-/** Provides values: slices of one block, at random offsets. The block holds either random bytes or generated text. */
+/**
+ * Provides values: random bytes, or slices of one block of generated text. Random values are not slices of a block,
+ * because a server that compresses a stream of values would find their overlaps.
+ */
 public final class ValuePool {
     private static final int SPREAD = 1 << 20;
     private static final String[] NAMES = {"billing", "catalog", "checkout", "gateway", "search", "storefront"};
@@ -19,15 +24,11 @@ public final class ValuePool {
               securityContext: {runAsNonRoot: true, readOnlyRootFilesystem: true}
             """;
 
-    private final byte[] block;
+    private final byte @Nullable [] block;
     private final int valueBytes;
 
-    /** Creates a pool of incompressible values of the given size. */
-    public ValuePool(int valueBytes, long seed) {
-        this(valueBytes, randomBytes(SPREAD + valueBytes, new SplittableRandom(seed)));
-    }
-
-    private ValuePool(int valueBytes, byte[] block) {
+    /** Creates a pool of slices of a block, or of random values if the block is null. */
+    ValuePool(int valueBytes, byte @Nullable [] block) {
         this.valueBytes = valueBytes;
         this.block = block;
     }
@@ -37,11 +38,21 @@ public final class ValuePool {
         int bytes = shape.valueBytes();
         return shape.compressible()
                 ? new ValuePool(bytes, text(SPREAD + bytes, new SplittableRandom(shape.seed())))
-                : new ValuePool(bytes, shape.seed());
+                : new ValuePool(bytes, null);
     }
 
     void write(byte[] target, int at, SplittableRandom random) {
-        System.arraycopy(block, random.nextInt(SPREAD), target, at, valueBytes);
+        if (block != null) {
+            System.arraycopy(block, random.nextInt(SPREAD), target, at, valueBytes);
+            return;
+        }
+        ByteBuffer value = ByteBuffer.wrap(target, at, valueBytes);
+        while (value.remaining() >= Long.BYTES) {
+            value.putLong(random.nextLong());
+        }
+        while (value.hasRemaining()) {
+            value.put((byte) random.nextInt());
+        }
     }
 
     private static byte[] text(int minBytes, SplittableRandom random) {

@@ -21,6 +21,5 @@ class CompilerActivityTest {
     void doesNotWaitForServerWithoutCompilers() {
         compilers.add("etcd", Map.of("etcd", 1000L));
         assertThat(compilers.isQuiet()).isTrue();
-        assertThat(compilers.isJvm("etcd")).isFalse();
     }
 }

@@ -78,7 +78,7 @@ class LoadRulesTest {
         Phase phase = new Phase(
                 Workload.MIXED.operations(shape),
                 KeyOrder.random(10),
-                new ValuePool(8, 1),
+                new ValuePool(8, null),
                 new Budget(Duration.ofHours(1), 1),
                 1);
         SplittableRandom random = new SplittableRandom(1);

@@ -23,7 +23,7 @@ class RequestTemplateTest {
 
     private static ByteBuffer filled(Operation operation, long key, int valueBytes) {
         byte[] frame = operation.template().newFrame();
-        operation.template().fill(frame, key, new ValuePool(valueBytes, 7), new SplittableRandom(7));
+        operation.template().fill(frame, key, new ValuePool(valueBytes, null), new SplittableRandom(7));
         ByteBuffer buffer = ByteBuffer.wrap(frame);
         assertThat(buffer.get()).as("not compressed").isZero();
         assertThat(buffer.getInt()).as("length").isEqualTo(frame.length - GrpcCall.PREFIX_BYTES);

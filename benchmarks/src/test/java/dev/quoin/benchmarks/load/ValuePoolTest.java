@@ -4,7 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.util.Arrays;
+import java.util.HashSet;
+import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.zip.DeflaterOutputStream;
 import org.junit.jupiter.api.Test;
@@ -31,6 +34,19 @@ class ValuePoolTest {
     void otherValuesDoNotCompress() throws IOException {
         assertThat(compressionRatio(next(ValuePool.of(Workload.PUT.shape(WANTED)))))
                 .isLessThan(1.01);
+    }
+
+    @Test
+    void otherValuesDoNotOverlap() {
+        ValuePool pool = ValuePool.of(Workload.PUT.shape(WANTED));
+        Set<Long> words = new HashSet<>();
+        int count = 0;
+        for (int i = 0; i < 100; i++) {
+            for (ByteBuffer value = ByteBuffer.wrap(next(pool)); value.hasRemaining(); count++) {
+                words.add(value.getLong());
+            }
+        }
+        assertThat(words.size()).isEqualTo(count);
     }
 
     @Test
