@@ -22,7 +22,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
-import java.util.function.Consumer;
+import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -93,6 +93,12 @@ final class Cluster implements Callable<Integer> {
     @Option(names = "--duration", description = "measured time per server and round (default: 5m)")
     Duration duration = Duration.ofMinutes(5);
 
+    @Option(
+            names = "--turn",
+            description = "keep all servers running, and move the load between them at this interval "
+                    + "(default: one server at a time)")
+    Duration turn = Duration.ZERO;
+
     @Option(names = "--compact-every", description = "compaction interval; 0 for none (default: 5m)")
     Duration compactEvery = Duration.ofMinutes(5);
 
@@ -102,7 +108,7 @@ final class Cluster implements Callable<Integer> {
     @Option(names = "--page-size", description = "pods per page of a list (default: 10000)")
     int pageSize = 10_000;
 
-    @Option(names = "--rounds", description = "rounds, in which the servers take turns (default: 3)")
+    @Option(names = "--rounds", description = "rounds, each with new servers (default: 3)")
     int rounds = 3;
 
     @Option(
@@ -162,10 +168,15 @@ final class Cluster implements Callable<Integer> {
         Caveats.busy(machine).ifPresent(warning -> command.getErr().println("bench: " + warning));
         String commandText = CommandText.of(command.getParent().getParseResult().originalArgs());
         ClusterReport report = new ClusterReport(commandText, machine, servers, new ArrayList<>(), new ArrayList<>());
+        List<List<ServerSpec>> groups =
+                turn.isZero() ? specs.stream().map(List::of).toList() : List.of(specs);
         for (int round = 1; round <= rounds; round++) {
-            for (ServerSpec server : specs) {
-                Run run = capacity ? search(settings, server, round, report) : trial(settings, server, round, nodes);
-                report.results().add(run);
+            for (List<ServerSpec> group : groups) {
+                report.results()
+                        .addAll(
+                                capacity
+                                        ? List.of(search(settings, group.getFirst(), round, report))
+                                        : trials(settings, group, round, nodes));
                 // A run takes long, so an interruption must not lose the finished rounds.
                 OutputOptions.write(svg, TimePlot.of(report.results()));
                 OutputOptions.write(json, JsonReport.of(report));
@@ -188,6 +199,9 @@ final class Cluster implements Callable<Integer> {
         require(
                 svg == null || (!capacity && duration.toMinutes() >= 2),
                 "--svg needs a --duration of at least 2m, and cannot be combined with --capacity");
+        require(
+                turn.isZero() || (!capacity && turn.toSeconds() >= 1 && turn.toDays() < 1),
+                "--turn must be at least 1s and below 24h, and cannot be combined with --capacity");
         require(members == 1 || members == 3, "--members must be 1 or 3, not " + members);
         boolean incompressible = values.equals("incompressible");
         require(
@@ -204,6 +218,7 @@ final class Cluster implements Callable<Integer> {
                 incompressible,
                 warmUp,
                 duration,
+                turn,
                 compactEvery,
                 listEvery,
                 pageSize,
@@ -235,7 +250,7 @@ final class Cluster implements Callable<Integer> {
         int first = starts.getOrDefault(server.label(), nodes);
         Map<String, Long> unfinished = new TreeMap<>();
         int largest = CapacitySearch.largest(previous > 0 ? previous : first, previous > 0, size -> {
-            Run run = trial(settings, server, round, size);
+            Run run = trials(settings, List.of(server), round, size).getFirst();
             report.probes().add(run);
             run.errors().keySet().stream()
                     .filter(error -> error.startsWith(Trial.ENDED_EARLY))
@@ -247,15 +262,19 @@ final class Cluster implements Callable<Integer> {
                 round, server.label(), largest, Map.of("capacity, nodes", (double) largest), Map.of(), unfinished);
     }
 
-    private Run trial(Settings settings, ServerSpec server, int round, int size)
+    private List<Run> trials(Settings settings, List<ServerSpec> servers, int round, int size)
             throws IOException, InterruptedException {
         CommandLine command = Objects.requireNonNull(spec).commandLine();
-        String title = "round " + round + ", " + server.label() + ", " + size + " nodes: ";
-        Consumer<String> progress = line -> command.getErr().println(title + line);
-        Run run = Trial.run(settings, server, round, size, progress);
-        Double p99 = run.figures().get(ClusterReport.LEASE_P99);
-        progress.accept("Lease p99 " + (p99 == null ? "unknown" : Math.round(p99) + " ms") + ", "
-                + (run.errors().isEmpty() ? "no failures" : "failures " + run.errors()));
-        return run;
+        BiConsumer<String, String> progress = (label, line) ->
+                command.getErr().println("round " + round + ", " + label + ", " + size + " nodes: " + line);
+        List<Run> runs = Trial.run(settings, servers, round, size, progress);
+        for (Run run : runs) {
+            Double p99 = run.figures().get(ClusterReport.LEASE_P99);
+            progress.accept(
+                    run.server(),
+                    "Lease p99 " + (p99 == null ? "unknown" : Math.round(p99) + " ms") + ", "
+                            + (run.errors().isEmpty() ? "no failures" : "failures " + run.errors()));
+        }
+        return runs;
     }
 }

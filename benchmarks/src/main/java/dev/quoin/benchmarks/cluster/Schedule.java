@@ -5,7 +5,7 @@ import java.util.PriorityQueue;
 import java.util.function.LongConsumer;
 
 /**
- * The planned actions of an open-loop load. Times are nanoseconds since {@link #start}. They are rounded up to whole
+ * The planned actions of an open-loop load. Times are nanoseconds of load, without pauses. They are rounded up to whole
  * ticks, so that the load generator wakes up once per tick, and waiting for the tick does not count as latency. An
  * action receives its planned time, even if it runs late. Confined to the event loop.
  */
@@ -16,10 +16,11 @@ final class Schedule {
 
     private final PriorityQueue<Task> tasks = new PriorityQueue<>(Comparator.comparingLong(Task::due));
     private long origin;
+    private long nextTick;
 
-    /** Sets time 0 to the first tick, which is due after a delay. */
+    /** Starts the clock, or sets it back after a pause. The next tick is due after a delay. */
     void start(long delayNanos) {
-        origin = System.nanoTime() + delayNanos;
+        origin = System.nanoTime() + delayNanos - nextTick;
     }
 
     long now() {
@@ -44,6 +45,7 @@ final class Schedule {
     /** Runs the actions that are due, and reports for each how late it is. */
     void runDue(LongConsumer lateNanos) {
         long now = now();
+        nextTick = Math.ceilDiv(now, TICK_NANOS) * TICK_NANOS;
         while (!tasks.isEmpty() && tasks.element().due() <= now) {
             Task task = tasks.remove();
             lateNanos.accept(now - task.due());

@@ -10,6 +10,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param pods the number of stored pods, or null to derive it from the number of nodes
  * @param historyGigabytes the history to load, or null for the writes of one compaction interval
+ * @param turn how long a server gets the load while the others wait, if several run at once
  * @param compactEvery the compaction interval, or zero for no compactions
  * @param listEvery the interval between full lists, or zero for no lists
  * @param prefix the command that runs each member, or an empty list
@@ -23,6 +24,7 @@ public record Settings(
         boolean incompressible,
         Duration warmUp,
         Duration duration,
+        Duration turn,
         Duration compactEvery,
         Duration listEvery,
         int pageSize,

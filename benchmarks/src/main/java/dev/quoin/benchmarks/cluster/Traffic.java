@@ -120,6 +120,11 @@ final class Traffic {
         }
         duringMeasurement(timing.compactEvery(), 0.2, this::compact);
         duringMeasurement(timing.listEvery(), 0.6, planned -> list(planned, PODS, 0, 0));
+        return resume();
+    }
+
+    /** Continues the load where it was canceled. Call it only if {@link #isDrained}, because it sets the clock back. */
+    Future<?> resume() {
         ScheduledFuture<?> ticks = maintenance
                 .executor()
                 .scheduleAtFixedRate(this::tick, START_NANOS, Schedule.TICK_NANOS, TimeUnit.NANOSECONDS);
@@ -296,6 +301,11 @@ final class Traffic {
             String kind = errors.containsKey(error) || errors.size() < MAX_ERROR_KINDS ? error : "other";
             errors.merge(kind, count, Long::sum);
         }
+    }
+
+    /** Returns the time under load since the end of the warm-up, which is negative before that end. */
+    Duration measured() {
+        return Duration.ofNanos(schedule.now() - measuredFrom);
     }
 
     /** Returns the number of successful writes, including those of the warm-up. */

@@ -16,21 +16,29 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.OptionalLong;
+import java.util.Random;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import java.util.concurrent.Future;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /** Measures one server at one cluster size, starting with an empty store. Not thread-safe. */
-public final class Trial {
+public final class Trial implements AutoCloseable {
     /** The beginning of the error of a trial that could not be finished. */
     public static final String ENDED_EARLY = "the trial ended early: ";
 
     private static final Duration POLL = Duration.ofMillis(500);
+    private static final Duration DRAIN_POLL = Duration.ofMillis(10);
+    private static final Duration ENDLESS = Duration.ofDays(365);
     private static final int POLLS_PER_PEER_SAMPLE = 10;
     private static final Duration DRAIN_LIMIT = Duration.ofSeconds(30);
 
@@ -50,6 +58,8 @@ public final class Trial {
     private final Rates rates;
     private final Consumer<String> progress;
     private final ServerHome home;
+    private final GrpcConnector connector;
+    private final ServerProcess process;
     private final ProcessUsage servers;
     private final TcpTraffic peers;
     private final List<GrpcConnection> connections = new ArrayList<>();
@@ -57,6 +67,18 @@ public final class Trial {
     private final Map<String, Double> cpuByThread = new LinkedHashMap<>();
     private final Map<String, Long> errors = new TreeMap<>();
     private final List<Map<String, Double>> minutes = new ArrayList<>();
+    private @Nullable Traffic loaded;
+    private @Nullable Usage start;
+    private @Nullable Usage minuteStart;
+
+    /** The counters at the end of the last turn. */
+    private @Nullable Usage paused;
+
+    // All trials share these two counters, so their increase during the pauses belongs to other trials.
+    private long othersGeneratorCpu;
+    private long othersDeviceBytes;
+    private int polls;
+    private boolean isOver;
 
     /** Cumulative counters at one instant. */
     private record Usage(
@@ -65,59 +87,125 @@ public final class Trial {
             long serverCpu,
             long generatorCpu,
             Map<String, Long> threadCpu,
+            long wakeUps,
             long processBytes,
             OptionalLong deviceBytes,
             OptionalLong peerBytes) {}
 
-    private Trial(Settings settings, Rates rates, Consumer<String> progress, ServerHome home, ProcessUsage servers) {
+    private Trial(
+            Settings settings,
+            Rates rates,
+            Consumer<String> progress,
+            ServerHome home,
+            GrpcConnector connector,
+            ServerProcess process) {
         this.settings = settings;
         this.rates = rates;
         this.progress = progress;
         this.home = home;
-        this.servers = servers;
+        this.connector = connector;
+        this.process = process;
+        servers = process.account();
         peers = new TcpTraffic(settings.members() > 1 ? home.peerPorts() : List.<Integer>of());
     }
 
     /**
-     * Runs a trial. If a member exits or loading fails, the result has that error and lacks most figures.
+     * Runs a trial on each server. The servers take turns in random order, so that a change in the machine's speed
+     * affects them alike. A server's CPU time also counts during the other turns, which includes any deferred work. If
+     * a member exits or loading fails, the server's result has that error and lacks most figures.
      *
-     * @param progress receives a line at the start of each phase
-     * @throws IOException if the server does not start
+     * @param progress receives a server's label and a line at the start of each phase
+     * @throws IOException if a server does not start
      */
-    public static ClusterReport.Run run(
-            Settings settings, ServerSpec spec, int round, int nodes, Consumer<String> progress)
+    public static List<ClusterReport.Run> run(
+            Settings settings, List<ServerSpec> specs, int round, int nodes, BiConsumer<String, String> progress)
             throws IOException, InterruptedException {
         Rates rates = Rates.of(nodes, settings.pods());
-        ClusterState state = new ClusterState(Recording.read(), rates, settings.incompressible());
-        ServerHome home = ServerHome.likeKubeadm(spec, settings.folder(), settings.members(), settings.prefix());
-        try (GrpcConnector connector = new GrpcConnector(1)) {
-            home.authenticate(connector);
-            try (ServerProcess process = ServerProcess.start(home, connector)) {
-                Trial trial = new Trial(settings, rates, progress, home, process.account());
-                try {
-                    trial.connect(connector, process.addresses());
-                    trial.measure(trial.load(state));
-                } catch (IOException e) {
-                    trial.errors.put(ENDED_EARLY + e, 1L);
-                } finally {
-                    // An overloaded member can take minutes to shut down.
-                    process.kill();
-                }
-                return trial.result(round, spec.label(), nodes);
+        List<Trial> trials = new ArrayList<>();
+        try {
+            for (ServerSpec spec : specs) {
+                trials.add(start(settings, rates, spec, line -> progress.accept(spec.label(), line)));
+                trials.getLast().prepare();
             }
-        } finally {
-            if (settings.keepData()) {
-                for (int member = 0; member < settings.members(); member++) {
-                    progress.accept("kept the data of: " + String.join(" ", home.command(member)));
+            // Move the long-lived arrays to the old generation, so that copying them does not pause the load.
+            System.gc();
+            List<Trial> running = new ArrayList<>(trials);
+            Random random = new Random(round);
+            Duration until = settings.warmUp().negated();
+            while (!running.isEmpty()) {
+                until = until.plus(specs.size() > 1 ? settings.turn() : ENDLESS);
+                Collections.shuffle(running, random);
+                for (Trial trial : running) {
+                    trial.takeTurn(until);
                 }
-            } else {
-                home.close();
+                running.removeIf(trial -> trial.isOver);
+            }
+            return IntStream.range(0, specs.size())
+                    .mapToObj(i -> trials.get(i).result(round, specs.get(i).label(), nodes))
+                    .toList();
+        } finally {
+            closeAll(trials);
+        }
+    }
+
+    private static void closeAll(List<Trial> trials) throws IOException {
+        if (!trials.isEmpty()) {
+            try (Trial _ = trials.getFirst()) {
+                closeAll(trials.subList(1, trials.size()));
             }
         }
     }
 
-    private void connect(GrpcConnector connector, List<InetSocketAddress> members)
-            throws IOException, InterruptedException {
+    private static Trial start(Settings settings, Rates rates, ServerSpec spec, Consumer<String> progress)
+            throws IOException {
+        ServerHome home = ServerHome.likeKubeadm(spec, settings.folder(), settings.members(), settings.prefix());
+        GrpcConnector connector = new GrpcConnector(1);
+        try {
+            home.authenticate(connector);
+            return new Trial(settings, rates, progress, home, connector, ServerProcess.start(home, connector));
+        } catch (IOException | RuntimeException e) {
+            connector.close();
+            release(settings, home, progress);
+            throw e;
+        }
+    }
+
+    @Override
+    public void close() throws IOException {
+        try (connector;
+                process) {
+            // An overloaded member can take minutes to shut down.
+            process.kill();
+        } finally {
+            release(settings, home, progress);
+        }
+    }
+
+    private static void release(Settings settings, ServerHome home, Consumer<String> progress) throws IOException {
+        if (settings.keepData()) {
+            for (int member = 0; member < settings.members(); member++) {
+                progress.accept("kept the data of: " + String.join(" ", home.command(member)));
+            }
+        } else {
+            home.close();
+        }
+    }
+
+    private void prepare() throws InterruptedException {
+        try {
+            connect(process.addresses());
+            loaded = load(new ClusterState(Recording.read(), rates, settings.incompressible()));
+        } catch (IOException e) {
+            endEarly(e);
+        }
+    }
+
+    private void endEarly(IOException cause) {
+        errors.put(ENDED_EARLY + cause, 1L);
+        isOver = true;
+    }
+
+    private void connect(List<InetSocketAddress> members) throws IOException, InterruptedException {
         for (int i = 0; i <= Traffic.API_SERVERS; i++) {
             connections.add(BlockingCall.await(connector.connect(members.get(i % members.size()))));
         }
@@ -156,35 +244,63 @@ public final class Trial {
         }
     }
 
-    private void measure(Traffic traffic) throws IOException, InterruptedException {
-        // Move the long-lived arrays to the old generation, so that copying them does not pause the load.
-        System.gc();
-        progress.accept("warming up");
-        Future<?> ticks = onLoop(traffic::start);
-        Usage before;
-        Usage after;
+    /** Runs the load until the measured time is {@code until}, or until the trial is over. */
+    private void takeTurn(Duration until) throws IOException, InterruptedException {
+        Traffic traffic = loaded;
+        if (traffic == null || (paused != null && paused.nanos() >= until.toNanos())) {
+            return;
+        }
         try {
-            Thread.sleep(settings.warmUp());
-            progress.accept("measuring");
-            servers.resetPeak();
-            before = usage(traffic);
-            awaitEnd(traffic, before);
-            after = usage(traffic);
-            if (ticks.isDone()) {
-                throw new IllegalStateException("the load generator failed: " + ticks.exceptionNow());
+            Future<?> ticks = begin(traffic);
+            Usage end;
+            try {
+                isOver = awaitEndOfTurn(traffic, until);
+                end = usage(traffic);
+                if (ticks.isDone()) {
+                    throw new IllegalStateException("the load generator failed: " + ticks.exceptionNow());
+                }
+            } finally {
+                ticks.cancel(false);
+            }
+            paused = end;
+            boolean isDrained = drain(traffic);
+            if (isOver) {
+                finish(traffic, Objects.requireNonNull(start), end);
+            } else if (!isDrained) {
+                throw new IOException("responses or events are missing after a turn");
             }
         } catch (IOException e) {
-            // A member has exited. Without its failures, it would look better than an overloaded one.
+            // Without its failures, a member that has exited would look better than an overloaded one.
             errors.putAll(onLoop(traffic::finish));
-            throw e;
-        } finally {
-            ticks.cancel(false);
+            endEarly(e);
         }
-        Memory memory = servers.memory();
+    }
+
+    private Future<?> begin(Traffic traffic) throws IOException, InterruptedException {
+        Usage before = paused;
+        if (before == null) {
+            progress.accept("warming up");
+            return onLoop(traffic::start);
+        }
+        Usage now = usage(traffic);
+        othersGeneratorCpu += now.generatorCpu() - before.generatorCpu();
+        othersDeviceBytes += now.deviceBytes().orElse(0) - before.deviceBytes().orElse(0);
+        return onLoop(traffic::resume);
+    }
+
+    private boolean drain(Traffic traffic) throws IOException, InterruptedException {
         long stopped = System.nanoTime();
-        while (!onLoop(traffic::isDrained) && isWithin(DRAIN_LIMIT, stopped)) {
-            Thread.sleep(POLL);
+        while (!onLoop(traffic::isDrained)) {
+            if (!isWithin(DRAIN_LIMIT, stopped)) {
+                return false;
+            }
+            Thread.sleep(DRAIN_POLL);
         }
+        return true;
+    }
+
+    private void finish(Traffic traffic, Usage before, Usage after) throws IOException, InterruptedException {
+        Memory memory = servers.memory();
         errors.putAll(onLoop(traffic::finish));
         figures.putAll(onLoop(traffic::figures));
         for (int i = 0; i < minutes.size(); i++) {
@@ -197,27 +313,42 @@ public final class Trial {
         figures.put("disk use per member, MiB", home.bytesOnDisk() / MIB / settings.members());
     }
 
-    /** Waits for the duration, and then for the end of a running compaction or list. */
-    private void awaitEnd(Traffic traffic, Usage start) throws IOException, InterruptedException {
-        long begun = start.nanos();
-        Usage minuteStart = start;
-        Duration limit = settings.duration().plus(BACKGROUND_LIMIT);
-        int polls = 0;
-        while (isWithin(settings.duration(), begun) || (isWithin(limit, begun) && onLoop(traffic::isMaintaining))) {
-            if (settings.stopAtFailure() && onLoop(traffic::isOverloaded)) {
-                return;
+    /**
+     * Returns true if the trial is over. A running compaction or list extends the turn, so that it stays under load.
+     */
+    private boolean awaitEndOfTurn(Traffic traffic, Duration until) throws IOException, InterruptedException {
+        Duration end = until.compareTo(settings.duration()) < 0 ? until : settings.duration();
+        while (true) {
+            Duration measured = onLoop(traffic::measured);
+            sample(traffic, measured);
+            if (start != null && settings.stopAtFailure() && onLoop(traffic::isOverloaded)) {
+                return true;
             }
-            Thread.sleep(POLL);
-            polls++;
-            if (polls % POLLS_PER_PEER_SAMPLE == 0) {
-                peers.sample();
+            Duration late = measured.minus(end);
+            if (!late.isNegative() && (late.compareTo(BACKGROUND_LIMIT) > 0 || !onLoop(traffic::isMaintaining))) {
+                return measured.compareTo(settings.duration()) >= 0;
             }
-            long next = minutes.size() + 1L;
-            if (next <= settings.duration().toMinutes() && !isWithin(Duration.ofMinutes(next), begun)) {
-                Usage now = usage(traffic);
-                addMinute(minuteStart, now);
-                minuteStart = now;
-            }
+            // The polls fall on multiples of their interval, and so on the start of each minute.
+            Thread.sleep(POLL.minusNanos(Math.floorMod(measured.toNanos(), POLL.toNanos())));
+        }
+    }
+
+    private void sample(Traffic traffic, Duration measured) throws IOException, InterruptedException {
+        if (measured.isNegative()) {
+            return;
+        }
+        if (minuteStart == null) {
+            progress.accept("measuring");
+            servers.resetPeak();
+            start = usage(traffic);
+            minuteStart = start;
+        } else if (minutes.size()
+                < Math.min(measured.toMinutes(), settings.duration().toMinutes())) {
+            Usage now = usage(traffic);
+            addMinute(minuteStart, now);
+            minuteStart = now;
+        } else if (++polls % POLLS_PER_PEER_SAMPLE == 0) {
+            peers.sample();
         }
     }
 
@@ -234,13 +365,16 @@ public final class Trial {
     private Usage usage(Traffic traffic) throws IOException, InterruptedException {
         peers.sample();
         return new Usage(
-                System.nanoTime(),
+                onLoop(traffic::measured).toNanos(),
                 onLoop(traffic::writes),
                 servers.cpuNanos(),
-                new ProcessUsage(ProcessHandle.current().pid(), false).cpuNanos(),
+                new ProcessUsage(ProcessHandle.current().pid(), false).cpuNanos() - othersGeneratorCpu,
                 servers.cpuNanosByThread(),
+                servers.wakeUps(),
                 servers.writeBytes(),
-                BlockDevice.writtenBytes(settings.folder()),
+                BlockDevice.writtenBytes(settings.folder()).stream()
+                        .map(bytes -> bytes - othersDeviceBytes)
+                        .findAny(),
                 peers.bytes());
     }
 
@@ -251,6 +385,7 @@ public final class Trial {
         figures.put("writes/s", (after.writes() - before.writes()) / seconds);
         figures.put("CPU per write, all members, µs", (after.serverCpu() - before.serverCpu()) / 1e3 / writes);
         figures.put("CPU per write, load generator, µs", (after.generatorCpu() - before.generatorCpu()) / 1e3 / writes);
+        figures.put("wake-ups per write, all members", (after.wakeUps() - before.wakeUps()) / writes);
         addBytes("disk writes per write, block device, KiB", before.deviceBytes(), after.deviceBytes(), writes);
         figures.put("write_bytes per write, KiB", (after.processBytes() - before.processBytes()) / KIB / writes);
         addBytes("peer traffic per write, KiB", before.peerBytes(), after.peerBytes(), writes);

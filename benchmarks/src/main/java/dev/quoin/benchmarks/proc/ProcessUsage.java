@@ -46,13 +46,36 @@ public final class ProcessUsage {
     public long writeBytes() throws IOException {
         long sum = 0;
         for (Path process : processes()) {
-            for (String line : Files.readAllLines(process.resolve("io"))) {
-                if (line.startsWith(WRITE_BYTES)) {
-                    sum += Long.parseLong(line.substring(WRITE_BYTES.length()).trim());
-                }
+            sum += field(process.resolve("io"), WRITE_BYTES);
+        }
+        return sum;
+    }
+
+    /** Returns how often the live threads have gone to sleep, which is their number of voluntary context switches. */
+    public long wakeUps() throws IOException {
+        long sum = 0;
+        for (Path process : processes()) {
+            try (Stream<Path> tasks = Files.list(process.resolve("task"))) {
+                sum += tasks.mapToLong(ProcessUsage::wakeUps).sum();
             }
         }
         return sum;
+    }
+
+    private static long wakeUps(Path task) {
+        try {
+            return field(task.resolve("status"), "voluntary_ctxt_switches:");
+        } catch (IOException e) {
+            // The thread exited after the directory was listed.
+            return 0;
+        }
+    }
+
+    private static long field(Path file, String name) throws IOException {
+        return Files.readAllLines(file).stream()
+                .filter(line -> line.startsWith(name))
+                .mapToLong(line -> Long.parseLong(line.substring(name.length()).trim()))
+                .sum();
     }
 
     /** Returns the current memory usage. */

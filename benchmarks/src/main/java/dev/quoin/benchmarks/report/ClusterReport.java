@@ -21,6 +21,9 @@ public record ClusterReport(
 
     private static final int SHOWN_THREADS = 12;
 
+    /** The first and the last of this many parts of a trial show the cold and the warm figures. */
+    private static final int PARTS = 3;
+
     /**
      * The measurements of one server in one round.
      *
@@ -52,6 +55,12 @@ public record ClusterReport(
     /** Returns the tables, followed by the errors and warnings. */
     public String text() {
         List<Grid> tables = new ArrayList<>(List.of(comparison()));
+        int minutes =
+                results.stream().mapToInt(run -> run.minutes().size()).min().orElse(0);
+        if (minutes >= 2 * PARTS) {
+            tables.add(byMinute(0, minutes / PARTS));
+            tables.add(byMinute(minutes - minutes / PARTS, minutes));
+        }
         for (ServerInfo server : servers) {
             Grid threads = threads(server.label());
             if (!threads.rows().isEmpty()) {
@@ -87,6 +96,27 @@ public record ClusterReport(
             rows.add(row);
         }
         return new Grid("Kubernetes cluster: median (lowest to highest round)", header, rows);
+    }
+
+    /** Compares the same minutes of the trials. */
+    private Grid byMinute(int from, int to) {
+        List<Run> samples = new ArrayList<>();
+        for (Run run : results) {
+            for (int i = from; i < to; i++) {
+                samples.add(new Run(
+                        run.round() * to + i,
+                        run.server(),
+                        run.nodes(),
+                        run.minutes().get(i),
+                        Map.of(),
+                        Map.of()));
+            }
+        }
+        Grid table = new ClusterReport(command, machine, servers, samples, List.of()).comparison();
+        return new Grid(
+                "Minutes " + (from + 1) + " to " + to + ": median (lowest to highest minute)",
+                table.header(),
+                table.rows());
     }
 
     private Grid threads(String label) {

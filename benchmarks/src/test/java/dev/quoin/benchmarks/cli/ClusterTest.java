@@ -33,25 +33,27 @@ class ClusterTest {
     }
 
     @Test
-    void runsThroughCompactionAndListWithoutFailures() throws IOException {
+    void takesTurnsThroughCompactionAndListWithoutFailures() throws IOException {
         String peers = System.getenv("QUOIN_PEER_BIN");
         assumeThat(peers).as("QUOIN_PEER_BIN").isNotNull();
         Path data = Files.createDirectory(directory.resolve("data"));
         Path json = directory.resolve("report.json");
 
-        int code = run("--compare etcd=" + peers + " --nodes 300 --pods 200 --history-gigabytes 0.002 --page-size 70 "
+        int code = run("--compare etcd=" + peers + ",other=" + peers + " --turn 1s"
+                + " --nodes 300 --pods 200 --history-gigabytes 0.002 --page-size 70 "
                 + "--warmup 0s --duration 5s --rounds 1 --work-dir " + data + " --json " + json);
 
         assertThat(code).as("%s%s", err, out).isZero();
         assertThat(data).isEmptyDirectory();
         ClusterReport report = new Gson().fromJson(Files.readString(json), ClusterReport.class);
-        assertThat(report.results()).hasSize(1);
+        assertThat(report.results()).hasSize(2).allMatch(run -> run.errors().isEmpty());
         assertThat(report.results().getFirst().figures())
                 .containsEntry("failed requests", 0.0)
                 .containsKeys(
                         ClusterReport.LEASE_P99,
                         "watch delay p99, ms",
                         "longest full list, s",
+                        "wake-ups per write, all members",
                         "longest compaction, s",
                         "CPU per write, all members, µs",
                         "disk use per member, MiB");
@@ -65,6 +67,7 @@ class ClusterTest {
                 "--members 2          | --members must be 1 or 3, not 2",
                 "--values random      | --values must be recorded or incompressible, not random",
                 "--capacity --nodes 0 | --nodes must be from 100 to 200000",
+                "--turn 10ms          | --turn must be at least 1s and below 24h, and cannot be combined with --capacity",
                 "--duration 0         | --duration must be at least 1s and below 24h",
             })
     void rejectsInvalidOptionsWithOneLineError(String arguments, String message) {

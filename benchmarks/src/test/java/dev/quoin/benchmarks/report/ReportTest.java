@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.io.StringReader;
+import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -223,5 +224,21 @@ class ReportTest {
         List<Map<String, Double>> minutes = List.of(Map.of("CPU", 80.0), Map.of("CPU", 40.0));
         ClusterReport.Run run = new ClusterReport.Run(1, "etcd", 100, Map.of(), Map.of(), Map.of(), minutes);
         assertThat(TimePlot.of(List.of(run))).contains(">etcd<", ">80<", ">2 min<", "360.0,34.0 660.0,104.0");
+    }
+
+    @Test
+    void longClusterRunSeparatesColdAndWarmMinutes() {
+        List<ServerInfo> servers = List.of(new ServerInfo("a", "1", List.of()), new ServerInfo("b", "1", List.of()));
+        List<ClusterReport.Run> runs =
+                List.of(byMinute("a", 10, 20, 10, 10, 10, 20), byMinute("b", 20, 40, 10, 10, 5, 10));
+        assertThat(new ClusterReport("", Map.of(), servers, runs, List.of()).text())
+                .containsSubsequence(
+                        "Minutes 1 to 2", "99% interval 2.00 to 2.00", "Minutes 5 to 6", "99% interval 0.50 to 0.50");
+    }
+
+    private static ClusterReport.Run byMinute(String server, double... cpu) {
+        List<Map<String, Double>> minutes =
+                Arrays.stream(cpu).mapToObj(value -> Map.of("CPU", value)).toList();
+        return new ClusterReport.Run(1, server, 100, Map.of(), Map.of(), Map.of(), minutes);
     }
 }
