@@ -19,7 +19,7 @@ import java.util.Objects;
 import java.util.SortedMap;
 import java.util.function.Predicate;
 
-/** The part of {@link Admission#decide} for a process without usable data. See docs/internals/admission.md. */
+/** The part of {@link AdmissionRules#decide} for a process without usable data. See docs/internals/admission.md. */
 final class EmptyMemberRules {
     /** Requests may time out while the process loads its network libraries, which a restart would only repeat. */
     private static final Duration SLOW_PEER_TIMEOUT = Duration.ofMinutes(2);
@@ -74,7 +74,7 @@ final class EmptyMemberRules {
     private Verdict found(boolean confirmed) {
         MemberIdentity identity = applicant.initial().identity(applicant.name());
         if (hasStarted(identity.memberId(), list -> true)) {
-            return Admission.alreadyStarted(identity.memberId());
+            return AdmissionRules.alreadyStarted(identity.memberId());
         }
         List<List<String>> silent = missing(applicant.others(), list -> list.id() == 0);
         if (confirmed || silent.isEmpty() || !applicant.repairs()) {
@@ -135,7 +135,7 @@ final class EmptyMemberRules {
             return mismatch(cluster, "no existing member has the URLs " + applicant.peerUrls());
         }
         return hasStarted(self.id(), list -> isRestored(list) || !isRestored(cluster))
-                ? Admission.alreadyStarted(self.id())
+                ? AdmissionRules.alreadyStarted(self.id())
                 : admit(cluster, self.id());
     }
 

@@ -5,7 +5,7 @@ import dev.quoin.api.host.Host;
 import dev.quoin.api.peer.MemberIdentity;
 import dev.quoin.api.peer.PeerTransport;
 import dev.quoin.api.storage.ReadView;
-import dev.quoin.control.admission.Admission;
+import dev.quoin.control.admission.AdmissionRules;
 import dev.quoin.control.admission.Evidence;
 import dev.quoin.control.admission.Verdict;
 import dev.quoin.control.corruption.HashReply.State;
@@ -169,7 +169,7 @@ public final class InitialCheck {
             agent.schedule(TICK, () -> poll(agent, source, done));
         } else {
             agent.close();
-            done.accept(Admission.decide(evidence));
+            done.accept(AdmissionRules.decide(evidence));
         }
     }
 }

@@ -9,7 +9,7 @@ import dev.quoin.api.peer.Completion;
 import dev.quoin.api.peer.PeerRequest;
 import dev.quoin.api.peer.PeerResponse;
 import dev.quoin.api.peer.PeerTransport;
-import dev.quoin.control.admission.Admission;
+import dev.quoin.control.admission.AdmissionRules;
 import dev.quoin.control.admission.Evidence;
 import dev.quoin.control.admission.Verdict;
 import dev.quoin.control.corruption.HashReply.State;
@@ -121,7 +121,7 @@ public final class RestoreCheck {
         if (reply.state() == State.KNOWN || reply.state() == State.GONE) {
             attempt.sameHash.complete(reply.state() == State.KNOWN && reply.hash() == own.hash());
         }
-        Verdict verdict = Admission.decide(new Evidence.Restored(
+        Verdict verdict = AdmissionRules.decide(new Evidence.Restored(
                 ownId,
                 store.revision() > Store.FIRST_REVISION,
                 sourceAwaitsMember(),

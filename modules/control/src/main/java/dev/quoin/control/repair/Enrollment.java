@@ -6,7 +6,7 @@ import dev.quoin.api.host.Host;
 import dev.quoin.api.peer.ClusterException;
 import dev.quoin.api.peer.PeerTransport;
 import dev.quoin.api.transport.TransportException;
-import dev.quoin.control.admission.Admission;
+import dev.quoin.control.admission.AdmissionRules;
 import dev.quoin.control.admission.Applicant;
 import dev.quoin.control.admission.Evidence;
 import dev.quoin.control.admission.RepairResponse;
@@ -34,8 +34,8 @@ import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
 
 /**
- * Gathers the evidence for a process without usable data, one round at a time, until {@link Admission#decide} lets it
- * start or refuses it. Changes nothing on disk. Confined to its own agent.
+ * Gathers the evidence for a process without usable data, one round at a time, until {@link AdmissionRules#decide} lets
+ * it start or refuses it. Changes nothing on disk. Confined to its own agent.
  */
 public final class Enrollment implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Enrollment.class);
@@ -120,7 +120,7 @@ public final class Enrollment implements AutoCloseable {
                     .flatMap(list -> applicant.others(list).stream())
                     .toList();
         }
-        switch (Admission.decide(round)) {
+        switch (AdmissionRules.decide(round)) {
             case Verdict.Repair _ -> askAll(members(), request::send, this::onRepairResponses);
             case Verdict.Wait wait when wait.cause() == Verdict.Cause.DUPLICATE_PROCESS -> standBy(wait.reason());
             case Verdict.Wait wait -> retry(wait);

@@ -5,7 +5,7 @@ import dev.quoin.api.consensus.Bootstrap;
 import dev.quoin.api.host.Host;
 import dev.quoin.api.peer.MemberIdentity;
 import dev.quoin.api.peer.PeerTransport;
-import dev.quoin.control.admission.Admission;
+import dev.quoin.control.admission.AdmissionRules;
 import dev.quoin.control.admission.Applicant;
 import dev.quoin.control.admission.Applicant.State;
 import dev.quoin.control.admission.Evidence;
@@ -70,7 +70,8 @@ record MemberBootstrap(
     private Verdict await(Applicant applicant) {
         if (applicant.others().isEmpty()) {
             // There is no peer to ask, and opening a transport would delay the start.
-            return Admission.decide(new Evidence.Empty(applicant, Evidence.Past.NONE, Map.of(), Map.of(), null, null));
+            return AdmissionRules.decide(
+                    new Evidence.Empty(applicant, Evidence.Past.NONE, Map.of(), Map.of(), null, null));
         }
         CompletableFuture<?> stop = repair == null ? new CompletableFuture<>() : repair.stopSignal;
         try (PeerTransport transport = transports.get();

@@ -31,7 +31,7 @@ import dev.quoin.api.transport.PageHandler;
 import dev.quoin.api.transport.Pages;
 import dev.quoin.backup.ObjectStore;
 import dev.quoin.backup.upload.BackupOptions;
-import dev.quoin.control.admission.Admission;
+import dev.quoin.control.admission.AdmissionRules;
 import dev.quoin.control.admission.Verdict;
 import dev.quoin.core.audit.AuditHook;
 import dev.quoin.core.cluster.InitialMembers;
@@ -431,7 +431,7 @@ final class NodeAssembly implements AutoCloseable {
      */
     void whenDirectoryIdMismatch(Consumer<ConfigException> task) {
         node.onDirectoryIdMismatch(() -> task.accept(
-                new ConfigException(Admission.alreadyStarted(memberId).reason()
+                new ConfigException(AdmissionRules.alreadyStarted(memberId).reason()
                         + (providers.log() == null
                                 ? ""
                                 : "; if it is the only member, mount its volume, or restore a backup on a new log"))));

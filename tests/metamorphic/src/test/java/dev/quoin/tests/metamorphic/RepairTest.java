@@ -7,7 +7,7 @@ import com.google.protobuf.InvalidProtocolBufferException;
 import dev.quoin.api.consensus.Membership;
 import dev.quoin.api.peer.ClusterException;
 import dev.quoin.api.peer.Completion;
-import dev.quoin.control.admission.Admission;
+import dev.quoin.control.admission.AdmissionRules;
 import dev.quoin.control.admission.Applicant.State;
 import dev.quoin.control.admission.Verdict;
 import dev.quoin.core.membership.ClusterOptions;
@@ -61,7 +61,7 @@ class RepairTest {
         long id = late.id();
         late.startEmpty();
         cluster.run(LONG);
-        assertThat(late.admission).isEqualTo(Admission.alreadyStarted(id));
+        assertThat(late.admission).isEqualTo(AdmissionRules.alreadyStarted(id));
     }
 
     @Test

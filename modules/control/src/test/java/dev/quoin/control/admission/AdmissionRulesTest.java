@@ -22,7 +22,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** The verdicts for member a, whose initial cluster also has the members b and c. */
-class AdmissionTest {
+class AdmissionRulesTest {
     private static final InitialMembers INITIAL =
             new InitialMembers(Map.of("a", List.of("a"), "b", List.of("b"), "c", List.of("c")), "token");
     private static final MemberIdentity SELF = INITIAL.identity("a");
@@ -234,7 +234,7 @@ class AdmissionTest {
     }
 
     private static String decide(Evidence evidence) {
-        return switch (Admission.decide(evidence)) {
+        return switch (AdmissionRules.decide(evidence)) {
             case Verdict.Found _ -> "found";
             case Verdict.Join join ->
                 "join" + (join.awaitsRestore() ? " restore" : "")

@@ -11,8 +11,8 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /** Decides whether a starting process founds, joins, waits, is repaired or refuses to start. */
-public final class Admission {
-    private Admission() {}
+public final class AdmissionRules {
+    private AdmissionRules() {}
 
     /** Returns the verdict, which depends on nothing but the evidence. */
     public static Verdict decide(Evidence evidence) {
