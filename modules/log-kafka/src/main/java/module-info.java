@@ -1,5 +1,6 @@
 /** A shared log in a Kafka topic. A plugin module: it provides a service and exports nothing. */
 module dev.quoin.log.kafka {
+    requires static com.google.errorprone.annotations;
     requires static org.jspecify;
     requires dev.quoin.api;
     requires kafka.clients;

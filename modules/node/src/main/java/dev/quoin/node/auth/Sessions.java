@@ -1,5 +1,6 @@
 package dev.quoin.node.auth;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.quoin.api.auth.Identity;
 import dev.quoin.api.host.Clock;
 import java.time.Duration;
@@ -34,9 +35,13 @@ public final class Sessions {
     private final Duration ttl;
     private final Map<String, Session> byDigest = new ConcurrentHashMap<>();
 
-    // Guarded by this object's lock.
+    @GuardedBy("this")
     private final SequencedSet<Session> byAge = new LinkedHashSet<>();
+
+    @GuardedBy("this")
     private final Map<String, SequencedSet<Session>> byUser = new HashMap<>();
+
+    @GuardedBy("this")
     private long bytes;
 
     record Session(String digest, long endMillis, Identity user) {
@@ -93,6 +98,7 @@ public final class Sessions {
         }
     }
 
+    @GuardedBy("this")
     private void remove(Session session) {
         byAge.remove(session);
         bytes -= session.heapBytes();

@@ -1,5 +1,6 @@
 package dev.quoin.auth.oidc.keys;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import com.nimbusds.jose.jwk.JWKSet;
 import dev.quoin.api.host.Agent;
 import dev.quoin.api.host.Host;
@@ -37,8 +38,10 @@ public final class PublicKeys implements AutoCloseable {
     private volatile boolean closed;
     private @Nullable String fault;
 
-    // Guarded by this object's lock.
+    @GuardedBy("this")
     private long nextRefresh;
+
+    @GuardedBy("this")
     private @Nullable CompletableFuture<Version> requested;
 
     /**

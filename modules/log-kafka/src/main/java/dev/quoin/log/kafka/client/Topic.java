@@ -1,5 +1,6 @@
 package dev.quoin.log.kafka.client;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.quoin.api.peer.ClusterException;
 import dev.quoin.api.peer.ClusterException.Reason;
 import java.util.HashMap;
@@ -31,7 +32,8 @@ public final class Topic implements AutoCloseable {
     private final TopicSettings settings;
     private final AdminLink admin;
     private final AtomicBoolean examined = new AtomicBoolean();
-    /** The topic's ID since this client first saw it. Guarded by this. */
+    /** The topic's ID since this client first saw it. */
+    @GuardedBy("this")
     private @Nullable Uuid id;
 
     /**
@@ -97,6 +99,7 @@ public final class Topic implements AutoCloseable {
         }
     }
 
+    @GuardedBy("this")
     private void create() {
         NewTopic made = new NewTopic(partition.topic(), 1, replicas).configs(settings.forNew(!tracksEligibleLeaders()));
         try {
@@ -114,6 +117,7 @@ public final class Topic implements AutoCloseable {
         }
     }
 
+    @GuardedBy("this")
     private void examine(TopicDescription description) {
         // By default, a broker recreates a deleted topic as soon as a producer asks for it.
         if (id != null && !id.equals(description.topicId())) {
