@@ -3,15 +3,13 @@ package dev.quoin.auth.oidc.keys;
 import com.nimbusds.jose.util.JSONObjectUtils;
 import java.text.ParseException;
 import java.util.Map;
-import org.jspecify.annotations.Nullable;
 
 /** A key set whose URL comes from the issuer's metadata (OpenID Connect Discovery, section 4), at each fetch. */
 public final class DiscoveredKeys implements KeyFetcher {
     private final String issuer;
     private final IssuerAccess access;
     private final KeyFetcher metadata;
-    private volatile @Nullable KeyFetcher keys;
-    private volatile boolean aborted;
+    private final AbortSignal signal = new AbortSignal();
 
     /** Creates a fetcher, or throws if the issuer is not a secure URL. */
     public DiscoveredKeys(String issuer, IssuerAccess access) throws KeysException {
@@ -27,11 +25,7 @@ public final class DiscoveredKeys implements KeyFetcher {
     public String text() throws KeysException {
         String url = keysUrl(metadata.text());
         KeyFetcher found = KeyFetcher.of(url, access.forDiscovered(issuer, url));
-        keys = found;
-        // A concurrent abort may have missed this fetcher.
-        if (aborted) {
-            found.abort();
-        }
+        signal.onAbort(found::abort);
         return found.text();
     }
 
@@ -63,11 +57,7 @@ public final class DiscoveredKeys implements KeyFetcher {
 
     @Override
     public void abort() {
-        aborted = true;
+        signal.abort();
         metadata.abort();
-        KeyFetcher current = keys;
-        if (current != null) {
-            current.abort();
-        }
     }
 }

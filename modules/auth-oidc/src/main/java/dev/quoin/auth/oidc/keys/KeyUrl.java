@@ -12,14 +12,12 @@ import java.security.KeyStore;
 import java.time.Duration;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import javax.net.ssl.HttpsURLConnection;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManager;
-import org.jspecify.annotations.Nullable;
 
 /**
  * A key set at a URL. Redirects are not followed: an issuer that moves its keys publishes the new URL in its metadata
@@ -34,8 +32,7 @@ final class KeyUrl implements KeyFetcher {
     private final URI url;
     private final IssuerAccess access;
     private final Duration timeout;
-    private volatile @Nullable Future<?> pending;
-    private volatile boolean aborted;
+    private final AbortSignal signal = new AbortSignal();
 
     /**
      * Creates a fetcher.
@@ -60,11 +57,7 @@ final class KeyUrl implements KeyFetcher {
 
     @Override
     public void abort() {
-        aborted = true;
-        Future<?> fetch = pending;
-        if (fetch != null) {
-            fetch.cancel(true);
-        }
+        signal.abort();
     }
 
     @Override
@@ -73,11 +66,7 @@ final class KeyUrl implements KeyFetcher {
         // Interrupting a virtual thread closes the socket on which it waits.
         Thread.ofVirtual().name("oidc-fetch").start(fetch);
         try {
-            pending = fetch;
-            // A concurrent abort may have missed this fetch.
-            if (aborted) {
-                fetch.cancel(true);
-            }
+            signal.onAbort(() -> fetch.cancel(true));
             return fetch.get(timeout.toNanos(), TimeUnit.NANOSECONDS);
         } catch (TimeoutException e) {
             throw new KeysException(location(), "no complete response within " + timeout.toMillis() + " ms");
