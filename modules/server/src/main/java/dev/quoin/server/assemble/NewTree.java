@@ -152,10 +152,18 @@ final class NewTree {
             return false;
         }
         boolean shipped = file.startsWith(from.resolve("deploy")) || file.endsWith("quoin.yaml");
+        return !shipped || wasUnpackedWorldReadable();
+    }
+
+    /**
+     * Returns true if the umask at unpacking let other users read the source distribution. That umask is not recorded,
+     * and may differ from this process's. LICENSE shows its effect, because every distribution has this file and an
+     * operator has no reason to hide it.
+     */
+    private boolean wasUnpackedWorldReadable() throws IOException {
         Path unedited = from.resolve("LICENSE");
-        return !shipped
-                || (Files.exists(unedited)
-                        && Files.getPosixFilePermissions(unedited).contains(PosixFilePermission.OTHERS_READ));
+        return Files.exists(unedited)
+                && Files.getPosixFilePermissions(unedited).contains(PosixFilePermission.OTHERS_READ);
     }
 
     /**
