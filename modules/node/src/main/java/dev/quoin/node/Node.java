@@ -33,7 +33,7 @@ public final class Node implements AutoCloseable {
     private final NodeEnvironment environment;
     private final CloseStack parts = new CloseStack();
     private final StorageParts storage;
-    private final ConsensusParts log;
+    private final ConsensusParts cluster;
     private final Services services;
 
     /**
@@ -46,9 +46,9 @@ public final class Node implements AutoCloseable {
         this.environment = environment;
         try {
             storage = new StorageParts(config, environment, parts);
-            log = new ConsensusParts(config, environment, storage, engine, parts);
-            services = new Services(config, environment, storage, log, parts);
-            NodeMeters.register(environment.host().meters(), config, storage, log);
+            cluster = new ConsensusParts(config, environment, storage, engine, parts);
+            services = new Services(config, environment, storage, cluster, parts);
+            NodeMeters.register(environment.host().meters(), config, storage, cluster);
         } catch (RuntimeException | Error e) {
             parts.close();
             throw e;
@@ -79,7 +79,7 @@ public final class Node implements AutoCloseable {
 
     /** Returns this member's view of the consensus status. */
     public ConsensusStatus consensus() {
-        return log.consensus.status();
+        return cluster.consensus.status();
     }
 
     /** Returns this member's ID. */
@@ -135,11 +135,11 @@ public final class Node implements AutoCloseable {
     private void checkData(InitialCheck check, Verdict soFar, Consumer<Verdict> done) {
         boolean repairs = config.options().cluster().repairs();
         // The peers of a restored member may have another history, and must not get it repaired.
-        boolean protectsRestore = repairs && log.history.isUnconfirmed();
+        boolean protectsRestore = repairs && cluster.history.isUnconfirmed();
         boolean compares = soFar instanceof Verdict.Join
                 && config.options().corruption().initial()
                 && !protectsRestore
-                && !log.corruption.takeOverInitialCheck();
+                && !cluster.corruption.takeOverInitialCheck();
         if (soFar instanceof Verdict.Join && environment.home().isDiverged()) {
             check.confirmHash(storage.store, storage.hashes, repairs && !protectsRestore, environment.home(), done);
         } else if (compares) {
@@ -151,7 +151,7 @@ public final class Node implements AutoCloseable {
 
     /** Starts to take part in the cluster. */
     public void start() {
-        log.start();
+        cluster.start();
         storage.compactor.start();
     }
 
@@ -161,12 +161,12 @@ public final class Node implements AutoCloseable {
      * @param task runs on an agent; must not block
      */
     public void whenReady(Runnable task) {
-        log.maintenance.whenReady(task);
+        cluster.maintenance.whenReady(task);
     }
 
     /** Runs a task when this member learns that it was removed from the cluster. */
     public void whenRemoved(Runnable task) {
-        log.removal.onRemoved(task);
+        cluster.removal.onRemoved(task);
     }
 
     /**
@@ -176,8 +176,8 @@ public final class Node implements AutoCloseable {
      * @param task receives a one-line reason; must not block
      */
     public void whenDiverged(Consumer<String> task) {
-        log.divergent.whenDiverged(reason -> {
-            if (!config.options().cluster().repairs() || !log.history.isUnconfirmed()) {
+        cluster.divergent.whenDiverged(reason -> {
+            if (!config.options().cluster().repairs() || !cluster.history.isUnconfirmed()) {
                 task.accept(reason);
             }
         });
@@ -185,7 +185,7 @@ public final class Node implements AutoCloseable {
 
     /** Returns true if a majority has contradicted this member. Only then may a repair replace its diverged data. */
     public boolean isOutvoted() {
-        return log.divergent.isOutvoted();
+        return cluster.divergent.isOutvoted();
     }
 
     /**
@@ -193,8 +193,8 @@ public final class Node implements AutoCloseable {
      * this member that differs from its current ID. Those peers drop this member's messages.
      */
     public void onDirectoryIdMismatch(Runnable task) {
-        log.directoryIdGuard.onDirectoryIdMismatch(task);
-        log.maintenance.onDirectoryIdMismatch(task);
+        cluster.directoryIdGuard.onDirectoryIdMismatch(task);
+        cluster.maintenance.onDirectoryIdMismatch(task);
     }
 
     /**
@@ -203,7 +203,7 @@ public final class Node implements AutoCloseable {
      * @param done runs after success or failure; must not block
      */
     public void handOver(Runnable done) {
-        log.handOver(done);
+        cluster.handOver(done);
     }
 
     /** Stops the member. Requests in flight fail with an error. */

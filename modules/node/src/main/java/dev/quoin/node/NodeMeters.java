@@ -30,17 +30,19 @@ final class NodeMeters {
         this.meters = meters;
     }
 
-    static void register(Meters meters, NodeConfig config, StorageParts storage, ConsensusParts log) {
+    static void register(Meters meters, NodeConfig config, StorageParts storage, ConsensusParts cluster) {
         NodeMeters shown = new NodeMeters(meters);
-        shown.consensus(log);
+        shown.consensus(cluster);
         shown.member(config);
-        shown.alarms(storage.store, log, config.member().id());
+        shown.alarms(storage.store, cluster, config.member().id());
         shown.keys(storage.counts);
         shown.store(storage.store);
         shown.watches(storage.watches);
         shown.leases(storage.lessor.counts());
         meters.gauge(
-                "etcd_server_quota_backend_bytes", "Current backend storage quota size in bytes.", log.quota::bytes);
+                "etcd_server_quota_backend_bytes",
+                "Current backend storage quota size in bytes.",
+                cluster.quota::bytes);
         meters.gauge(
                 "etcd_debugging_auth_revision",
                 "The current revision of auth store.",
@@ -48,16 +50,16 @@ final class NodeMeters {
         meters.gauge(
                 "etcd_server_snapshot_apply_in_progress_total",
                 "1 if the server is applying the incoming snapshot. 0 if none.",
-                () -> log.machine.isInstalling() ? 1 : 0);
+                () -> cluster.machine.isInstalling() ? 1 : 0);
     }
 
-    private void consensus(ConsensusParts log) {
-        ConsensusNode consensus = log.consensus;
+    private void consensus(ConsensusParts cluster) {
+        ConsensusNode consensus = cluster.consensus;
         status(
                 consensus,
                 "etcd_server_has_leader",
                 "Whether or not a leader exists. 1 is existence, 0 is not.",
-                s -> log.role.hasLeader(s) ? 1 : 0);
+                s -> cluster.role.hasLeader(s) ? 1 : 0);
         status(
                 consensus,
                 "quoin_cluster_voters",
@@ -86,15 +88,15 @@ final class NodeMeters {
         meters.counter(
                 "etcd_server_leader_changes_seen_total",
                 "The number of leader changes seen.",
-                log.events::leaderChanges);
+                cluster.events::leaderChanges);
         meters.gauge(
                 "etcd_server_proposals_pending",
                 "The current number of pending proposals to commit.",
-                log.pending::count);
+                cluster.pending::count);
         meters.counter(
                 "etcd_server_proposals_failed_total",
                 "The total number of failed proposals seen.",
-                log.proposer::failed);
+                cluster.proposer::failed);
     }
 
     private void status(ConsensusNode consensus, String name, String help, ToDoubleFunction<ConsensusStatus> metric) {
@@ -121,14 +123,14 @@ final class NodeMeters {
      * Each member reports its own alarms. An alarm for member 0, a removed member or an unreachable member stops writes
      * too, so every member reports those under the ID 0.
      */
-    private void alarms(Store store, ConsensusParts log, long ownId) {
+    private void alarms(Store store, ConsensusParts cluster, long ownId) {
         for (AlarmType type : List.of(AlarmType.NOSPACE, AlarmType.CORRUPT)) {
             alarm(store, type, ownId, id -> id == ownId);
             alarm(store, type, 0, id -> {
-                Membership members = log.consensus.status().membership();
+                Membership members = cluster.consensus.status().membership();
                 boolean isMember =
                         members.voters().contains(id) || members.learners().contains(id);
-                return !isMember || id != ownId && log.peers.activeNanos(id) < 0;
+                return !isMember || id != ownId && cluster.peers.activeNanos(id) < 0;
             });
         }
     }

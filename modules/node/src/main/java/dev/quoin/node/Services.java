@@ -70,7 +70,7 @@ final class Services {
     private final NodeConfig config;
     private final NodeEnvironment environment;
     private final StorageParts storage;
-    private final ConsensusParts log;
+    private final ConsensusParts cluster;
     private final LocalState state;
     private final WritePath writes;
     private final Authorizer authorizer;
@@ -89,12 +89,12 @@ final class Services {
             NodeConfig config,
             NodeEnvironment environment,
             StorageParts storage,
-            ConsensusParts log,
+            ConsensusParts cluster,
             CloseStack parts) {
         this.config = config;
         this.environment = environment;
         this.storage = storage;
-        this.log = log;
+        this.cluster = cluster;
         Host host = environment.host();
         readers = parts.add(new Readers(host, config.options().requests().readerThreads()));
         RequestOptions limits = config.options().requests();
@@ -106,17 +106,17 @@ final class Services {
         authorizer = new Authorizer(
                 storage.auth.authentication,
                 storage.store,
-                log.reads,
+                cluster.reads,
                 requestBudget(storage, "waiting-writes", limits));
         PacedRejections rejections =
-                new PacedRejections(log.housekeeping, host.clock(), storage.tuning.pacedRejections());
+                new PacedRejections(cluster.housekeeping, host.clock(), storage.tuning.pacedRejections());
         QuotaAdmission prefixes =
-                new QuotaAdmission(storage.quotas, storage.store, log.proposer, rejections, host.clock());
-        writes = new WritePath(log.quota, storage.heap, authorizer, prefixes, log.proposer);
+                new QuotaAdmission(storage.quotas, storage.store, cluster.proposer, rejections, host.clock());
+        writes = new WritePath(cluster.quota, storage.heap, authorizer, prefixes, cluster.proposer);
         leaderStreams = new LeaderStreams(
-                log.housekeeping,
-                log.consensus,
-                log.role,
+                cluster.housekeeping,
+                cluster.consensus,
+                cluster.role,
                 config.options().cluster().electionTimeout().toNanos());
         meters = new ApiMeters(host, config.options().metering());
         CallObservers observers = new CallObservers(
@@ -124,8 +124,8 @@ final class Services {
         Relay relay = relay(parts.add(host.startAgent("relay", Relay.INBOX, () -> {})));
         methods = new ApiMethods(
                 new CallAdmission(
-                        log.consensus,
-                        log.role,
+                        cluster.consensus,
+                        cluster.role,
                         leaderStreams,
                         storage.heap,
                         relay,
@@ -142,32 +142,38 @@ final class Services {
         users();
         members();
         maintenance(parts.add(new Defragmenter(host, storage.backend)));
-        new QuotaService(storage.quotas, log.proposer).register(methods);
+        new QuotaService(storage.quotas, cluster.proposer).register(methods);
         new HealthService().register(methods);
         new ReflectionService(methods).register();
         methods.streaming(
-                EtcdMethods.RECORDER_RECORD, new RecorderService(log.recorder, log.reads, storage.store)::open);
+                EtcdMethods.RECORDER_RECORD, new RecorderService(cluster.recorder, cluster.reads, storage.store)::open);
         WatchLister watches = new WatchLister(storage.watches, storage.auth.external::shownCaller);
         methods.unary(EtcdMethods.WATCHERS_LIST, (call, caller, request) -> watches.list(call));
         ApiHandler retrying =
                 AuthRetries.around(methods, storage.auth.external, requestBudget(storage, "waiting-writes", limits));
         Contenders contenders = new Contenders(
                 new LocalApi(retrying, waiting),
-                log.proposer,
+                cluster.proposer,
                 storage.auth.authentication::root,
-                log.housekeeping,
+                cluster.housekeeping,
                 requestBudget(storage, "locks", limits),
                 storage.peerVersions::mayHaveEtcd);
         new LockService(contenders).register(methods);
         new ElectionService(contenders).register(methods);
         clientApi = new ExternalGate(
-                retrying, storage.auth.external, log.reads, relay, log.consensus, log.role, this::gateBudget);
+                retrying,
+                storage.auth.external,
+                cluster.reads,
+                relay,
+                cluster.consensus,
+                cluster.role,
+                this::gateBudget);
         relay.start(clientApi.forRelayedCalls(), leaderStreams::memberStuck);
         HealthPages health = new HealthPages(
                 storage.store,
-                log.consensus,
-                log.reads,
-                log.role,
+                cluster.consensus,
+                cluster.reads,
+                cluster.role,
                 config.member().apiVersion(),
                 host.meters());
         pages = health;
@@ -183,11 +189,11 @@ final class Services {
     private Relay relay(Agent agent) {
         Host host = environment.host();
         return new Relay(
-                new MemberContext(config.member().id(), agent, host.clock(), storage.store, log.consensus),
+                new MemberContext(config.member().id(), agent, host.clock(), storage.store, cluster.consensus),
                 config.member(),
-                log.role,
+                cluster.role,
                 environment.peers(),
-                log.reads,
+                cluster.reads,
                 requestBudget(storage, "waiting-writes", config.options().requests()),
                 config.options().cluster().electionTimeout().toNanos(),
                 host.meters());
@@ -200,13 +206,13 @@ final class Services {
 
     /** Returns the HTTP endpoints for joining members and etcd peers. */
     private Pages forPeers(HealthPages health) {
-        long cluster = config.member().identity().clusterId();
-        PageHandler members = health.members(cluster);
+        long clusterId = config.member().identity().clusterId();
+        PageHandler members = health.members(clusterId);
         PageHandler hashes = new RevisionHashPage(
                 storage.store,
                 hasher,
                 storage.hashCache,
-                cluster,
+                clusterId,
                 environment.host().clock(),
                 config.options().requests().timeout());
         return health.forPeers(members)
@@ -224,7 +230,7 @@ final class Services {
                 new RangeTimes(environment.host(), config.options().metering().slowApply()));
         new KvService(
                         writes,
-                        log.reads,
+                        cluster.reads,
                         ranges,
                         new TxnReads(
                                 state,
@@ -240,13 +246,17 @@ final class Services {
         methods.streaming(
                 EtcdMethods.KV_RANGE_STREAM,
                 new RangeStreams(
-                        storage.store, log.reads, queues, storage.headers, storage.auth.authentication::requireRead));
+                        storage.store,
+                        cluster.reads,
+                        queues,
+                        storage.headers,
+                        storage.auth.authentication::requireRead));
         methods.streaming(EtcdMethods.WATCH, storage.watches.handler());
     }
 
     private void leases() {
         LeaseQueries replies =
-                new LeaseQueries(log.reads, log.renewals, storage.lessor, state, log.leaderCalls, waiting);
+                new LeaseQueries(cluster.reads, cluster.renewals, storage.lessor, state, cluster.leaderCalls, waiting);
         replies.register(environment.peers());
         new LeaseService(
                         state,
@@ -262,39 +272,41 @@ final class Services {
         AuthParts auth = storage.auth;
         LoginHandler logIns = new LoginHandler(
                 storage.store,
-                log.reads,
+                cluster.reads,
                 auth.authentication,
                 auth.tokens,
                 auth.passwords,
-                log.proposer,
+                cluster.proposer,
                 requests,
                 waiting,
                 new ExternalLogins(
                         auth.external,
                         auth.tokens,
-                        log.proposer,
+                        cluster.proposer,
                         storage.peerVersions,
                         environment.host().clock())::take);
-        new AuthService(log.proposer, auth.passwords, logIns, auth.rules::now, storage.heap, waiting).register(methods);
+        new AuthService(cluster.proposer, auth.passwords, logIns, auth.rules::now, storage.heap, waiting)
+                .register(methods);
     }
 
     private void members() {
         PeerHub peers = environment.peers();
-        boolean strict = config.options().cluster().strictReconfig() && log.consensus.needsQuorum();
-        MemberControl control = new MemberControl(log.consensus, log.monitor, strict, log.changes, storage.rules);
-        log.removal.start(
+        boolean strict = config.options().cluster().strictReconfig() && cluster.consensus.needsQuorum();
+        MemberControl control =
+                new MemberControl(cluster.consensus, cluster.monitor, strict, cluster.changes, storage.rules);
+        cluster.removal.start(
                 new MemberContext(
                         config.member().id(),
-                        log.housekeeping,
+                        cluster.housekeeping,
                         environment.host().clock(),
                         storage.store,
-                        log.consensus),
+                        cluster.consensus),
                 peers);
         int configured = config.options().cluster().maxLearners();
         IntSupplier maxLearners = () -> storage.peerVersions.maxLearners(configured);
         new ClusterService(
                         state,
-                        log.reads,
+                        cluster.reads,
                         control,
                         maxLearners,
                         storage.auth.authentication,
@@ -302,18 +314,19 @@ final class Services {
                 .register(methods);
         new PromotionService(
                         state,
-                        log.reads,
+                        cluster.reads,
                         control,
-                        log.leaderCalls,
+                        cluster.leaderCalls,
                         environment.host().meters())
                 .register(methods, peers);
     }
 
     private void maintenance(Defragmenter defragmenter) {
         FullScanTimes times = new FullScanTimes(environment.host());
-        new StatusService(state, log.consensus, log.role, config.member(), log.quota::bytes).register(methods);
+        new StatusService(state, cluster.consensus, cluster.role, config.member(), cluster.quota::bytes)
+                .register(methods);
         new HashService(state, hasher, storage.hashCache, times, waiting).register(methods);
         new MaintenanceService(state, queues.downloads(), writes, times)
-                .register(methods, storage.compactor, defragmenter, log.maintenance, log.moves);
+                .register(methods, storage.compactor, defragmenter, cluster.maintenance, cluster.moves);
     }
 }

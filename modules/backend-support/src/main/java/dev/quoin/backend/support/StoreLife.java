@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class StoreLife {
     private final Gate gate;
-    private final ReadWriteLock life = new ReentrantReadWriteLock();
+    private final ReadWriteLock closeLock = new ReentrantReadWriteLock();
     private final Meter commits = new Meter();
     private final Meter syncs = new Meter();
     private volatile long appliedIndex;
@@ -121,12 +121,12 @@ public final class StoreLife {
 
     /** Runs a call and keeps the store from closing until it returns. Throws if the store is closed. */
     public <T> T during(Supplier<T> call) {
-        life.readLock().lock();
+        closeLock.readLock().lock();
         try {
             gate.check();
             return call.get();
         } finally {
-            life.readLock().unlock();
+            closeLock.readLock().unlock();
         }
     }
 
@@ -164,14 +164,14 @@ public final class StoreLife {
             return;
         }
         interrupt.run();
-        life.writeLock().lock();
+        closeLock.writeLock().lock();
         try {
             flushAtEnd(flush);
         } finally {
             try {
                 free.run();
             } finally {
-                life.writeLock().unlock();
+                closeLock.writeLock().unlock();
             }
         }
     }
