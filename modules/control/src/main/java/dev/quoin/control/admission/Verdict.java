@@ -4,7 +4,9 @@ import dev.quoin.api.peer.MemberIdentity;
 import dev.quoin.core.cluster.KnownMember;
 import java.util.List;
 
-/** The result of {@link AdmissionRules#decide}. A reason is one line for the operator, and no decision depends on it. */
+/**
+ * The result of {@link AdmissionRules#decide}. A reason is one line for the operator, and no decision depends on it.
+ */
 public sealed interface Verdict {
     /** The process starts with the log that all initial members share. Others may have done so already. */
     record Found(MemberIdentity identity) implements Verdict {}
