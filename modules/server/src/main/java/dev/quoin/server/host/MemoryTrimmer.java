@@ -68,14 +68,14 @@ public final class MemoryTrimmer implements AutoCloseable {
         agent.schedule(CHECK_NANOS, this::check);
     }
 
-    /** Watches this process. */
-    public static MemoryTrimmer watch(Host host) {
+    /** Watches this process. Unless {@code releases} is set, it only trims the native heap. */
+    public static MemoryTrimmer watch(Host host, boolean releases) {
         ProcessHandle self = ProcessHandle.current();
         return new MemoryTrimmer(
                 host,
                 () -> self.info().totalCpuDuration().orElse(Duration.ZERO),
                 () -> ProcFiles.memoryBytes("RssAnon"),
-                MemoryTrimmer::releaseNow,
+                releases ? MemoryTrimmer::releaseNow : () -> {},
                 NativeHeap::trim);
     }
 

@@ -165,8 +165,8 @@ final class NodeAssembly implements AutoCloseable {
             clients = new ClientTransports(settings, options.urls(), clientContext(), providers.transports());
             clients.shareWith(peers, node.peerPages());
             transports = clients.open(opened);
-            if (embedding instanceof OwnProcess && tuning.trimMemory()) {
-                opened.add(MemoryTrimmer.watch(host));
+            if (embedding instanceof OwnProcess) {
+                opened.add(MemoryTrimmer.watch(host, tuning.trimMemory()));
             }
         } catch (RuntimeException | Error e) {
             opened.close();
