@@ -44,7 +44,9 @@ final class Traffic {
     // The API server attaches up to 1,000 events to one lease, for up to a minute.
     private static final int EVENTS_PER_LEASE = 1000;
     private static final int EVENTS_PER_POD = Recording.READY;
-    private static final long EVENT_TTL_SECONDS = 3660;
+
+    /** Longer than Kubernetes' hour, because leases also age during the turns of other servers. */
+    private static final long EVENT_TTL_SECONDS = Duration.ofDays(7).toSeconds();
 
     static final ByteString PODS = ByteString.copyFromUtf8("/registry/pods/");
     static final ByteString PODS_END = ByteString.copyFromUtf8("/registry/pods0");

@@ -38,6 +38,7 @@ public final class Trial implements AutoCloseable {
 
     private static final Duration POLL = Duration.ofMillis(500);
     private static final Duration DRAIN_POLL = Duration.ofMillis(10);
+    private static final Duration QUIET_POLL = Duration.ofMillis(100);
     private static final Duration ENDLESS = Duration.ofDays(365);
     private static final int POLLS_PER_PEER_SAMPLE = 10;
     private static final Duration DRAIN_LIMIT = Duration.ofSeconds(30);
@@ -74,23 +75,12 @@ public final class Trial implements AutoCloseable {
     /** The counters at the end of the last turn. */
     private @Nullable Usage paused;
 
-    // All trials share these two counters, so their increase during the pauses belongs to other trials.
-    private long othersGeneratorCpu;
-    private long othersDeviceBytes;
+    /** The usage during the turns of other servers. */
+    private Usage waiting = Usage.NONE;
+
+    private long waitingCpuAtStart;
     private int polls;
     private boolean isOver;
-
-    /** Cumulative counters at one instant. */
-    private record Usage(
-            long nanos,
-            long writes,
-            long serverCpu,
-            long generatorCpu,
-            Map<String, Long> threadCpu,
-            long wakeUps,
-            long processBytes,
-            OptionalLong deviceBytes,
-            OptionalLong peerBytes) {}
 
     private Trial(
             Settings settings,
@@ -111,8 +101,8 @@ public final class Trial implements AutoCloseable {
 
     /**
      * Runs a trial on each server. The servers take turns in random order, so that a change in the machine's speed
-     * affects them alike. A server's CPU time also counts during the other turns, which includes any deferred work. If
-     * a member exits or loading fails, the server's result has that error and lacks most figures.
+     * affects them alike. A turn includes the background work that follows it. If a member exits or loading fails, the
+     * server's result has that error and lacks most figures.
      *
      * @param progress receives a server's label and a line at the start of each phase
      * @throws IOException if a server does not start
@@ -202,6 +192,7 @@ public final class Trial implements AutoCloseable {
 
     private void endEarly(IOException cause) {
         errors.put(ENDED_EARLY + cause, 1L);
+        progress.accept(ENDED_EARLY + cause);
         isOver = true;
     }
 
@@ -262,12 +253,15 @@ public final class Trial implements AutoCloseable {
             } finally {
                 ticks.cancel(false);
             }
-            paused = end;
+
             boolean isDrained = drain(traffic);
             if (isOver) {
                 finish(traffic, Objects.requireNonNull(start), end);
             } else if (!isDrained) {
                 throw new IOException("responses or events are missing after a turn");
+            } else {
+                awaitQuiet();
+                paused = usage(traffic).at(end.nanos());
             }
         } catch (IOException e) {
             // Without its failures, a member that has exited would look better than an overloaded one.
@@ -282,10 +276,18 @@ public final class Trial implements AutoCloseable {
             progress.accept("warming up");
             return onLoop(traffic::start);
         }
-        Usage now = usage(traffic);
-        othersGeneratorCpu += now.generatorCpu() - before.generatorCpu();
-        othersDeviceBytes += now.deviceBytes().orElse(0) - before.deviceBytes().orElse(0);
+        waiting = totalUsage(traffic).minus(before).at(0);
         return onLoop(traffic::resume);
+    }
+
+    private void awaitQuiet() throws IOException, InterruptedException {
+        long begun = System.nanoTime();
+        long used;
+        do {
+            long before = servers.cpuNanos();
+            Thread.sleep(QUIET_POLL);
+            used = servers.cpuNanos() - before;
+        } while (used > QUIET_POLL.toNanos() / 3 && isWithin(DRAIN_LIMIT, begun));
     }
 
     private boolean drain(Traffic traffic) throws IOException, InterruptedException {
@@ -342,6 +344,7 @@ public final class Trial implements AutoCloseable {
             servers.resetPeak();
             start = usage(traffic);
             minuteStart = start;
+            waitingCpuAtStart = waiting.serverCpu();
         } else if (minutes.size()
                 < Math.min(measured.toMinutes(), settings.duration().toMinutes())) {
             Usage now = usage(traffic);
@@ -360,21 +363,24 @@ public final class Trial implements AutoCloseable {
         minute.put("JIT compilers, % of CPU", 100 * ThreadGroups.compilerShare(threads));
         minute.put("resident memory per member, MiB", servers.memory().resident() / MIB / settings.members());
         minutes.add(minute);
+        progress.accept("minute " + minutes.size() + ": " + minute);
     }
 
     private Usage usage(Traffic traffic) throws IOException, InterruptedException {
+        return totalUsage(traffic).minus(waiting);
+    }
+
+    private Usage totalUsage(Traffic traffic) throws IOException, InterruptedException {
         peers.sample();
         return new Usage(
                 onLoop(traffic::measured).toNanos(),
                 onLoop(traffic::writes),
                 servers.cpuNanos(),
-                new ProcessUsage(ProcessHandle.current().pid(), false).cpuNanos() - othersGeneratorCpu,
+                new ProcessUsage(ProcessHandle.current().pid(), false).cpuNanos(),
                 servers.cpuNanosByThread(),
                 servers.wakeUps(),
                 servers.writeBytes(),
-                BlockDevice.writtenBytes(settings.folder()).stream()
-                        .map(bytes -> bytes - othersDeviceBytes)
-                        .findAny(),
+                BlockDevice.writtenBytes(settings.folder()),
                 peers.bytes());
     }
 
@@ -385,6 +391,11 @@ public final class Trial implements AutoCloseable {
         figures.put("writes/s", (after.writes() - before.writes()) / seconds);
         figures.put("CPU per write, all members, µs", (after.serverCpu() - before.serverCpu()) / 1e3 / writes);
         figures.put("CPU per write, load generator, µs", (after.generatorCpu() - before.generatorCpu()) / 1e3 / writes);
+        if (paused != null) {
+            figures.put(
+                    "excluded CPU between turns, per write, µs",
+                    (waiting.serverCpu() - waitingCpuAtStart) / 1e3 / writes);
+        }
         figures.put("wake-ups per write, all members", (after.wakeUps() - before.wakeUps()) / writes);
         addBytes("disk writes per write, block device, KiB", before.deviceBytes(), after.deviceBytes(), writes);
         figures.put("write_bytes per write, KiB", (after.processBytes() - before.processBytes()) / KIB / writes);

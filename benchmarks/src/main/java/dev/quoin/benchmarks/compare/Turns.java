@@ -90,7 +90,10 @@ final class Turns {
         }
     }
 
-    /** Warms up all servers for the same time. A server that stopped earlier would be measured with less data. */
+    /**
+     * Warms up all servers with equal turns. If a turn has a fixed number of requests, the stores grow alike, and their
+     * background work falls into the same rounds, where it cancels out.
+     */
     private void warmUp() throws IOException {
         CompilerActivity compilers = new CompilerActivity();
         Duration spent = Duration.ZERO;
@@ -100,17 +103,31 @@ final class Turns {
             if (!left.isPositive() || (!required && spent.isPositive() && compilers.isQuiet())) {
                 return;
             }
-            Duration time = left.compareTo(WARM_UP_TURN) < 0 ? left : WARM_UP_TURN;
-            for (Target target : targets) {
-                RunningServer server = target.server();
-                if (spent.isZero()) {
-                    measurements.progress(firstRound, server.label(), "warming up for " + workload.text());
-                }
-                target.load().run(workload, time, Long.MAX_VALUE);
-                compilers.add(server.label(), server.process().account().cpuNanosByThread());
+            if (spent.isZero()) {
+                targets.forEach(target -> measurements.progress(
+                        firstRound, target.server().label(), "warming up for " + workload.text()));
             }
-            spent = spent.plus(time);
+            spent = spent.plus(warmUpFor(left.compareTo(WARM_UP_TURN) < 0 ? left : WARM_UP_TURN));
+            for (Target target : targets) {
+                compilers.add(
+                        target.server().label(),
+                        target.server().process().account().cpuNanosByThread());
+            }
         }
+    }
+
+    /** Runs turns until the servers have had this much load on average, and returns that average. */
+    private Duration warmUpFor(Duration time) throws IOException {
+        boolean counts = targets.size() > 1 && plan.requests() != Long.MAX_VALUE;
+        long begun = System.nanoTime();
+        Duration spent;
+        do {
+            for (Target target : targets) {
+                target.load().run(workload, counts ? plan.time() : time, counts ? plan.requests() : Long.MAX_VALUE);
+            }
+            spent = counts ? Duration.ofNanos((System.nanoTime() - begun) / targets.size()) : time;
+        } while (spent.compareTo(time) < 0);
+        return spent;
     }
 
     private void profile() throws IOException {

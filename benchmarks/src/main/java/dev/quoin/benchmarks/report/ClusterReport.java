@@ -112,11 +112,30 @@ public record ClusterReport(
                         Map.of()));
             }
         }
-        Grid table = new ClusterReport(command, machine, servers, samples, List.of()).comparison();
+        return new ClusterReport(command, machine, servers, samples, List.of())
+                .means("Minutes " + (from + 1) + " to " + to);
+    }
+
+    /** Compares means, because a median would hide the few minutes that have a compaction or a list. */
+    private Grid means(String title) {
+        List<List<String>> rows = new ArrayList<>();
+        for (String name : names(results, Run::figures)) {
+            List<List<Double>> samples = servers.stream()
+                    .map(server -> values(runsOf(server.label()), Run::figures, name))
+                    .toList();
+            List<String> row = new ArrayList<>(List.of(name));
+            samples.forEach(values -> row.add(values.isEmpty() ? "" : number(Interval.mean(values))));
+            samples.stream()
+                    .skip(1)
+                    .forEach(values -> row.add(Interval.ofMeans(values, samples.getFirst())
+                            .map(Interval::text)
+                            .orElse("")));
+            rows.add(row);
+        }
         return new Grid(
-                "Minutes " + (from + 1) + " to " + to + ": median (lowest to highest minute)",
-                table.header(),
-                table.rows());
+                title + ": means, and their ratio (99% confidence interval)",
+                comparison().header(),
+                rows);
     }
 
     private Grid threads(String label) {

@@ -3,6 +3,7 @@ package dev.quoin.benchmarks.report;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.stream.IntStream;
 
 /**
  * The geometric mean of paired ratios, with its 99% confidence interval from Student's t distribution of their
@@ -28,6 +29,22 @@ record Interval(double mean, double low, double high) {
         }
         double margin = quantile(count - 1) * Math.sqrt(squares / (count - 1) / count);
         return Optional.of(new Interval(Math.exp(center), Math.exp(center - margin), Math.exp(center + margin)));
+    }
+
+    /** Returns the ratio of the means of paired samples, with the delta method's interval. Empty if a mean is 0. */
+    static Optional<Interval> ofMeans(List<Double> values, List<Double> base) {
+        double top = mean(values);
+        double bottom = mean(base);
+        if (values.size() != base.size() || top <= 0 || bottom <= 0) {
+            return Optional.empty();
+        }
+        return of(IntStream.range(0, values.size())
+                .mapToObj(i -> top / bottom * Math.exp(values.get(i) / top - base.get(i) / bottom))
+                .toList());
+    }
+
+    static double mean(List<Double> values) {
+        return values.stream().mapToDouble(Double::doubleValue).average().orElse(0);
     }
 
     /** Returns the 0.995 quantile. Beyond the table, the Cornish-Fisher expansion is accurate to 0.002. */

@@ -230,10 +230,9 @@ class ReportTest {
     void longClusterRunSeparatesColdAndWarmMinutes() {
         List<ServerInfo> servers = List.of(new ServerInfo("a", "1", List.of()), new ServerInfo("b", "1", List.of()));
         List<ClusterReport.Run> runs =
-                List.of(byMinute("a", 10, 20, 10, 10, 10, 20), byMinute("b", 20, 40, 10, 10, 5, 10));
+                List.of(byMinute("a", 10, 20, 10, 10, 10, 20), byMinute("b", 20, 40, 10, 10, 2, 22));
         assertThat(new ClusterReport("", Map.of(), servers, runs, List.of()).text())
-                .containsSubsequence(
-                        "Minutes 1 to 2", "99% interval 2.00 to 2.00", "Minutes 5 to 6", "99% interval 0.50 to 0.50");
+                .containsSubsequence("Minutes 1 to 2", "2.00 (2.00 to 2.00)", "Minutes 5 to 6", "0.80 (");
     }
 
     private static ClusterReport.Run byMinute(String server, double... cpu) {
