@@ -144,8 +144,7 @@ public interface PeerTransport extends AutoCloseable {
      * @param request the request, no larger than the maximum message size
      * @param done receives the response on a transport thread. The RPC fails with {@code TIMEOUT} after the transport's
      *     timeout, and with {@code IO} if the peer is unreachable. If the peer rejects the RPC, the failure carries the
-     *     peer's reason and message. If the peer responds in another protocol, a transport may give the failure a
-     *     {@link java.net.ProtocolException} as its cause. The member then tries etcd's protocol.
+     *     peer's reason and message.
      */
     void call(URI peer, String method, byte[] request, Completion<byte[]> done);
 

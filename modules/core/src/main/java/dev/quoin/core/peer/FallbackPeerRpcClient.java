@@ -5,7 +5,6 @@ import dev.quoin.api.peer.ClusterException.Reason;
 import dev.quoin.api.peer.Completion;
 import dev.quoin.api.peer.PeerTransport;
 import dev.quoin.core.cluster.MemberVersion;
-import java.net.ProtocolException;
 import java.net.URI;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -61,13 +60,14 @@ public final class FallbackPeerRpcClient {
     }
 
     /**
-     * Returns true if the peer may be an etcd member. When etcd receives a Quoin RPC, it reports an unknown service or
-     * path, or closes the connection, depending on its version and on whether TLS is used.
+     * Returns true if the failure suggests that the peer may be an etcd member. When etcd receives a Quoin RPC, it
+     * reports an unknown service or path, or closes the connection, depending on its version and on whether TLS is
+     * used.
      */
     private static boolean mayBeEtcd(ClusterException cause) {
         return cause.reason() == Reason.IO
                 || cause.reason() == Reason.UNSUPPORTED
-                || cause.getCause() instanceof ProtocolException;
+                || String.valueOf(cause.getMessage()).startsWith("HTTP status");
     }
 
     private void asEtcd(

@@ -13,14 +13,11 @@ import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.ChannelInitializer;
-import io.netty.handler.codec.http2.DefaultHttp2Headers;
 import io.netty.handler.codec.http2.DefaultHttp2HeadersFrame;
-import io.netty.handler.codec.http2.Http2Headers;
 import io.netty.handler.codec.http2.Http2HeadersFrame;
 import io.netty.util.ReferenceCountUtil;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.net.ProtocolException;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -32,28 +29,16 @@ final class PeerQuestionTest {
 
     @Test
     void distinguishesUnsupportedRpcFromRefusal() throws Exception {
-        Grpc.Ending unknown = new Grpc.Ending(Grpc.Ending.UNIMPLEMENTED, "unknown service", "");
-        assertThat(failureAfter(Grpc.ending(unknown, false)).reason()).isEqualTo(Reason.UNSUPPORTED);
-    }
-
-    @Test
-    void reportsHttpErrorAsProtocolMismatch() throws Exception {
-        ClusterException failure = failureAfter(new DefaultHttp2Headers().status("404"));
-        assertThat(failure.reason()).isEqualTo(Reason.REJECTED);
-        assertThat(failure).hasMessage("HTTP status 404").hasCauseInstanceOf(ProtocolException.class);
-    }
-
-    private static ClusterException failureAfter(Http2Headers headers) throws Exception {
         try (EventLoops loops = new EventLoops("etcd", 1, true);
                 TestMember member = new TestMember()) {
             Channel etcd = new ServerBootstrap()
                     .group(loops.group())
                     .channelFactory(loops.tcp())
-                    .childHandler(new Connections(headers))
+                    .childHandler(new Connections())
                     .bind(InetAddress.getLoopbackAddress(), 0)
                     .sync()
                     .channel();
-            CompletableFuture<ClusterException> failure = new CompletableFuture<>();
+            CompletableFuture<Reason> failure = new CompletableFuture<>();
             Completion<byte[]> done = new Completion<>() {
                 @Override
                 public void done(byte[] response) {
@@ -62,52 +47,35 @@ final class PeerQuestionTest {
 
                 @Override
                 public void failed(ClusterException cause) {
-                    failure.complete(cause);
+                    failure.complete(cause.reason());
                 }
             };
             member.transport.call(
                     TestMember.url((InetSocketAddress) etcd.localAddress()), "members", new byte[0], done);
-            return failure.get(30, TimeUnit.SECONDS);
+            assertThat(failure.get(30, TimeUnit.SECONDS)).isEqualTo(Reason.UNSUPPORTED);
         }
     }
 
     private static final class Connections extends ChannelInitializer<Channel> {
-        private final Http2Headers headers;
-
-        Connections(Http2Headers headers) {
-            this.headers = headers;
-        }
-
         @Override
         protected void initChannel(Channel connection) {
-            Http2Setup.server(connection, IDLE, new Streams(headers), failure -> {});
+            Http2Setup.server(connection, IDLE, new Streams(), failure -> {});
         }
     }
 
     private static final class Streams extends ChannelInitializer<Channel> {
-        private final Http2Headers headers;
-
-        Streams(Http2Headers headers) {
-            this.headers = headers;
-        }
-
         @Override
         protected void initChannel(Channel stream) {
-            stream.pipeline().addLast(new Stream(headers));
+            stream.pipeline().addLast(new Stream());
         }
     }
 
     private static final class Stream extends ChannelInboundHandlerAdapter {
-        private final Http2Headers headers;
-
-        Stream(Http2Headers headers) {
-            this.headers = headers;
-        }
-
         @Override
         public void channelRead(ChannelHandlerContext context, Object frame) {
             if (frame instanceof Http2HeadersFrame) {
-                context.writeAndFlush(new DefaultHttp2HeadersFrame(headers, true));
+                Grpc.Ending unknown = new Grpc.Ending(Grpc.Ending.UNIMPLEMENTED, "unknown service", "");
+                context.writeAndFlush(new DefaultHttp2HeadersFrame(Grpc.ending(unknown, false), true));
             }
             ReferenceCountUtil.release(frame);
         }

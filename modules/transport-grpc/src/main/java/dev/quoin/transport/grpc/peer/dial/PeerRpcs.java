@@ -14,7 +14,6 @@ import io.netty.channel.EventLoop;
 import io.netty.handler.codec.http2.DefaultHttp2DataFrame;
 import io.netty.handler.codec.http2.Http2Headers;
 import io.netty.util.concurrent.Future;
-import java.net.ProtocolException;
 import java.net.URI;
 import java.util.HashMap;
 import java.util.Map;
@@ -126,7 +125,7 @@ public final class PeerRpcs {
             if (ending.code() == 0 && said != null) {
                 finish(() -> done.done(said));
             } else {
-                finish(() -> done.failed(failure(ending)));
+                finish(() -> done.failed(new ClusterException(reason(ending), ending.message())));
             }
         }
 
@@ -153,12 +152,6 @@ public final class PeerRpcs {
             }
             how.run();
         }
-    }
-
-    private static ClusterException failure(Grpc.Ending ending) {
-        return ending.reason().equals(Grpc.Ending.NOT_GRPC)
-                ? new ClusterException(Reason.REJECTED, ending.message(), new ProtocolException(ending.message()))
-                : new ClusterException(reason(ending), ending.message());
     }
 
     /**

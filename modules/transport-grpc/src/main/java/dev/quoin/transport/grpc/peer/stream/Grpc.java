@@ -58,8 +58,6 @@ public final class Grpc {
         public static final Ending OK = new Ending(0, "", "");
         /** The reason for refusing a caller that is no longer a member. */
         public static final String REMOVED = "REMOVED";
-        /** The reason for an HTTP error without a gRPC status. It is never sent. */
-        public static final String NOT_GRPC = "NOT_GRPC";
 
         public static final int INTERNAL = 13;
         public static final int FAILED_PRECONDITION = 9;
@@ -116,7 +114,7 @@ public final class Grpc {
             CharSequence status = headers.status();
             return status == null || status.toString().equals("200")
                     ? null
-                    : new Ending(Ending.INTERNAL, "HTTP status " + status, Ending.NOT_GRPC);
+                    : new Ending(Ending.INTERNAL, "HTTP status " + status, "");
         }
         CharSequence message = headers.get(MESSAGE);
         CharSequence reason = headers.get(REASON);
