@@ -5,6 +5,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.Function;
 
 /**
@@ -98,30 +99,12 @@ public record ClusterReport(
         return new Grid("Kubernetes cluster: median (lowest to highest round)", header, rows);
     }
 
-    /** Compares the same minutes of the trials. */
+    /** Compares the means of some minutes. A median would hide the few that have a compaction or a list. */
     private Grid byMinute(int from, int to) {
-        List<Run> samples = new ArrayList<>();
-        for (Run run : results) {
-            for (int i = from; i < to; i++) {
-                samples.add(new Run(
-                        run.round() * to + i,
-                        run.server(),
-                        run.nodes(),
-                        run.minutes().get(i),
-                        Map.of(),
-                        Map.of()));
-            }
-        }
-        return new ClusterReport(command, machine, servers, samples, List.of())
-                .means("Minutes " + (from + 1) + " to " + to);
-    }
-
-    /** Compares means, because a median would hide the few minutes that have a compaction or a list. */
-    private Grid means(String title) {
         List<List<String>> rows = new ArrayList<>();
-        for (String name : names(results, Run::figures)) {
+        for (String name : names(results, run -> run.minutes().get(from))) {
             List<List<Double>> samples = servers.stream()
-                    .map(server -> values(runsOf(server.label()), Run::figures, name))
+                    .map(server -> minuteValues(server.label(), name, from, to))
                     .toList();
             List<String> row = new ArrayList<>(List.of(name));
             samples.forEach(values -> row.add(values.isEmpty() ? "" : number(Interval.mean(values))));
@@ -133,9 +116,17 @@ public record ClusterReport(
             rows.add(row);
         }
         return new Grid(
-                title + ": means, and their ratio (99% confidence interval)",
+                "Minutes " + (from + 1) + " to " + to + ": means, and their ratio (99% confidence interval)",
                 comparison().header(),
                 rows);
+    }
+
+    private List<Double> minuteValues(String label, String name, int from, int to) {
+        return runsOf(label).stream()
+                .flatMap(run -> run.minutes().subList(from, to).stream())
+                .map(minute -> minute.get(name))
+                .filter(Objects::nonNull)
+                .toList();
     }
 
     private Grid threads(String label) {

@@ -11,10 +11,10 @@ import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import picocli.CommandLine;
 
 /** Runs {@code bench cluster} with a tiny cluster. Requires etcd in the directory {@code QUOIN_PEER_BIN}. */
@@ -32,21 +32,24 @@ class ClusterTest {
         return command.execute(("cluster " + arguments).split(" +"));
     }
 
-    @Test
-    void takesTurnsThroughCompactionAndListWithoutFailures() throws IOException {
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void runsThroughCompactionAndListWithoutFailures(boolean inTurns) throws IOException {
         String peers = System.getenv("QUOIN_PEER_BIN");
         assumeThat(peers).as("QUOIN_PEER_BIN").isNotNull();
         Path data = Files.createDirectory(directory.resolve("data"));
         Path json = directory.resolve("report.json");
 
-        int code = run("--compare etcd=" + peers + ",other=" + peers + " --turn 1s"
+        int code = run("--compare etcd=" + peers + (inTurns ? ",other=" + peers + " --turn 1s" : "")
                 + " --nodes 300 --pods 200 --history-gigabytes 0.002 --page-size 70 "
                 + "--warmup 0s --duration 5s --rounds 1 --work-dir " + data + " --json " + json);
 
         assertThat(code).as("%s%s", err, out).isZero();
         assertThat(data).isEmptyDirectory();
         ClusterReport report = new Gson().fromJson(Files.readString(json), ClusterReport.class);
-        assertThat(report.results()).hasSize(2).allMatch(run -> run.errors().isEmpty());
+        assertThat(report.results())
+                .hasSize(inTurns ? 2 : 1)
+                .allMatch(run -> run.errors().isEmpty());
         assertThat(report.results().getFirst().figures())
                 .containsEntry("failed requests", 0.0)
                 .containsKeys(
