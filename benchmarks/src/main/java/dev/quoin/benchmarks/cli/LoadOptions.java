@@ -113,7 +113,7 @@ final class LoadOptions {
     @Nullable
     Duration time;
 
-    @Option(names = "--requests", description = "maximum requests per measured phase (default: no limit)")
+    @Option(names = "--requests", description = "maximum requests per turn (default: no limit)")
     long requests = Long.MAX_VALUE;
 
     @Option(

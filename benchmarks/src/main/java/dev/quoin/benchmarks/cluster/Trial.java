@@ -123,7 +123,7 @@ public final class Trial implements AutoCloseable {
             Random random = new Random(round);
             Duration until = settings.warmUp().negated();
             while (!running.isEmpty()) {
-                until = until.plus(specs.size() > 1 ? settings.turn() : ENDLESS);
+                until = until.plus(settings.turn().isZero() ? ENDLESS : settings.turn());
                 Collections.shuffle(running, random);
                 for (Trial trial : running) {
                     trial.takeTurn(until);
@@ -358,7 +358,7 @@ public final class Trial implements AutoCloseable {
     private void addMinute(Usage before, Usage after) throws IOException {
         double writes = (double) Math.max(1, after.writes() - before.writes());
         Map<String, Double> minute = new LinkedHashMap<>();
-        minute.put("CPU per write, all members, µs", (after.serverCpu() - before.serverCpu()) / 1e3 / writes);
+        minute.put(ClusterReport.CPU, (after.serverCpu() - before.serverCpu()) / 1e3 / writes);
         Map<String, Long> threads = ThreadGroups.used(before.threadCpu(), after.threadCpu());
         minute.put("JIT compilers, % of CPU", 100 * ThreadGroups.compilerShare(threads));
         minute.put("resident memory per member, MiB", servers.memory().resident() / MIB / settings.members());
@@ -389,7 +389,7 @@ public final class Trial implements AutoCloseable {
         double writes = (double) Math.max(1, after.writes() - before.writes());
         figures.put("measured time, s", seconds);
         figures.put("writes/s", (after.writes() - before.writes()) / seconds);
-        figures.put("CPU per write, all members, µs", (after.serverCpu() - before.serverCpu()) / 1e3 / writes);
+        figures.put(ClusterReport.CPU, (after.serverCpu() - before.serverCpu()) / 1e3 / writes);
         figures.put("CPU per write, load generator, µs", (after.generatorCpu() - before.generatorCpu()) / 1e3 / writes);
         if (paused != null) {
             figures.put(

@@ -20,6 +20,9 @@ public record ClusterReport(
     /** The name of the figure that limits the capacity. */
     public static final String LEASE_P99 = "Lease update p99, ms";
 
+    /** The name of the figure for the CPU time of the servers. */
+    public static final String CPU = "CPU per write, all members, µs";
+
     private static final int SHOWN_THREADS = 12;
 
     /** The first and the last of this many parts of a trial show the cold and the warm figures. */
@@ -99,7 +102,10 @@ public record ClusterReport(
         return new Grid("Kubernetes cluster: median (lowest to highest round)", header, rows);
     }
 
-    /** Compares the means of some minutes. A median would hide the few that have a compaction or a list. */
+    /**
+     * Compares the means of some minutes. A median would hide the few that have a compaction or a list. Only CPU time
+     * gets an interval, because the memory of successive minutes is not independent, and their p99 is heavily skewed.
+     */
     private Grid byMinute(int from, int to) {
         List<List<String>> rows = new ArrayList<>();
         for (String name : names(results, run -> run.minutes().get(from))) {
@@ -111,7 +117,7 @@ public record ClusterReport(
             samples.stream()
                     .skip(1)
                     .forEach(values -> row.add(Interval.ofMeans(values, samples.getFirst())
-                            .map(Interval::text)
+                            .map(ratio -> name.equals(CPU) ? ratio.text() : number(ratio.mean()))
                             .orElse("")));
             rows.add(row);
         }

@@ -76,7 +76,7 @@ public final class Overview {
                                     metric.format(),
                                     metric == Metric.RATE,
                                     run.rounds(),
-                                    server -> run.median(title, server, metric))
+                                    server -> run.overall(title, server, metric))
                             .ifPresent(rows::add);
                 }
             });

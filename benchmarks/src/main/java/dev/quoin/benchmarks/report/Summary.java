@@ -7,6 +7,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -14,6 +15,12 @@ import org.jspecify.annotations.Nullable;
  * rounds.
  */
 final class Summary {
+    /**
+     * The rounds of a long run form at least this many batches for the interval of CPU time. A flush that one server
+     * runs a round earlier than the other then cancels out, and does not count as noise.
+     */
+    private static final int MIN_BATCHES = 15;
+
     private final Report report;
 
     Summary(Report report) {
@@ -63,6 +70,12 @@ final class Summary {
         return values.isEmpty() ? Optional.empty() : Optional.of(Median.of(values));
     }
 
+    /** Returns the median, except for CPU time, whose total also includes rare background work. */
+    Optional<Median> overall(String title, String server, Metric metric) {
+        double total = metric == Metric.SERVER_CPU ? totalCpu(title, server) : Double.NaN;
+        return Double.isFinite(total) ? Optional.of(Median.of(List.of(total))) : median(title, server, metric);
+    }
+
     List<Double> stateValues(String server, Function<ServerRow, @Nullable Double> value) {
         return states(server).stream().map(value).filter(Objects::nonNull).toList();
     }
@@ -77,22 +90,44 @@ final class Summary {
      * or if no round has a value for both the server and the baseline.
      */
     Optional<Median> ratio(String title, String server, Metric metric) {
-        List<Double> ratios = ratios(title, server, metric);
+        List<Double> ratios = pairs(title, server, metric).ratios();
         return ratios.isEmpty() ? Optional.empty() : Optional.of(Median.of(ratios));
     }
 
     /** Returns the confidence interval of the server's ratio to the baseline. Returns empty if a request failed. */
     Optional<Interval> interval(String title, String server, Metric metric) {
-        return errors(title, server) + errors(title, report.baseline()) > 0
-                ? Optional.empty()
-                : Interval.of(ratios(title, server, metric));
+        if (errors(title, server) + errors(title, report.baseline()) > 0) {
+            return Optional.empty();
+        }
+        Pairs pairs = pairs(title, server, metric);
+        return metric == Metric.SERVER_CPU
+                ? Interval.ofMeans(batchSums(pairs.values()), batchSums(pairs.bases()))
+                : Interval.of(pairs.ratios());
     }
 
-    private List<Double> ratios(String title, String server, Metric metric) {
-        if (server.equals(report.baseline())) {
-            return List.of();
+    private static List<Double> batchSums(List<Double> values) {
+        int count = values.size();
+        int batches = count / Math.max(1, count / MIN_BATCHES);
+        return IntStream.range(0, batches)
+                .mapToObj(i -> values.subList(i * count / batches, (i + 1) * count / batches))
+                .map(batch -> Interval.mean(batch) * batch.size())
+                .toList();
+    }
+
+    /** The values of a server and of the baseline, in the rounds that have both. */
+    private record Pairs(List<Double> values, List<Double> bases) {
+        List<Double> ratios() {
+            return IntStream.range(0, values.size())
+                    .mapToObj(i -> values.get(i) / bases.get(i))
+                    .toList();
         }
-        List<Double> ratios = new ArrayList<>();
+    }
+
+    private Pairs pairs(String title, String server, Metric metric) {
+        Pairs pairs = new Pairs(new ArrayList<>(), new ArrayList<>());
+        if (server.equals(report.baseline())) {
+            return pairs;
+        }
         for (PhaseRow row : rows(title, server)) {
             Double value = metric.of(row);
             Double base = rows(title, report.baseline()).stream()
@@ -102,10 +137,11 @@ final class Summary {
                     .findFirst()
                     .orElse(null);
             if (value != null && base != null && base > 0) {
-                ratios.add(value / base);
+                pairs.values().add(value);
+                pairs.bases().add(base);
             }
         }
-        return ratios;
+        return pairs;
     }
 
     long errors(String title, String server) {

@@ -105,7 +105,7 @@ public final class Verdict {
                 }
             }
         }
-        return new Grid("ratios to " + report.baseline() + ": geometric mean (99% confidence interval)", header, rows);
+        return new Grid("ratios to " + report.baseline() + " (99% confidence interval)", header, rows);
     }
 
     private String outcome(String title, String server, Metric metric) {

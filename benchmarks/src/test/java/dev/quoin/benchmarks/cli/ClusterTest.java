@@ -60,6 +60,7 @@ class ClusterTest {
                         "longest compaction, s",
                         "CPU per write, all members, µs",
                         "disk use per member, MiB");
+        assertThat(out.toString().contains("excluded CPU between turns")).isEqualTo(inTurns);
         assertThat(out.toString()).contains(ClusterReport.LEASE_P99, "CPU of etcd by thread group");
     }
 

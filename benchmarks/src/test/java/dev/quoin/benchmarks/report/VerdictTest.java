@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.within;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -92,5 +93,31 @@ class VerdictTest {
             rows.add(Samples.row(round, "etcd", 1000, 10.0));
         }
         assertThat(new Verdict(Samples.report(rows)).table().rows().getFirst()).endsWith("2.00");
+    }
+
+    @Test
+    void findsLossBesideFlushesInDifferentRounds() {
+        List<PhaseRow> rows = new ArrayList<>();
+        for (int round = 1; round <= 60; round++) {
+            rows.add(Samples.row(round, "rocksdb", 1000, round % 4 == 0 ? 36.0 : 12.0));
+            rows.add(Samples.row(round, "etcd", 1000, round % 4 == 1 ? 30.0 : 10.0));
+        }
+        assertThat(new Verdict(Samples.report(rows)).losses(10))
+                .singleElement()
+                .asString()
+                .contains("1.20");
+    }
+
+    @Test
+    void findsLossFromRareWork() {
+        List<PhaseRow> rows = new ArrayList<>();
+        for (int round = 1; round <= 60; round++) {
+            rows.add(Samples.row(round, "rocksdb", 1000, round % 6 == 0 ? 70.0 : 10.0));
+            rows.add(Samples.row(round, "etcd", 1000, 10.0));
+        }
+        Report report = Samples.report(rows);
+
+        assertThat(new Verdict(report).losses(10)).singleElement().asString().contains("ratio 2.00");
+        assertThat(Overview.text(Map.of("puts", report))).containsPattern("10.0 +20.0 +2.00");
     }
 }
