@@ -27,6 +27,7 @@ import java.util.Random;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -53,6 +54,7 @@ class RangeShapesTest {
 
     @ParameterizedTest
     @ValueSource(ints = {1, 2})
+    @Tag("full")
     void everyShapeEqualsTheModel(int seed) throws InvalidProtocolBufferException {
         random.setSeed(seed);
         int indexedReads = 0;

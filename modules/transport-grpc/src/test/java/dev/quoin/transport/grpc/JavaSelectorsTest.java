@@ -13,8 +13,10 @@ import dev.quoin.testkit.transport.TransportClient;
 import dev.quoin.tests.harness.GrpcTestClient;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 
 /** Runs the conformance tests against the gRPC client transport without epoll. */
+@Tag("full")
 final class JavaSelectorsTest extends ClientTransportConformance {
     @Override
     protected ClientTransportProvider provider() {

@@ -32,6 +32,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLSocket;
 import javax.net.ssl.TrustManager;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -41,6 +42,7 @@ final class PeerHandshakeTest {
 
     @ParameterizedTest
     @CsvSource({"RSA, TLSv1.3", "RSA, TLSv1.2", "secp256r1, TLSv1.3", "secp256r1, TLSv1.2", "secp384r1, TLSv1.3"})
+    @Tag("full")
     void signsOnHandshakeThread(String keyType, String protocol) throws Exception {
         Authority authority = Authority.named("ca");
         IssuedCertificate issued =

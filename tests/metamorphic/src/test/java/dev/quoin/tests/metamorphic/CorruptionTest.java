@@ -30,6 +30,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -89,6 +90,7 @@ class CorruptionTest {
     }
 
     @Test
+    @Tag("full")
     void largeStoreIsNotHashedAtCompactionAndStillChecked() throws Exception {
         try (ThreeMemberCluster trio = ThreeMemberCluster.start(new RocksdbBackendProvider(), folder)) {
             ThreeMemberCluster.Member asked = trio.member(0);

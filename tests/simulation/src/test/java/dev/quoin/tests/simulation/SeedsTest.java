@@ -61,6 +61,7 @@ class SeedsTest {
     }
 
     @Test
+    @Tag("full")
     void seedsFindNothingOnASharedLog() {
         long seeds = Math.ceilDiv(SEEDS, 4);
         int exit = run("--consensus", "shared-log", "--seeds", "" + seeds, "--first-seed", "" + FIRST_SEED);
@@ -130,6 +131,7 @@ class SeedsTest {
 
     /** The simulator's checks are useful only if the runs reach the situations that the checks are meant for. */
     @Test
+    @Tag("full")
     void seedsCoverIntendedSituations() {
         Figures all = Figures.NONE;
         // Seed 12 follows a script, so a seed with snapshots and random membership changes replaces it.

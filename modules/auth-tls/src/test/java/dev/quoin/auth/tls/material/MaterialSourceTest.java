@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.slf4j.LoggerFactory;
@@ -90,6 +91,7 @@ final class MaterialSourceTest {
     }
 
     @Test
+    @Tag("full")
     void logsReloadFailureAndRecoveryOnce() throws IOException {
         IssuedCertificate first = authority.certificate("a").issue();
         write(directory, first, authority.pem());

@@ -33,6 +33,7 @@ class LogCrashTest {
     }
 
     @Test
+    @Tag("full")
     void syncedDataSurvivesRepeatedCrashes() {
         for (int seed = 1000; seed < 1300; seed++) {
             Life life = new Life(seed);

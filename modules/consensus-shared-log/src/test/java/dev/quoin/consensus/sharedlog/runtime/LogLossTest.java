@@ -36,6 +36,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -164,6 +165,7 @@ class LogLossTest {
     }
 
     @Test
+    @Tag("full")
     void reportsMemberThatServesFromOldLog() {
         loseLastWrite();
         MemoryLog old = log.content();
@@ -405,6 +407,7 @@ class LogLossTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
+    @Tag("full")
     void warnsOnlyOfUnprovenSnapshot(boolean proven) {
         start(ahead, second, third);
         write(ahead, "a");
@@ -465,6 +468,7 @@ class LogLossTest {
     }
 
     @Test
+    @Tag("full")
     void unprovenSnapshotDoesNotLiftMismatch() {
         fork();
         start(ahead);

@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -24,6 +25,7 @@ class BboltStreamTest {
     Path dir;
 
     @Test
+    @Tag("full")
     void roundTripsRandomBuckets() throws IOException {
         for (int seed = 0; seed < 60; seed++) {
             Random random = new Random(seed);

@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -194,6 +195,7 @@ class DamageTest {
 
     /** Any changed byte must cause a one-line error or be harmless. It must never cause an endless walk. */
     @Test
+    @Tag("full")
     void handlesRandomBitFlips() throws IOException {
         Random random = new Random(7);
         for (int round = 0; round < 1000; round++) {
