@@ -70,7 +70,7 @@ final class Summary {
         return values.isEmpty() ? Optional.empty() : Optional.of(Median.of(values));
     }
 
-    /** Returns the median, except for CPU time, whose total also includes rare background work. */
+    /** Returns the median. For CPU time, returns the total without a spread, because it includes rare work. */
     Optional<Median> overall(String title, String server, Metric metric) {
         double total = metric == Metric.SERVER_CPU ? totalCpu(title, server) : Double.NaN;
         return Double.isFinite(total) ? Optional.of(Median.of(List.of(total))) : median(title, server, metric);
@@ -90,7 +90,7 @@ final class Summary {
      * or if no round has a value for both the server and the baseline.
      */
     Optional<Median> ratio(String title, String server, Metric metric) {
-        List<Double> ratios = pairs(title, server, metric).ratios();
+        List<Double> ratios = pairs(title, server, metric::of).ratios();
         return ratios.isEmpty() ? Optional.empty() : Optional.of(Median.of(ratios));
     }
 
@@ -99,10 +99,28 @@ final class Summary {
         if (errors(title, server) + errors(title, report.baseline()) > 0) {
             return Optional.empty();
         }
-        Pairs pairs = pairs(title, server, metric);
-        return metric == Metric.SERVER_CPU
-                ? Interval.ofMeans(batchSums(pairs.values()), batchSums(pairs.bases()))
-                : Interval.of(pairs.ratios());
+        if (metric != Metric.SERVER_CPU) {
+            return Interval.of(pairs(title, server, metric::of).ratios());
+        }
+        Pairs pairs = pairs(title, server, this::weightedCpu);
+        return Interval.ofMeans(batchSums(pairs.values()), batchSums(pairs.bases()));
+    }
+
+    /**
+     * Scales a round's deviation from {@link #totalCpu} by its share of the requests. The mean of these values is that
+     * total, so a stalled round with few requests does not count too much.
+     */
+    private @Nullable Double weightedCpu(PhaseRow row) {
+        Double cpu = row.serverCpuMicros();
+        if (cpu == null) {
+            return null;
+        }
+        double total = totalCpu(row.title(), row.server());
+        double usual = rows(row.title(), row.server()).stream()
+                .mapToLong(PhaseRow::requests)
+                .average()
+                .orElseThrow();
+        return total + (cpu - total) * (double) row.requests() / usual;
     }
 
     private static List<Double> batchSums(List<Double> values) {
@@ -123,16 +141,16 @@ final class Summary {
         }
     }
 
-    private Pairs pairs(String title, String server, Metric metric) {
+    private Pairs pairs(String title, String server, Function<PhaseRow, @Nullable Double> figure) {
         Pairs pairs = new Pairs(new ArrayList<>(), new ArrayList<>());
         if (server.equals(report.baseline())) {
             return pairs;
         }
         for (PhaseRow row : rows(title, server)) {
-            Double value = metric.of(row);
+            Double value = figure.apply(row);
             Double base = rows(title, report.baseline()).stream()
                     .filter(other -> other.round() == row.round())
-                    .map(metric::of)
+                    .map(other -> figure.apply(other))
                     .filter(Objects::nonNull)
                     .findFirst()
                     .orElse(null);

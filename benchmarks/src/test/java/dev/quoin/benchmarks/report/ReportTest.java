@@ -236,8 +236,9 @@ class ReportTest {
     }
 
     private static ClusterReport.Run byMinute(String server, double... cpu) {
-        List<Map<String, Double>> minutes =
-                Arrays.stream(cpu).mapToObj(value -> Map.of("CPU", value)).toList();
+        List<Map<String, Double>> minutes = Arrays.stream(cpu)
+                .mapToObj(value -> Map.of(ClusterReport.CPU, value))
+                .toList();
         return new ClusterReport.Run(1, server, 100, Map.of(), Map.of(), Map.of(), minutes);
     }
 }

@@ -42,12 +42,16 @@ final class Samples {
     }
 
     static PhaseRow row(int round, String server, double rate, Double cpu) {
+        return row(round, server, rate, cpu, 1000);
+    }
+
+    static PhaseRow row(int round, String server, double rate, Double cpu, long requests) {
         return new PhaseRow(
                 round,
                 server,
                 "put",
                 PhaseRow.WARM,
-                1000,
+                requests,
                 0,
                 Map.of(),
                 List.of(),

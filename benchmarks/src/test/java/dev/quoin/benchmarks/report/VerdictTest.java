@@ -120,4 +120,14 @@ class VerdictTest {
         assertThat(new Verdict(report).losses(10)).singleElement().asString().contains("ratio 2.00");
         assertThat(Overview.text(Map.of("puts", report))).containsPattern("10.0 +20.0 +2.00");
     }
+
+    @Test
+    void stalledRoundCountsByItsRequests() {
+        List<PhaseRow> rows = List.of(
+                Samples.row(1, "rocksdb", 1900, 10.0, 1900), Samples.row(1, "etcd", 1000, 19.0),
+                Samples.row(2, "rocksdb", 100, 190.0, 100), Samples.row(2, "etcd", 1000, 19.0));
+
+        assertThat(new Verdict(Samples.report(rows)).table().rows().getFirst().get(3))
+                .contains(": 1.00 (");
+    }
 }
