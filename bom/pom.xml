@@ -4,7 +4,7 @@
          xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
   <modelVersion>4.0.0</modelVersion>
 
-  <!-- No parent: who imports this wants the versions of Quoin's modules, and not those of its libraries. -->
+  <!-- No parent, so that importing this BOM manages only Quoin's module versions, not its library versions. -->
   <groupId>dev.quoin</groupId>
   <artifactId>quoin-bom</artifactId>
   <version>0.1.0-SNAPSHOT</version>
@@ -250,7 +250,7 @@
           <version>3.1.4</version>
         </plugin>
         <plugin>
-          <!-- so that spotless:apply finds it here too, with nothing to do -->
+          <!-- Lets Maven resolve spotless:apply in this module, where it is a no-op. -->
           <groupId>com.diffplug.spotless</groupId>
           <artifactId>spotless-maven-plugin</artifactId>
           <version>3.11.0</version>

@@ -22,8 +22,8 @@
   </properties>
 
   <dependencies>
-    <!-- These dependencies go to lib/ and are on every node's module path. The server's dependencies are repeated here,
-         because Maven assigns a library to the nearest, then the first, declaration. -->
+    <!-- These dependencies go to lib/ and are on every member's module path. The server's dependencies are repeated
+         here, because Maven assigns a library to the nearest, then the first, declaration. -->
     <dependency>
       <groupId>dev.quoin</groupId>
       <artifactId>quoin-server</artifactId>
@@ -37,7 +37,7 @@
       <artifactId>quoin-core</artifactId>
     </dependency>
     <dependency>
-      <!-- Shared by the backends. The node itself uses only the directory lock. -->
+      <!-- Shared by the backends. The member itself uses only the directory lock. -->
       <groupId>dev.quoin</groupId>
       <artifactId>quoin-backend-support</artifactId>
     </dependency>
@@ -460,7 +460,7 @@
             </configuration>
           </execution>
           <execution>
-            <!-- ./quoin builds again if a source is newer than this file. -->
+            <!-- ./quoin rebuilds if a source is newer than this file. -->
             <id>built</id>
             <phase>package</phase>
             <goals>

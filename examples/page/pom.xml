@@ -24,14 +24,14 @@
 
   <dependencies>
     <dependency>
-      <!-- The plugin API, which the node provides at run time. -->
+      <!-- The plugin API, which the member provides at run time. -->
       <groupId>dev.quoin</groupId>
       <artifactId>quoin-api</artifactId>
       <version>${quoin.version}</version>
       <scope>provided</scope>
     </dependency>
     <dependency>
-      <!-- The conformance kits and the embedded nodes that they start. -->
+      <!-- The conformance kits and the embedded members that they start. -->
       <groupId>dev.quoin</groupId>
       <artifactId>quoin-junit</artifactId>
       <version>${quoin.version}</version>

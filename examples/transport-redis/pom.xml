@@ -24,7 +24,7 @@
 
   <dependencies>
     <dependency>
-      <!-- The plugin API, which the node provides at run time. -->
+      <!-- The plugin API, which the member provides at run time. -->
       <groupId>dev.quoin</groupId>
       <artifactId>quoin-api</artifactId>
       <version>${quoin.version}</version>
@@ -44,7 +44,7 @@
       <scope>provided</scope>
     </dependency>
     <dependency>
-      <!-- The conformance kits and the embedded nodes that they start. -->
+      <!-- The conformance kits and the embedded members that they start. -->
       <groupId>dev.quoin</groupId>
       <artifactId>quoin-junit</artifactId>
       <version>${quoin.version}</version>

@@ -21,7 +21,7 @@
       <artifactId>quoin-embedded</artifactId>
     </dependency>
     <dependency>
-      <!-- certificates, and the kits that start nodes -->
+      <!-- Needed for certificates and by the conformance kits that start members. -->
       <groupId>dev.quoin</groupId>
       <artifactId>quoin-testkit</artifactId>
     </dependency>

@@ -41,7 +41,7 @@
       <artifactId>quoin-etcd-files</artifactId>
     </dependency>
     <dependency>
-      <!-- Shared by the backends. The node itself uses only the directory lock. -->
+      <!-- Shared by the backends. The member itself uses only the directory lock. -->
       <groupId>dev.quoin</groupId>
       <artifactId>quoin-backend-support</artifactId>
     </dependency>

@@ -192,7 +192,7 @@
       <scope>test</scope>
     </dependency>
     <dependency>
-      <!-- starts the one node whose paths and metrics are listed -->
+      <!-- Starts the member whose paths and metrics the tests list. -->
       <groupId>dev.quoin</groupId>
       <artifactId>quoin-tests-harness</artifactId>
       <scope>test</scope>

@@ -22,14 +22,14 @@
       <scope>test</scope>
     </dependency>
     <dependency>
-      <!-- generates test certificates -->
+      <!-- Generates test certificates. -->
       <groupId>dev.quoin</groupId>
       <artifactId>quoin-testkit</artifactId>
       <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>dev.quoin</groupId>
-      <!-- only for build order: the tests run the assembled distribution and use none of its classes -->
+      <!-- Only for build order: the tests run the assembled distribution as a black box. -->
       <artifactId>quoin-distribution</artifactId>
       <type>pom</type>
       <scope>test</scope>

@@ -22,13 +22,13 @@
       <scope>test</scope>
     </dependency>
     <dependency>
-      <!-- certificates, made when they are needed -->
+      <!-- Generates test certificates. -->
       <groupId>dev.quoin</groupId>
       <artifactId>quoin-testkit</artifactId>
       <scope>test</scope>
     </dependency>
     <dependency>
-      <!-- for its place in the build order: the tests start what it assembled -->
+      <!-- Only for build order: the tests run the assembled distribution. -->
       <groupId>dev.quoin</groupId>
       <artifactId>quoin-distribution</artifactId>
       <type>pom</type>
@@ -50,7 +50,7 @@
       <scope>test</scope>
     </dependency>
     <dependency>
-      <!-- for its place in the build order -->
+      <!-- Only for build order. -->
       <groupId>dev.quoin</groupId>
       <artifactId>quoin-resolver</artifactId>
       <scope>test</scope>

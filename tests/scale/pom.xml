@@ -43,7 +43,7 @@
     </dependency>
     <dependency>
       <groupId>dev.quoin</groupId>
-      <!-- only for build order: the tests run the assembled distribution and use none of its classes -->
+      <!-- Only for build order: the tests run the assembled distribution as a black box. -->
       <artifactId>quoin-distribution</artifactId>
       <type>pom</type>
       <scope>test</scope>

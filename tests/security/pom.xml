@@ -21,14 +21,14 @@
       <artifactId>quoin-tests-harness</artifactId>
       <scope>test</scope>
     </dependency>
-    <!-- certificates, made when they are needed -->
+    <!-- Generates test certificates. -->
     <dependency>
       <groupId>dev.quoin</groupId>
       <artifactId>quoin-testkit</artifactId>
     </dependency>
     <dependency>
       <groupId>dev.quoin</groupId>
-      <!-- only to be built before: the tests run what was assembled, and see nothing of its inside -->
+      <!-- Only for build order: the tests run the assembled distribution as a black box. -->
       <artifactId>quoin-distribution</artifactId>
       <type>pom</type>
       <scope>test</scope>

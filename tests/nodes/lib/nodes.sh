@@ -1,4 +1,4 @@
-# Starts, enters and ends nodes. A node has its own namespaces, root directory and cgroup subtree. The nodes share a
+# Starts, enters and stops nodes. A node has its own namespaces, root directory and cgroup subtree. The nodes share a
 # bridge in one more network namespace, the switch, which has no link to the host.
 
 controllers="cpu cpuacct cpuset memory devices freezer blkio pids systemd"
@@ -109,7 +109,7 @@ on() (
 down() {
   [ -f "$run/cgroups" ] || return 0
   local name process top ended=()
-  # When the first process of a PID namespace ends, the kernel ends all others, and with them the mounts.
+  # When the first process of a PID namespace exits, the kernel kills all others, which releases the mounts.
   for name in cp1 cp2 cp3 switch; do
     if process=$(first_process $name); then
       kill -KILL "$process"
