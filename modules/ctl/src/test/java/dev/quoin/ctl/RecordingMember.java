@@ -26,6 +26,7 @@ final class RecordingMember extends HandlerRegistry implements AutoCloseable {
     private final Map<EtcdMethods, Message> responses = new EnumMap<>(EtcdMethods.class);
     private final Server server;
     private final String endpoint;
+    private volatile boolean runsEtcd;
 
     RecordingMember() throws IOException {
         server = NettyServerBuilder.forAddress(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0))
@@ -37,6 +38,11 @@ final class RecordingMember extends HandlerRegistry implements AutoCloseable {
 
     String endpoint() {
         return endpoint;
+    }
+
+    /** Makes the member look like etcd, which does not know Quoin's health check. */
+    void runEtcd() {
+        runsEtcd = true;
     }
 
     /** Sets the response to a method. The default is an empty message. */
@@ -52,7 +58,7 @@ final class RecordingMember extends HandlerRegistry implements AutoCloseable {
     @Override
     public @Nullable ServerMethodDefinition<Message, Message> lookupMethod(String name, @Nullable String authority) {
         EtcdMethods method = EtcdMethods.find("/" + name);
-        if (method == null) {
+        if (method == null || (runsEtcd && method == EtcdMethods.HEALTH_CHECK)) {
             return null;
         }
         MethodDescriptor<Message, Message> descriptor = MethodDescriptor.<Message, Message>newBuilder()

@@ -66,7 +66,7 @@ class EtcdExchangeIT {
 
     @Test
     void migratesTwoNodesAndRollsOneBack() throws Exception {
-        Step there = step("quoinutl import");
+        Step there = step("quoinutl import").acceptingOldEtcd();
         Step back = step("quoinutl export");
         ask(1, "put", "greeting", "hello");
         assertPrinted(there, "--to=quoin");

@@ -141,14 +141,17 @@ record ClusterState(List<MemberState> members) {
                                             + (seen.isLeader() ? ", leader" : "") + ", "
                                             + HumanBytes.format(status.getDbSize())));
         }
-        members.stream()
+    }
+
+    /** Returns a line for each etcd release whose data can diverge from Quoin's in a mixed cluster. */
+    List<String> releaseFaults() {
+        return members.stream()
                 .filter(seen -> seen.runs(Program.ETCD))
                 .flatMap(seen -> EtcdReleases.upgradeFor(seen.status().getVersion()).stream())
                 .distinct()
-                .forEach(
-                        release -> System.err.println(
-                                "Warning: upgrade etcd to " + release + " or later before it shares"
-                                        + " a cluster with Quoin. Earlier releases apply some transactions without permission or"
-                                        + " despite a NOSPACE alarm. Quoin refuses those, so the members' data would diverge."));
+                .map(release -> "upgrade etcd to " + release + " or later before it shares"
+                        + " a cluster with Quoin. Earlier releases apply some transactions without permission or"
+                        + " despite a NOSPACE alarm. Quoin refuses those, so the members' data would diverge.")
+                .toList();
     }
 }

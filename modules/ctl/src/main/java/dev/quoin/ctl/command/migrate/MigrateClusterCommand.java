@@ -40,6 +40,7 @@ public final class MigrateClusterCommand {
                                 0,
                                 "with --to=etcd, the --quota-backend-bytes that etcd will run with; by default 2 GiB"),
                         Flag.bool("discard-v2-keys", "accept the loss of the keys of etcd's v2 API"),
+                        Flag.bool("strict", "refuse etcd releases whose data can diverge from Quoin's"),
                         Flag.bool("check", "report blocking problems and the next step, then exit"),
                         Flag.duration("step-timeout", "1h", "how long to wait for one member"))
                 .does(arguments -> migrate(new Run(arguments)));
@@ -54,6 +55,10 @@ public final class MigrateClusterCommand {
         if (!version.isEmpty() && (wanted != Program.ETCD || !version.matches("3\\.[567]"))) {
             throw ExitException.badArguments("--etcd-version must be 3.5, 3.6 or 3.7, and needs --to=etcd");
         }
+        boolean strict = run.flags().on("strict");
+        if (strict && wanted != Program.QUOIN) {
+            throw ExitException.badArguments("--strict needs --to=quoin");
+        }
         boolean discardV2 = run.flags().on("discard-v2-keys");
         if (discardV2 && wanted != Program.QUOIN) {
             throw ExitException.badArguments("--discard-v2-keys needs --to=quoin");
@@ -65,6 +70,11 @@ public final class MigrateClusterCommand {
             ClusterState survey = ClusterState.of(run);
             run.out().println("The members:");
             survey.print(run);
+            // A single member never shares a cluster with Quoin.
+            if (strict && survey.members().size() > 1) {
+                requireReady(survey.releaseFaults());
+            }
+            survey.releaseFaults().forEach(fault -> System.err.println("Warning: " + fault));
             requireReady(survey.blockers(run));
             requireReady(survey.certificateFaults());
             if (wanted == Program.QUOIN && !discardV2) {

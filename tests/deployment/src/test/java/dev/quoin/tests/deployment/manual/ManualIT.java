@@ -232,7 +232,7 @@ class ManualIT {
 
     private String run(Machine machine, Step step) throws IOException {
         try {
-            return machine.run(step);
+            return machine.run(step.acceptingOldEtcd());
         } catch (AssertionError e) {
             String logs = machines.values().stream().map(Machine::logTail).reduce("", String::concat);
             throw new AssertionError(

@@ -27,6 +27,11 @@ public record Step(String section, int line, List<String> machines, List<String>
                 .toList();
     }
 
+    /** Returns a copy that also migrates from an old etcd release, which may be the only one that is installed. */
+    public Step acceptingOldEtcd() {
+        return edited(line -> line.replace("--check --strict", "--check"));
+    }
+
     /** Returns a copy with each command edited. */
     Step edited(UnaryOperator<String> edit) {
         return new Step(section, line, machines, commands.stream().map(edit).toList(), shown);
