@@ -122,7 +122,7 @@
     <mapdb-guava.version>33.6.0-jre</mapdb-guava.version>
     <failureaccess.version>1.0.3</failureaccess.version>
     <rocksdb.version>10.10.1</rocksdb.version>
-    <!-- linux64 holds the libraries of all processors for Linux; the profile mac has those of macOS -->
+    <!-- linux64 has the libraries for all Linux architectures. The profile "mac" selects those for macOS. -->
     <rocksdb.classifier>linux64</rocksdb.classifier>
     <postgresql.version>42.7.15</postgresql.version>
     <checker-qual.version>3.37.0</checker-qual.version>
@@ -172,7 +172,7 @@
     <!-- When a test is selected by name, most of the modules that it depends on have no such test. -->
     <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
     <failsafe.failIfNoSpecifiedTests>false</failsafe.failIfNoSpecifiedTests>
-    <!-- Ends the tests of a module that hang, in seconds. Set it to 0 for a long run. -->
+    <!-- The timeout of a module's tests, in seconds. Set it to 0 for a long run. -->
     <failsafe.timeout>3600</failsafe.timeout>
     <!-- The tiers of tests, as JUnit tag expressions: see the profiles "full" and "rest", and tests/README.md. -->
     <quoin.unit.tags>!full</quoin.unit.tags>
@@ -418,7 +418,7 @@
         <version>${project.version}</version>
       </dependency>
 
-      <!-- messages and RPC; our Netty wins over the one gRPC names -->
+      <!-- messages and RPC; our Netty version overrides gRPC's -->
       <dependency>
         <groupId>io.netty</groupId>
         <artifactId>netty-bom</artifactId>
@@ -717,7 +717,7 @@
             <skipIfEmpty>${quoin.empty.jars.skip}</skipIfEmpty>
             <archive>
               <manifestEntries>
-                <!-- quoin plugins shows it -->
+                <!-- Shown by "quoin plugins". -->
                 <Implementation-Vendor>Quoin</Implementation-Vendor>
               </manifestEntries>
             </archive>
@@ -753,7 +753,7 @@
             <doclint>none</doclint>
             <detectJavaApiLink>false</detectJavaApiLink>
             <detectOfflineLinks>false</detectOfflineLinks>
-            <!-- By classes and not by modules: a plugin's module exports nothing, and Javadoc fails where it finds nothing to describe. -->
+            <!-- Uses the class path, because Javadoc fails on a module that exports nothing. -->
             <legacyMode>true</legacyMode>
           </configuration>
           <executions>
@@ -881,7 +881,7 @@
               <logback.configurationFile>${maven.multiModuleProjectDirectory}/.mvn/logback-test.xml</logback.configurationFile>
             </systemPropertyVariables>
             <groups>${quoin.unit.tags}</groups>
-            <!-- Ends tests that hang. -->
+            <!-- Kills tests that hang. -->
             <forkedProcessTimeoutInSeconds>1200</forkedProcessTimeoutInSeconds>
           </configuration>
         </plugin>
@@ -991,7 +991,7 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-failsafe-plugin</artifactId>
       </plugin>
-      <!-- These three belong to the phase install, in this order: verify does not get there. -->
+      <!-- These three run in this order in the install phase, which follows verify. -->
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-source-plugin</artifactId>
@@ -1029,7 +1029,7 @@
       </properties>
     </profile>
     <profile>
-      <!-- A build with -DskipTests is made for its products, so it makes all of them. -->
+      <!-- -DskipTests builds all artifacts. -->
       <id>without-tests</id>
       <activation>
         <property>

@@ -16,7 +16,7 @@
   <description>Our Raft: a pure algorithm, a log, a runtime.</description>
 
   <properties>
-    <!-- Both compilers: these tests look for races between threads. -->
+    <!-- Enable both JIT compilers (C1 and C2), because these tests look for races between threads. -->
     <quoin.test.compiler/>
   </properties>
 
