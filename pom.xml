@@ -161,14 +161,15 @@
 
     <!-- JVM options that our code needs; the launcher passes the same ones -->
     <quoin.jvm.args>--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow</quoin.jvm.args>
-    <!-- C2 costs most tests more time than it saves. A module empties this property if its tests look for races in
-         optimized code. -->
+    <!-- C2 costs most tests more time than it saves. A module overrides this property if it needs C2. -->
     <quoin.test.compiler>-XX:TieredStopAtLevel=1</quoin.test.compiler>
     <!-- The value for tests that use much cryptography, which is only fast with C2. C2 starts later and inlines less
          than by default, so that it uses less CPU itself. -->
     <quoin.test.compiler.light>-XX:FreqInlineSize=60 -XX:MaxInlineLevel=5 -XX:InlineSmallCode=600 -XX:-DoEscapeAnalysis -XX:LoopOptsCount=5 -XX:Tier4InvocationThreshold=30000 -XX:Tier4MinInvocationThreshold=4000 -XX:Tier4CompileThreshold=90000</quoin.test.compiler.light>
     <!-- The value for a module that has such tests only in the full tier. -->
     <quoin.test.compiler.by-tier>-XX:TieredStopAtLevel=1</quoin.test.compiler.by-tier>
+    <!-- The value for tests that look for races in optimized code. The full tier runs them with C2's defaults. -->
+    <quoin.test.compiler.races>${quoin.test.compiler.light}</quoin.test.compiler.races>
     <!-- When a test is selected by name, most of the modules that it depends on have no such test. -->
     <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
     <failsafe.failIfNoSpecifiedTests>false</failsafe.failIfNoSpecifiedTests>
@@ -203,7 +204,23 @@
          ReferenceEquality         threads, sentinels and connections are compared by identity
          StringSplitter            its replacement needs Guava
          ThreadPriorityCheck       idle strategies call Thread.yield on purpose -->
-    <quoin.error-prone>-XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/target/generated-(test-)?sources/.* -XepOpt:NullAway:AnnotatedPackages=dev.quoin -Xep:AddressSelection:OFF -Xep:ArrayRecordComponent:OFF -Xep:EnumOrdinal:OFF -Xep:FutureReturnValueIgnored:OFF -Xep:InlineFormatString:OFF -Xep:JavaUtilDate:OFF -Xep:NonApiType:OFF -Xep:OperatorPrecedence:OFF -Xep:ReferenceEquality:OFF -Xep:StringSplitter:OFF -Xep:ThreadPriorityCheck:OFF</quoin.error-prone>
+    <quoin.error-prone>-XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/target/generated-(test-)?sources/.* -XepOpt:NullAway:AnnotatedPackages=dev.quoin -Xep:AddressSelection:OFF -Xep:ArrayRecordComponent:OFF -Xep:EnumOrdinal:OFF -Xep:FutureReturnValueIgnored:OFF -Xep:InlineFormatString:OFF -Xep:JavaUtilDate:OFF -Xep:NonApiType:OFF -Xep:OperatorPrecedence:OFF -Xep:ReferenceEquality:OFF -Xep:StringSplitter:OFF -Xep:ThreadPriorityCheck:OFF ${quoin.error-prone.unused}</quoin.error-prone>
+    <!-- These checks take time, but apply only to APIs that our code does not use: AutoValue, Flogger, @ForOverride,
+         Guava, @Inject, javac's trees, Joda-Time, JUnit 3, Mockito, RxJava, safe HTML, @TestParameter and Truth. -->
+    <quoin.error-prone.unused>
+      -Xep:ASTHelpersSuggestions:OFF -Xep:AutoValueSubclassLeaked:OFF -Xep:ChainedAssertionLosesContext:OFF
+      -Xep:CheckNotNullMultipleTimes:OFF -Xep:DirectInvocationOnMock:OFF -Xep:ExpensiveLenientFormatString:OFF
+      -Xep:FloggerArgumentToString:OFF -Xep:FloggerLogString:OFF -Xep:FloggerLogVarargs:OFF
+      -Xep:FloggerSplitLogStatement:OFF -Xep:FloggerStringConcatenation:OFF -Xep:ForOverride:OFF
+      -Xep:FutureTransformAsync:OFF -Xep:JUnit3TestNotRun:OFF -Xep:JUnit4ClassUsedInJUnit3:OFF -Xep:JodaNewPeriod:OFF
+      -Xep:JodaPlusMinusLong:OFF -Xep:JodaToSelf:OFF -Xep:JodaWithDurationAddedLong:OFF
+      -Xep:LenientFormatStringValidation:OFF -Xep:MemoizeConstantVisitorStateLookups:OFF -Xep:MisformattedTestData:OFF
+      -Xep:MockNotUsedInProduction:OFF -Xep:PreconditionsCheckNotNullRepeated:OFF -Xep:PreferTestParameter:OFF
+      -Xep:PrivateSecurityContractProtoAccess:OFF -Xep:QualifierOrScopeOnInjectMethod:OFF -Xep:RxReturnValueIgnored:OFF
+      -Xep:ShouldHaveEvenArgs:OFF -Xep:ThrowIfUncheckedKnownChecked:OFF -Xep:ThrowIfUncheckedKnownUnchecked:OFF
+      -Xep:TreeToString:OFF -Xep:TruthAssertExpected:OFF -Xep:TruthConstantAsserts:OFF -Xep:TruthIncompatibleType:OFF
+      -Xep:TypeEquals:OFF
+    </quoin.error-prone.unused>
     <quoin.empty.jars.skip>true</quoin.empty.jars.skip>
     <quoin.warnings.fail>true</quoin.warnings.fail>
     <!-- mvnw sets this to the JVM option for huge pages if the kernel offers them. -->
@@ -1015,6 +1032,7 @@
         <quoin.unit.tags>any() | none()</quoin.unit.tags>
         <quoin.process.tags>any() | none()</quoin.process.tags>
         <quoin.test.compiler.by-tier>${quoin.test.compiler.light}</quoin.test.compiler.by-tier>
+        <quoin.test.compiler.races/>
         <quoin.cache.skip>false</quoin.cache.skip>
         <quoin.packages.skip>false</quoin.packages.skip>
       </properties>
