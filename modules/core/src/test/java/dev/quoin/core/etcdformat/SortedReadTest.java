@@ -33,6 +33,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.concurrent.Callable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -137,6 +138,7 @@ class SortedReadTest {
     }
 
     @Test
+    @Tag("full")
     void sortsOnlyTheSmallVersionsOfAVeryLargeStore() throws Exception {
         Store plain = alternating(3000, 10_000);
         CountedReads reads = new CountedReads();

@@ -22,6 +22,7 @@ import java.util.function.Consumer;
 import java.util.function.LongUnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests the leader's lease timers while other threads use the leases or the store. */
@@ -39,6 +40,7 @@ class LessorTest {
     }
 
     @Test
+    @Tag("full")
     void listsLeasesWhileTheyAreRenewed() {
         int leases = 10_000;
         StoreTxn txn = store.begin();

@@ -19,6 +19,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.Semaphore;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -69,6 +70,7 @@ class WatchThreadsTest {
     }
 
     @Test
+    @Tag("full")
     void fastAndSlowClientsGetEveryRevisionDuringWrites() throws Exception {
         long last = 5000;
         List<Future<?>> clients = new ArrayList<>();

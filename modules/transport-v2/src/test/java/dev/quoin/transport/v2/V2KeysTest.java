@@ -24,6 +24,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -102,6 +103,7 @@ class V2KeysTest {
     }
 
     @Test
+    @Tag("full")
     void refusesListingAboveTheBudgetButReportsItsDeletion() throws Exception {
         String value = "v".repeat(200_000);
         for (int i = 0; i < 60; i++) {

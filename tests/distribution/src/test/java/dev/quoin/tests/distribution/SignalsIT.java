@@ -13,7 +13,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests how a member shuts down and which files it leaves. */
-@Tag("smoke")
 class SignalsIT {
     private static final int BY_SIGTERM = 128 + 15;
 
@@ -21,6 +20,7 @@ class SignalsIT {
     private Path directory;
 
     @Test
+    @Tag("smoke")
     void exitsWithSigtermStatus() throws Exception {
         try (RunningNode node = start()) {
             node.put("a", "1");
@@ -56,6 +56,7 @@ class SignalsIT {
     }
 
     @Test
+    @Tag("smoke")
     void acknowledgedWritesSurviveStopAndKill() throws Exception {
         try (RunningNode node = start()) {
             node.put("a", "1");

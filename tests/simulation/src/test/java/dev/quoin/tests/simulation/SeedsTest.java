@@ -110,6 +110,7 @@ class SeedsTest {
     }
 
     @Test
+    @Tag("full")
     void printsTraceOfSeed() {
         assertThat(run("--seeds", "1", "--first-seed", "3", "--trace")).isZero();
         assertThat(bytes.toString(StandardCharsets.UTF_8))

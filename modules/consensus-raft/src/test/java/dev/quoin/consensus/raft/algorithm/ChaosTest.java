@@ -26,6 +26,7 @@ class ChaosTest {
     }
 
     @Test
+    @Tag("full")
     void withFixedMembers() {
         run(1, false);
     }

@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.zip.CRC32C;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -30,6 +31,7 @@ class LogDamageTest {
     private final List<Entry> written = new ArrayList<>();
 
     @Test
+    @Tag("full")
     void anyFlippedBitIsHarmlessOrRefused() throws IOException {
         writeTwoSegments();
         int refused = 0;

@@ -263,6 +263,7 @@ class LogLossTest {
     }
 
     @Test
+    @Tag("full")
     void memberThatSawShortLogRefusesUnprovenSnapshot() {
         loseLastWrite();
         start(ahead);
