@@ -10,11 +10,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import java.util.concurrent.atomic.AtomicBoolean;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class KeyPrefixesOrderTest {
 
     @Test
+    @Tag("full")
     void listsBusiestPrefixesWhileRequestsAreCounted() throws Exception {
         KeyPrefixes prefixes = new KeyPrefixes(10);
         List<KeyPrefixes.Count> counts = new ArrayList<>();

@@ -7,6 +7,7 @@ import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -27,6 +28,7 @@ class WatchStreamTest {
 
     /** The hub either finds the request, or is signalled again. The race needs two cores to show. */
     @Test
+    @Tag("full")
     void requestThatArrivesWhileHubTakesSignalIsNotLost() {
         CompletableFuture<Void> client = CompletableFuture.runAsync(this::sendRequests, Thread.ofPlatform()::start);
         int lost = 0;
