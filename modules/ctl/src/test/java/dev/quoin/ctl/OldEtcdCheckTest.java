@@ -1,18 +1,12 @@
 package dev.quoin.ctl;
 
-import static java.nio.charset.StandardCharsets.ISO_8859_1;
-import static org.assertj.core.api.Assertions.assertThat;
-
-import dev.quoin.cli.command.CommandLine;
 import dev.quoin.protocol.method.EtcdMethods;
 import dev.quoin.protocol.rpc.HashKVResponse;
 import dev.quoin.protocol.rpc.Member;
 import dev.quoin.protocol.rpc.MemberListResponse;
 import dev.quoin.protocol.rpc.ResponseHeader;
 import dev.quoin.protocol.rpc.StatusResponse;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.io.PrintStream;
 import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -33,12 +27,8 @@ class OldEtcdCheckTest {
             })
     void refusesOldReleaseInMixedCluster(int size, String version, String flags, boolean passes, String text)
             throws IOException {
-        ByteArrayOutputStream output = new ByteArrayOutputStream();
-        PrintStream usual = System.out;
         try (RecordingMember first = new RecordingMember();
-                RecordingMember second = new RecordingMember();
-                PrintStream out = new PrintStream(output, true, ISO_8859_1)) {
-            System.setOut(out);
+                RecordingMember second = new RecordingMember()) {
             List<RecordingMember> members = List.of(first, second).subList(0, size);
             MemberListResponse.Builder list = MemberListResponse.newBuilder();
             for (int id = 1; id <= size; id++) {
@@ -66,13 +56,7 @@ class OldEtcdCheckTest {
             }
             String line = "migrate-cluster --discard-v2-keys --endpoints=" + first.endpoint() + " " + flags;
 
-            int code =
-                    new CommandLine(Commands.root("quoinctl"), "quoinctl", out, out).execute(List.of(line.split(" ")));
-
-            assertThat(output.toString(ISO_8859_1)).contains(text);
-            assertThat(code == 0).isEqualTo(passes);
-        } finally {
-            System.setOut(usual);
+            CommandAssertions.assertResult(line, passes, text);
         }
     }
 }

@@ -1,17 +1,10 @@
 package dev.quoin.ctl;
 
-import static java.nio.charset.StandardCharsets.ISO_8859_1;
-import static org.assertj.core.api.Assertions.assertThat;
-
-import dev.quoin.cli.command.CommandLine;
 import dev.quoin.protocol.method.EtcdMethods;
 import dev.quoin.protocol.rpc.Member;
 import dev.quoin.protocol.rpc.MemberListResponse;
 import dev.quoin.protocol.rpc.StatusResponse;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.io.PrintStream;
-import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -73,11 +66,7 @@ class RollbackCheckTest {
 
     private static void check(StatusResponse.Builder status, String flags, boolean passes, String text)
             throws IOException {
-        ByteArrayOutputStream output = new ByteArrayOutputStream();
-        PrintStream usual = System.out;
-        try (RecordingMember member = new RecordingMember();
-                PrintStream out = new PrintStream(output, true, ISO_8859_1)) {
-            System.setOut(out);
+        try (RecordingMember member = new RecordingMember()) {
             member.answer(
                     EtcdMethods.MEMBER_LIST,
                     MemberListResponse.newBuilder()
@@ -86,13 +75,7 @@ class RollbackCheckTest {
             member.answer(EtcdMethods.MAINTENANCE_STATUS, status.build());
             String line = "migrate-cluster --check --endpoints=" + member.endpoint() + " " + flags;
 
-            int code =
-                    new CommandLine(Commands.root("quoinctl"), "quoinctl", out, out).execute(List.of(line.split(" ")));
-
-            assertThat(output.toString(ISO_8859_1)).contains(text);
-            assertThat(code == 0).isEqualTo(passes);
-        } finally {
-            System.setOut(usual);
+            CommandAssertions.assertResult(line, passes, text);
         }
     }
 }
