@@ -11,7 +11,7 @@ import dev.quoin.testkit.rule.Rule;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Optional;
-import java.util.Random;
+import java.util.SplittableRandom;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -227,7 +227,7 @@ public interface FullVolumeTests extends StorageFixture {
 
         private static byte[] value(long commit, int value) {
             byte[] bytes = new byte[VALUE_BYTES];
-            new Random(commit * VALUES + value).nextBytes(bytes);
+            new SplittableRandom(commit * VALUES + value).nextBytes(bytes);
             return bytes;
         }
     }

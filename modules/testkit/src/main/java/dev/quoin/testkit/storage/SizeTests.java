@@ -10,7 +10,7 @@ import dev.quoin.api.storage.WriteTxn;
 import dev.quoin.testkit.rule.Rule;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
-import java.util.Random;
+import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 
 /** Tests the size limits: keys of 1 to 65,535 bytes, large values and large transactions. */
@@ -125,7 +125,7 @@ public interface SizeTests extends StorageFixture {
 
     private static byte[] value(int length) {
         byte[] value = new byte[length];
-        new Random(length).nextBytes(value);
+        new SplittableRandom(length).nextBytes(value);
         return value;
     }
 

@@ -6,12 +6,14 @@ import dev.quoin.api.peer.MemberIdentity;
 import dev.quoin.api.storage.StorageBackend;
 import dev.quoin.api.storage.StorageBackendContext;
 import dev.quoin.api.storage.StorageBackendProvider;
+import dev.quoin.core.auth.password.PasswordOptions;
 import dev.quoin.core.cluster.InitialMembers;
 import dev.quoin.core.cluster.MemberInfo;
 import dev.quoin.core.fixture.RecordedCall;
 import dev.quoin.core.peer.PeerHub;
 import dev.quoin.core.snapshot.BackendHome;
 import dev.quoin.core.store.Tables;
+import dev.quoin.node.AuthOptions;
 import dev.quoin.node.FeatureOptions;
 import dev.quoin.node.Node;
 import dev.quoin.node.NodeConfig;
@@ -44,7 +46,7 @@ final class CoreUnderTest implements AutoCloseable {
     private StorageBackend backend;
 
     CoreUnderTest(StorageBackendProvider provider, Path directory, long seed) {
-        this(provider, directory, seed, FeatureOptions.DEFAULT);
+        this(provider, directory, seed, withCheapPasswords(FeatureOptions.DEFAULT));
     }
 
     CoreUnderTest(StorageBackendProvider provider, Path directory, long seed, FeatureOptions options) {
@@ -53,6 +55,19 @@ final class CoreUnderTest implements AutoCloseable {
         this.directory = directory;
         this.host = SimHost.alone(seed);
         open();
+    }
+
+    private static FeatureOptions withCheapPasswords(FeatureOptions options) {
+        return new FeatureOptions(
+                options.requests(),
+                options.leases(),
+                options.watch(),
+                options.store(),
+                options.cluster(),
+                options.corruption(),
+                options.compaction(),
+                AuthOptions.of("simple", Duration.ZERO, PasswordOptions.MIN_COST, PasswordOptions.DEFAULT.threads()),
+                options.metering());
     }
 
     private void open() {

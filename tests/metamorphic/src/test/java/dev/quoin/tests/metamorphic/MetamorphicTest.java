@@ -107,15 +107,17 @@ class MetamorphicTest {
         }
         RecordedCall call = core.call(step.method(), step.request());
         if (refused != null) {
-            assertThat(call.text()).as(where + step).isEqualTo(refused);
+            assertThat(call.text()).as(() -> where + step).isEqualTo(refused);
             return;
         }
-        assertThat(call.isOk()).as(where + step + " ended with " + call.text()).isTrue();
+        assertThat(call.isOk())
+                .as(() -> where + step + " ended with " + call.text())
+                .isTrue();
         Message actual = step.method()
                 .response()
                 .getParserForType()
                 .parseFrom(call.messages().getFirst());
-        assertThat(actual).as(where + step).isEqualTo(expected);
+        assertThat(actual).as(() -> where + step).isEqualTo(expected);
     }
 
     private static Message expected(Model model, RequestStream.Step step) {

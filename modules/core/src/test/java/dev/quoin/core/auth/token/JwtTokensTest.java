@@ -19,6 +19,7 @@ import java.time.Duration;
 import java.util.Arrays;
 import java.util.Base64;
 import java.util.List;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -36,7 +37,16 @@ class JwtTokensTest {
             -----END EC PRIVATE KEY-----
             """;
 
+    private static KeyPair rsaPair;
+
     private final SimHost host = SimHost.alone(1);
+
+    @BeforeAll
+    static void generateRsaPair() throws GeneralSecurityException {
+        KeyPairGenerator generator = KeyPairGenerator.getInstance("RSA");
+        generator.initialize(2048);
+        rsaPair = generator.generateKeyPair();
+    }
 
     @ParameterizedTest
     @ValueSource(strings = {"RS256", "RS384", "RS512", "PS256", "PS384", "PS512", "ES256", "ES384", "ES512", "EdDSA"})
@@ -201,11 +211,7 @@ class JwtTokensTest {
             case "ES384" -> curve("secp384r1");
             case "ES512" -> curve("secp521r1");
             case "EdDSA" -> KeyPairGenerator.getInstance("Ed25519").generateKeyPair();
-            default -> {
-                KeyPairGenerator generator = KeyPairGenerator.getInstance("RSA");
-                generator.initialize(2048);
-                yield generator.generateKeyPair();
-            }
+            default -> rsaPair;
         };
     }
 

@@ -69,7 +69,8 @@ final class Api {
     private static Predicate<String> calls(MethodDescriptor method) {
         String path = "/" + method.getService().getFullName() + "/" + method.getName();
         String constant = Objects.requireNonNull(EtcdMethods.find(path), path).name();
-        return Pattern.compile("\\b" + constant + "\\b").asPredicate();
+        Predicate<String> named = Pattern.compile("\\b" + constant + "\\b").asPredicate();
+        return text -> text.contains(constant) && named.test(text);
     }
 
     private Set<Descriptor> reached(Function<MethodDescriptor, Descriptor> from) {

@@ -24,7 +24,8 @@ class CoverageTest {
     private static final Pattern FIRST_CELL = Pattern.compile("(?m)^\\| `--([a-z0-9-]+)` \\|");
     private static final Pattern FIRST_WORD = Pattern.compile("(?m)^[a-z0-9-]+");
 
-    private final Evidence evidence = new Evidence();
+    private static final Evidence EVIDENCE = new Evidence();
+
     private final Api api = new Api();
 
     @Test
@@ -62,7 +63,7 @@ class CoverageTest {
     private void check(Map<String, Predicate<String>> expected) {
         assertThat(expected).isNotEmpty();
         assertThat(expected.entrySet().stream()
-                        .filter(one -> !evidence.shows(one.getValue()))
+                        .filter(one -> !EVIDENCE.shows(one.getValue()))
                         .map(Map.Entry::getKey))
                 .as("items that no test uses")
                 .isEmpty();
