@@ -60,6 +60,7 @@ class SortedReadTest {
 
     @ParameterizedTest
     @EnumSource
+    @Tag("full")
     void equalsTheResultOfLookups(Space space) throws Exception {
         for (int seed = 0; seed < 12; seed++) {
             RandomStore made = new RandomStore(seed);

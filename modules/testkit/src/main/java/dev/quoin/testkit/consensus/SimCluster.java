@@ -148,8 +148,18 @@ public final class SimCluster {
         }
         simulation.runUntil(
                 "applied " + commands[commands.length - 1],
-                () -> commandsOf(member).containsAll(List.of(commands)),
+                () -> List.of(commands).reversed().stream().allMatch(command -> hasApplied(member, command)),
                 PATIENCE);
+    }
+
+    /** Copies no command, because this check runs after every step of the simulation. */
+    private static boolean hasApplied(SimMember member, String command) {
+        for (String applied : member.machine().commands()) {
+            if (applied.length() == applied.indexOf(':') + 1 + command.length() && applied.endsWith(command)) {
+                return true;
+            }
+        }
+        return false;
     }
 
     /** Waits until all running members have applied the same commands, up to the end of the longest log. */

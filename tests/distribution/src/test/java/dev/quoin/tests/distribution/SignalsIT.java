@@ -56,7 +56,6 @@ class SignalsIT {
     }
 
     @Test
-    @Tag("smoke")
     void acknowledgedWritesSurviveStopAndKill() throws Exception {
         try (RunningNode node = start()) {
             node.put("a", "1");

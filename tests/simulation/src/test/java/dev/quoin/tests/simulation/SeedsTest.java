@@ -47,6 +47,7 @@ class SeedsTest {
     }
 
     @Test
+    @Tag("full")
     void automaticRepairReplacesWipedMembers() {
         SeedResult result = LongStream.rangeClosed(1, 20)
                 .mapToObj(seed -> ClusterRun.run(seed, new QuoinMembers(Engine.RAFT, true), Integer.MAX_VALUE))

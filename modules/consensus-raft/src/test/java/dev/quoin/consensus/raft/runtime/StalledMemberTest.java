@@ -11,6 +11,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.random.RandomGenerator;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -156,6 +157,7 @@ class StalledMemberTest {
 
     @ParameterizedTest
     @ValueSource(ints = {0, 1, 2, 3, 4, 5, 6, 7})
+    @Tag("full")
     void leadershipDoesNotCircleAmongEquallySlowDisks(int seed) {
         SimCluster cluster = started(seed, 3);
         // Allow reordering. On an ordered simulated link, heartbeat responses would queue behind a response that is
