@@ -67,12 +67,15 @@
     <module>modules/cli</module>
     <module>modules/ctl</module>
     <module>modules/server</module>
+    <module>modules/embedded</module>
+    <module>modules/junit</module>
     <module>modules/training</module>
     <module>modules/resolver</module>
     <module>distribution</module>
     <module>tests/harness</module>
     <!-- The longest tests come first, so that a parallel build does not end with one of them alone. -->
     <module>tests/cluster</module>
+    <module>tests/architecture</module>
     <module>tests/robustness</module>
     <module>tests/deployment</module>
     <module>tests/compat</module>
@@ -82,9 +85,6 @@
     <module>tests/security</module>
     <module>tests/scale</module>
     <module>tests/torture</module>
-    <module>modules/embedded</module>
-    <module>modules/junit</module>
-    <module>tests/architecture</module>
     <module>tests/metamorphic</module>
     <module>tests/kits</module>
     <module>tests/simulation</module>
@@ -178,6 +178,8 @@
     <!-- The tiers of tests, as JUnit tag expressions: see the profiles "full" and "rest", and tests/README.md. -->
     <quoin.unit.tags>!full</quoin.unit.tags>
     <quoin.process.tags>smoke</quoin.process.tags>
+    <!-- Failsafe starts a JVM even if no test has the tag. A module with smoke tests sets this to false. -->
+    <skipITs>true</skipITs>
     <!-- Test output goes to target/*-reports/*-output.txt; failures are printed in any case. -->
     <maven.test.redirectTestOutputToFile>true</maven.test.redirectTestOutputToFile>
     <!-- Only the short tier of tests leaves out the AOT cache and the packages. -->
@@ -225,9 +227,12 @@
     <quoin.warnings.fail>true</quoin.warnings.fail>
     <!-- mvnw sets this to the JVM option for huge pages if the kernel offers them. -->
     <quoin.test.pages/>
-    <!-- Without C2, generating an RSA key of the default size takes up to 15 s. Bytecode verification slows every start;
-         the members in tests/distribution and distribution/packages still run with it. -->
-    <argLine>-Xmx1g -XX:+UseSerialGC ${quoin.test.pages} -Djdk.security.defaultKeySize=RSA:2048 -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote ${quoin.test.compiler} ${quoin.jvm.args}</argLine>
+    <!-- Cryptography is slow without C2. Generating an RSA key of the default size takes up to 15 s, and each TLS context
+         derives a key for its in-memory key store with 10,000 iterations by default. -->
+    <quoin.test.crypto>-Djdk.security.defaultKeySize=RSA:2048 -Dkeystore.pkcs12.keyPbeIterationCount=1</quoin.test.crypto>
+    <!-- Bytecode verification slows every start. The members in tests/distribution and distribution/packages still run
+         with it. -->
+    <argLine>-Xmx1g -XX:+UseSerialGC ${quoin.test.pages} ${quoin.test.crypto} -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote ${quoin.test.compiler} ${quoin.jvm.args}</argLine>
   </properties>
 
   <dependencyManagement>
@@ -847,8 +852,11 @@
               <arg>-XDcompilePolicy=simple</arg>
               <arg>--should-stop=ifError=FLOW</arg>
               <arg>-XDprocloader=dev.quoin.build.SharedLoader</arg>
-              <!-- Keeps names as strings, which is how Error Prone reads them. -->
-              <arg>-XDuseStringTable=true</arg>
+              <!-- Keeps javac's default table of names, which Error Prone reads fastest. Maven selects another table
+                   unless it sees the second argument, but javac takes "false" for "true". As the value of -Xmaxwarns,
+                   the argument has no effect on javac. -->
+              <arg>-Xmaxwarns</arg>
+              <arg>-XDuseUnsharedTable=false</arg>
               <arg>-Xplugin:ErrorProne ${quoin.error-prone} -Xep:NullAway:ERROR</arg>
             </compilerArgs>
             <annotationProcessorPaths>
@@ -876,7 +884,8 @@
                   <arg>-XDcompilePolicy=simple</arg>
                   <arg>--should-stop=ifError=FLOW</arg>
                   <arg>-XDprocloader=dev.quoin.build.SharedLoader</arg>
-                  <arg>-XDuseStringTable=true</arg>
+                  <arg>-Xmaxwarns</arg>
+                  <arg>-XDuseUnsharedTable=false</arg>
                   <arg>-Xplugin:ErrorProne ${quoin.error-prone} -Xep:NullAway:OFF</arg>
                 </compilerArgs>
               </configuration>
@@ -1031,6 +1040,7 @@
       <properties>
         <quoin.unit.tags>any() | none()</quoin.unit.tags>
         <quoin.process.tags>any() | none()</quoin.process.tags>
+        <skipITs>false</skipITs>
         <quoin.test.compiler.by-tier>${quoin.test.compiler.light}</quoin.test.compiler.by-tier>
         <quoin.test.compiler.races/>
         <quoin.cache.skip>false</quoin.cache.skip>

@@ -49,6 +49,7 @@
   <properties>
     <!-- Run 2 test classes in parallel, because this module would otherwise finish long after all others. -->
     <forkCount>2</forkCount>
+    <skipITs>false</skipITs>
     <maven.install.skip>true</maven.install.skip>
     <maven.deploy.skip>true</maven.deploy.skip>
   </properties>

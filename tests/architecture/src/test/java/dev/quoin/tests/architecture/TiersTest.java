@@ -1,0 +1,50 @@
+package dev.quoin.tests.architecture;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+/** Checks that the short tier runs every smoke test. CI leaves these tests out of the full tier. */
+class TiersTest {
+    private static final Path ROOT = Path.of("../..");
+    private static final Pattern MODULE = Pattern.compile("<module>(.*)</module>");
+
+    @Test
+    void modulesWithSmokeTestsRunThem() throws IOException {
+        List<Path> poms = new ArrayList<>();
+        for (MatchResult name : MODULE.matcher(Files.readString(ROOT.resolve("pom.xml")))
+                .results()
+                .toList()) {
+            Path module = ROOT.resolve(name.group(1));
+            if (hasSmokeTest(module.resolve("src/test/java"))) {
+                poms.add(module.resolve("pom.xml"));
+            }
+        }
+        assertThat(poms)
+                .isNotEmpty()
+                .allSatisfy(pom -> assertThat(pom).content().contains("<skipITs>false</skipITs>"));
+    }
+
+    private static boolean hasSmokeTest(Path sources) throws IOException {
+        if (!Files.isDirectory(sources)) {
+            return false;
+        }
+        try (Stream<Path> files = Files.walk(sources)) {
+            for (Path file :
+                    files.filter(path -> path.toString().endsWith(".java")).toList()) {
+                if (Files.readString(file).contains("Tag(\"smoke\")")) {
+                    return true;
+                }
+            }
+        }
+        return false;
+    }
+}
