@@ -110,6 +110,8 @@ without_headings() {
     case $line in
       '[INFO] ' | '[INFO] ---'* | '[INFO]   from '*pom.xml | '[INFO] Reactor Build Order:' | '[INFO] '*' [jar]' | '[INFO] '*' [pom]') ;;
       '[INFO]  T E S T S' | '[INFO] Results:' | '[INFO] No tests to run.' | '[INFO] Using auto detected provider '*) ;;
+      # Failsafe prints this for each module without smoke tests. Without its heading, it would seem to mean all tests.
+      '[INFO] Tests are skipped.') ;;
       *) printf '%s\n' "$line" ;;
     esac
   done

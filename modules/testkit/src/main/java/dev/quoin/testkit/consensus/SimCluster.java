@@ -152,7 +152,10 @@ public final class SimCluster {
                 PATIENCE);
     }
 
-    /** Copies no command, because this check runs after every step of the simulation. */
+    /**
+     * Returns true if the member has recorded {@code index:command}. Copies nothing, because it runs after every step
+     * of the simulation.
+     */
     private static boolean hasApplied(SimMember member, String command) {
         for (String applied : member.machine().commands()) {
             if (applied.length() == applied.indexOf(':') + 1 + command.length() && applied.endsWith(command)) {

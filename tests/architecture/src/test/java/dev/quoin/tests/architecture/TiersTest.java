@@ -12,10 +12,11 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** Checks that the short tier runs every smoke test. CI leaves these tests out of the full tier. */
+/** Checks that CI runs every process test: the smoke tests in the short tier, and the others in the full tier. */
 class TiersTest {
     private static final Path ROOT = Path.of("../..");
     private static final Pattern MODULE = Pattern.compile("<module>(.*)</module>");
+    private static final Pattern ENABLED = Pattern.compile("(?m)^ *<skipITs>false</skipITs>");
 
     @Test
     void modulesWithSmokeTestsRunThem() throws IOException {
@@ -30,7 +31,14 @@ class TiersTest {
         }
         assertThat(poms)
                 .isNotEmpty()
-                .allSatisfy(pom -> assertThat(pom).content().contains("<skipITs>false</skipITs>"));
+                .allSatisfy(pom -> assertThat(pom).content().containsPattern(ENABLED));
+    }
+
+    @Test
+    void fullTierRunsTheProcessTestsOfAllModules() throws IOException {
+        String pom = Files.readString(ROOT.resolve("pom.xml"));
+        int profile = pom.indexOf("<id>full</id>");
+        assertThat(pom.substring(profile, pom.indexOf("</profile>", profile))).containsPattern(ENABLED);
     }
 
     private static boolean hasSmokeTest(Path sources) throws IOException {
