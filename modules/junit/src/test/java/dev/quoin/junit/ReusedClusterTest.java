@@ -9,9 +9,11 @@ import dev.quoin.testkit.node.JsonClient;
 import java.net.URI;
 import java.util.List;
 import org.junit.jupiter.api.RepeatedTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Tests that a partition that one test leaves behind does not affect the next test. */
+@Tag("full")
 class ReusedClusterTest {
     @RegisterExtension
     static final EtcdClusterExtension CLUSTER =
