@@ -162,7 +162,7 @@ public final class Operations {
                 default -> PlainEncoding.of(Nesting.FLAT, content);
             };
         } catch (WireException e) {
-            // The operation's parser decides what a malformed entry means.
+            // Early releases logged any request that protobuf-java accepted. Parse such an entry as they did.
             return content;
         }
     }

@@ -62,7 +62,7 @@ public final class PlainEncoding {
     private static WireBuffer copy(Nesting nesting, CodedInputStream in, int depth) throws IOException {
         WireBuffer out = new WireBuffer(0);
         while (!in.isAtEnd()) {
-            long tag = in.readRawVarint64();
+            long tag = varint(in);
             int wireType = (int) tag & 7;
             if (tag >>> 3 == 0) {
                 throw new WireException("invalid tag");
@@ -71,7 +71,7 @@ public final class PlainEncoding {
                 skip(in, wireType);
             } else if (wireType == Wire.VARINT) {
                 out.raw(tag);
-                out.raw(in.readRawVarint64());
+                out.raw(varint(in));
             } else {
                 copyContent(nesting, (int) (tag >>> 3), in, out, depth);
             }
@@ -99,9 +99,9 @@ public final class PlainEncoding {
     /** Skips a field's payload. Like etcd 3.5, ignores the field numbers within a group. */
     private static void skip(CodedInputStream in, int firstType) throws IOException {
         int openGroups = 0;
-        for (int wireType = firstType; ; wireType = (int) in.readRawVarint64() & 7) {
+        for (int wireType = firstType; ; wireType = (int) varint(in) & 7) {
             switch (wireType) {
-                case Wire.VARINT -> in.readRawVarint64();
+                case Wire.VARINT -> varint(in);
                 case Wire.FIXED64 -> in.skipRawBytes(Long.BYTES);
                 case Wire.FIXED32 -> in.skipRawBytes(Integer.BYTES);
                 case Wire.LENGTH -> in.skipRawBytes(length(in));
@@ -118,10 +118,23 @@ public final class PlainEncoding {
     }
 
     private static int length(CodedInputStream in) throws IOException {
-        long length = in.readRawVarint64();
+        long length = varint(in);
         if (length < 0 || length > Integer.MAX_VALUE) {
             throw new WireException("truncated message");
         }
         return (int) length;
+    }
+
+    /** Reads a varint. Like etcd, and unlike {@code readRawVarint64}, requires it to end within 10 bytes. */
+    private static long varint(CodedInputStream in) throws IOException {
+        long value = 0;
+        for (int shift = 0; shift < Long.SIZE; shift += 7) {
+            byte next = in.readRawByte();
+            value |= (long) (next & 0x7F) << shift;
+            if (next >= 0) {
+                return value;
+            }
+        }
+        throw new WireException("varint too long");
     }
 }
