@@ -11,6 +11,7 @@ import dev.quoin.api.auth.Identity;
 import dev.quoin.api.auth.PasswordCheck;
 import dev.quoin.api.auth.TlsMaterial;
 import dev.quoin.api.auth.TokenCheck;
+import dev.quoin.api.host.DiskFile;
 import dev.quoin.api.transport.ApiHandler;
 import dev.quoin.api.transport.ApiMethod;
 import dev.quoin.api.transport.Call;
@@ -31,6 +32,7 @@ import dev.quoin.protocol.rpc.AuthRoleAddRequest;
 import dev.quoin.protocol.rpc.AuthRoleDeleteRequest;
 import dev.quoin.protocol.rpc.AuthRoleGrantPermissionRequest;
 import dev.quoin.protocol.rpc.AuthUserAddRequest;
+import dev.quoin.protocol.rpc.AuthUserChangePasswordRequest;
 import dev.quoin.protocol.rpc.AuthUserDeleteRequest;
 import dev.quoin.protocol.rpc.AuthUserGetRequest;
 import dev.quoin.protocol.rpc.AuthUserGetResponse;
@@ -38,6 +40,7 @@ import dev.quoin.protocol.rpc.AuthUserGrantRoleRequest;
 import dev.quoin.protocol.rpc.AuthUserListRequest;
 import dev.quoin.protocol.rpc.AuthenticateRequest;
 import dev.quoin.protocol.rpc.AuthenticateResponse;
+import dev.quoin.protocol.rpc.CompactionRequest;
 import dev.quoin.protocol.rpc.LeaseGrantRequest;
 import dev.quoin.protocol.rpc.LeaseRevokeRequest;
 import dev.quoin.protocol.rpc.PutRequest;
@@ -47,6 +50,7 @@ import dev.quoin.protocol.rpc.WatchRequest;
 import dev.quoin.protocol.rpc.WatchResponse;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.nio.file.Path;
 import java.security.MessageDigest;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -62,6 +66,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests users whose passwords and tokens a provider checks. */
@@ -112,7 +117,20 @@ class ExternalUsersTest {
 
     @BeforeEach
     void start() throws IOException {
+        startWith("simple");
+    }
+
+    private void restartWith(String tokens) throws IOException {
+        member.close();
+        startWith(tokens.equals("jwt") ? "jwt,sign-method=HS256,priv-key=keys/jwt,ttl=30s" : tokens);
+    }
+
+    private void startWith(String tokens) throws IOException {
         NodeFixture.SimulatedHome home = new NodeFixture.SimulatedHome();
+        home.host.disk().createDirectories(Path.of("keys"));
+        try (DiskFile file = home.host.disk().open(Path.of("keys", "jwt"))) {
+            file.write(ByteBuffer.wrap("k".repeat(32).getBytes(UTF_8)), 0);
+        }
         home.providers = new Directory();
         FeatureOptions usual = FeatureOptions.DEFAULT;
         member = new NodeFixture(
@@ -124,7 +142,7 @@ class ExternalUsersTest {
                         usual.cluster(),
                         usual.corruption(),
                         usual.compaction(),
-                        AuthOptions.of("simple", Duration.ofSeconds(30), 4, 1),
+                        AuthOptions.of(tokens, Duration.ofSeconds(30), 4, 1),
                         usual.metering()),
                 record -> audited.add(record.caller().username()),
                 home);
@@ -202,21 +220,96 @@ class ExternalUsersTest {
         assertThat(List.of(put(token), put("opaque"))).containsOnly(INVALID);
     }
 
-    @Test
-    void openStreamCreatesNoWatchAfterExpiry() throws IOException {
-        WatchRequest create = WatchRequest.newBuilder()
-                .setCreateRequest(WatchCreateRequest.newBuilder().setKey(KEY))
-                .build();
-        String token = logIn("ann");
+    @ParameterizedTest
+    @CsvSource({"simple,ann,false", "simple,ann,true", "simple,root,true", "jwt,root,true"})
+    void streamThatOutlivesItsTokenEndsOnceAndResumesAfterLogin(String tokens, String user, boolean isGo)
+            throws IOException {
+        restartWith(tokens);
+        String token = logIn(user);
         put(token);
-        RecordedCall stream = member.begin(EtcdMethods.WATCH, create, Map.of("token", token));
+        RecordedCall stream = watch(token, isGo, 0);
+        addWatch(stream, 1000);
+        for (int i = 0; i < 3; i++) {
+            asRoot(EtcdMethods.KV_PUT, PUT.toBuilder().setKey(KEY.concat(KEY)).build());
+        }
+        asRoot(
+                EtcdMethods.KV_COMPACT,
+                CompactionRequest.newBuilder().setRevision(5).build());
         runFor(31);
-        member.onLoop(() -> stream.listener().onMessage(ByteBuffer.wrap(create.toByteArray())));
-        runFor(1);
-        assertThat(WatchResponse.parseFrom(stream.messages().getFirst()).getCanceled())
-                .isFalse();
-        assertThat(WatchResponse.parseFrom(stream.messages().getLast()).getCancelReason())
-                .contains(INVALID);
+        addWatch(stream, 0);
+        assertThat(stream.status()).isEqualTo(StatusCode.UNAVAILABLE);
+        assertThat(stream.messages())
+                .as("two creations, and no progress for the future watch")
+                .hasSize(3);
+
+        root = logIn("root");
+        long missed = revisionAfterPut();
+        long next = lastResponse(stream).getHeader().getRevision() + 1;
+        assertThat(lastResponse(watch(logIn(user), isGo, next)).getEventsList())
+                .extracting(event -> event.getKv().getModRevision())
+                .containsExactly(missed);
+
+        RecordedCall withOldToken = watch(token, isGo, next);
+        addWatch(withOldToken, next);
+        assertThat(withOldToken.isEnded()).isFalse();
+        assertThat(lastResponse(withOldToken).getCancelReason()).contains(INVALID);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"simple", "jwt"})
+    void localUserOfOtherLibraryKeepsExistingWatches(String tokens) throws IOException {
+        restartWith(tokens);
+        RecordedCall stream = watch(root, false, 0);
+        runFor(31);
+        addWatch(stream, 0);
+        assertThat(lastResponse(stream).getCancelReason()).contains(INVALID);
+        assertThat(stream.isEnded()).isFalse();
+    }
+
+    @Test
+    void administratorOutdatesJwtButRoleAccountDoesNot() throws IOException {
+        restartWith("jwt");
+        RecordedCall stream = watch(root, true, 0);
+        assertThat(put(logIn("ann"))).isEmpty();
+        long revision = lastEntry().getHeader().getAuthRevision();
+        assertThat(put(root)).isEmpty();
+        assertThat(lastEntry().getHeader().getAuthRevision()).isEqualTo(revision);
+        addWatch(stream, 0);
+        assertThat(lastResponse(stream).getWatchId()).isOne();
+
+        addUser("bob");
+        asRoot(EtcdMethods.AUTH_USER_ADD, roleAccount(0));
+        assertThat(put(root)).isEqualTo(EtcdError.AUTH_OLD_REVISION.text());
+        addWatch(stream, 0);
+        assertThat(stream.status()).isEqualTo(StatusCode.UNAVAILABLE);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"simple", "jwt"})
+    void burstOfRoleAccountsFailsNoLogin(String tokens) throws IOException {
+        restartWith(tokens);
+        member.log().applyEvery(Duration.ofMillis(10));
+        RecordedCall login = member.begin(EtcdMethods.AUTHENTICATE, login("root", "password"));
+        for (int i = 0; i < 100; i++) {
+            applyAsRoot(InternalRaftRequest.newBuilder().setAuthUserAdd(roleAccount(i)));
+            member.host.simulation().runFor(Duration.ofMillis(5));
+        }
+        assertThat(put(AuthenticateResponse.parseFrom(login.response()).getToken()))
+                .isEmpty();
+    }
+
+    @Test
+    void passwordChangeDuringLoginFailsIt() {
+        int entries = member.log().commands.size();
+        member.log().applyEvery(Duration.ofMillis(10));
+        RecordedCall login = member.begin(EtcdMethods.AUTHENTICATE, login("root", "password"));
+        member.run("the password is checked", () -> member.log().commands.size() > entries);
+        applyAsRoot(InternalRaftRequest.newBuilder()
+                .setAuthUserChangePassword(AuthUserChangePasswordRequest.newBuilder()
+                        .setName("root")
+                        .setHashedPassword("b3RoZXI=")));
+        member.run("the login ends", login::isEnded);
+        assertThat(login.text()).isEqualTo(EtcdError.AUTH_FAILED.text());
     }
 
     @Test
@@ -308,22 +401,19 @@ class ExternalUsersTest {
 
     @Test
     void openStreamLosesWithdrawnGroup() throws IOException {
-        WatchRequest create = WatchRequest.newBuilder()
-                .setCreateRequest(WatchCreateRequest.newBuilder().setKey(KEY))
-                .build();
         result = CompletableFuture.completedFuture(Identity.anonymous());
         identified = ANN;
-        RecordedCall stream = member.begin(EtcdMethods.WATCH, create, Map.of("token", "signed"));
-        member.run("the stream opens", () -> stream.requested() > 0);
+        RecordedCall stream = watch("signed", false, 0);
+        addWatch(stream, 0);
         identified = new Identity(ANN.name(), Identity.TOKEN, Set.of("dir:other"));
-        member.onLoop(() -> stream.listener().onMessage(ByteBuffer.wrap(create.toByteArray())));
-        runFor(1);
-        assertThat(WatchResponse.parseFrom(stream.messages().getLast()).getCancelReason())
-                .contains(INVALID);
+        addWatch(stream, 0);
+        assertThat(stream.status()).isEqualTo(StatusCode.UNAVAILABLE);
     }
 
-    @Test
-    void newRoleAccountFailsNoWriteInFlight() throws IOException {
+    @ParameterizedTest
+    @ValueSource(strings = {"simple", "jwt"})
+    void newRoleAccountFailsNoWriteInFlight(String tokens) throws IOException {
+        restartWith(tokens);
         String token = logIn("ann");
         long revision = revisionAfterPut();
         member.log().applyEvery(Duration.ofMillis(10));
@@ -341,12 +431,7 @@ class ExternalUsersTest {
     @Test
     void limitsRoleAccountsUntilOneIsDeleted() {
         for (int i = 0; i < 1000; i++) {
-            asRoot(
-                    EtcdMethods.AUTH_USER_ADD,
-                    AuthUserAddRequest.newBuilder()
-                            .setName("quoin-roles-" + i)
-                            .setOptions(UserAddOptions.newBuilder().setNoPassword(true))
-                            .build());
+            asRoot(EtcdMethods.AUTH_USER_ADD, roleAccount(i));
         }
         assertThat(put("opaque")).contains("too many role accounts");
         asRoot(
@@ -418,22 +503,53 @@ class ExternalUsersTest {
 
     @Test
     void openStreamMustAuthenticateAgainAfterRoleAccountIsDeleted() throws IOException {
-        WatchRequest create = WatchRequest.newBuilder()
-                .setCreateRequest(WatchCreateRequest.newBuilder().setKey(KEY))
-                .build();
         String token = logIn("ann");
         put(token);
         String account = lastEntry().getHeader().getUsername();
-        RecordedCall stream = member.begin(EtcdMethods.WATCH, create, Map.of("token", token));
-        runFor(1);
+        RecordedCall stream = watch(token, false, 0);
         asRoot(
                 EtcdMethods.AUTH_USER_DELETE,
                 AuthUserDeleteRequest.newBuilder().setName(account).build());
-        member.onLoop(() -> stream.listener().onMessage(ByteBuffer.wrap(create.toByteArray())));
-        runFor(1);
-        assertThat(WatchResponse.parseFrom(stream.messages().getLast()).getCancelReason())
-                .contains(INVALID);
+        addWatch(stream, 0);
+        assertThat(stream.status()).isEqualTo(StatusCode.UNAVAILABLE);
         assertThat(put(token)).isEmpty();
+    }
+
+    private RecordedCall watch(String token, boolean isGo, long start) {
+        Map<String, String> headers =
+                isGo ? Map.of("token", token, "client-api-version", "3.7") : Map.of("token", token);
+        RecordedCall stream = member.begin(EtcdMethods.WATCH, create(start), headers);
+        runFor(1);
+        return stream;
+    }
+
+    private void addWatch(RecordedCall stream, long start) {
+        member.onLoop(
+                () -> stream.listener().onMessage(ByteBuffer.wrap(create(start).toByteArray())));
+        runFor(1);
+    }
+
+    private static WatchRequest create(long start) {
+        return WatchRequest.newBuilder()
+                .setCreateRequest(WatchCreateRequest.newBuilder().setKey(KEY).setStartRevision(start))
+                .build();
+    }
+
+    private static WatchResponse lastResponse(RecordedCall stream) throws IOException {
+        return WatchResponse.parseFrom(stream.messages().getLast());
+    }
+
+    private static AuthUserAddRequest roleAccount(int number) {
+        return AuthUserAddRequest.newBuilder()
+                .setName("quoin-roles-" + number)
+                .setOptions(UserAddOptions.newBuilder().setNoPassword(true))
+                .build();
+    }
+
+    private void applyAsRoot(InternalRaftRequest.Builder entry) {
+        member.log()
+                .apply(entry.setHeader(
+                        RequestHeader.newBuilder().setID(1).setUsername("root").setAuthRevision(1)));
     }
 
     private long revisionAfterPut() throws IOException {

@@ -6,6 +6,7 @@ import dev.quoin.api.transport.StatusCode;
 import dev.quoin.core.auth.identity.Authentication;
 import dev.quoin.core.auth.password.Passwords;
 import dev.quoin.core.auth.rules.PasswordVersion;
+import dev.quoin.core.auth.rules.Rules;
 import dev.quoin.core.auth.state.AuthRows;
 import dev.quoin.core.auth.token.TokenException;
 import dev.quoin.core.auth.token.Tokens;
@@ -35,8 +36,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Authenticates users. The member that receives a login checks the password. It then proposes the login, without the
- * password, so that all members know the token. If the auth revision changes between these steps, the password is
- * checked again.
+ * password, so that all members know the token. If the password changes between these steps, it is checked again.
  */
 public final class LoginHandler {
     /**
@@ -107,7 +107,6 @@ public final class LoginHandler {
     private final class Attempt {
         private final Call call;
         private final AuthenticateRequest request;
-        private long revision;
         private String passwordId = "";
         private int tries;
 
@@ -121,14 +120,13 @@ public final class LoginHandler {
             checks.submit(call, request.getSerializedSize(), this::begin);
         }
 
-        /** Reads the user only now, because a long wait would often span a change of the auth revision. */
+        /** Reads the user only now, because a long wait could span a password change. */
         private void begin() {
             if (!authentication.isOn()) {
                 throw new RequestException(EtcdError.AUTH_NOT_ENABLED);
             }
             User user;
             try (StoreView view = store.openView()) {
-                revision = AuthRows.revision(view.backend());
                 user = AuthRows.user(view.backend(), request.getName());
             }
             if (user != null && user.getOptions().getNoPassword()) {
@@ -162,10 +160,12 @@ public final class LoginHandler {
 
         private void applied(Outcome outcome) {
             byte[] response = outcome.response();
+            Rules now = authentication.rules();
+            PasswordVersion password = now.password(request.getName());
             if (response == null) {
                 CallResponses.send(call, outcome);
-            } else if (authentication.revision() == revision) {
-                finish(outcome, decoded(response));
+            } else if (now.enabled() && password != null && password.id().equals(passwordId)) {
+                finish(outcome, decoded(response), now.revision());
             } else if (tries < MAX_TRIES) {
                 call.loop().execute(this::check);
             } else {
@@ -181,15 +181,15 @@ public final class LoginHandler {
             }
         }
 
-        private void finish(Outcome outcome, AuthenticateResponse response) {
+        private void finish(Outcome outcome, AuthenticateResponse response, long revision) {
             if (!response.getToken().isEmpty()) {
                 CallResponses.send(call, outcome);
             } else {
-                signatures.submit(call, 0, () -> sign(response));
+                signatures.submit(call, 0, () -> sign(response, revision));
             }
         }
 
-        private void sign(AuthenticateResponse response) {
+        private void sign(AuthenticateResponse response, long revision) {
             try {
                 String token = tokens.sign(request.getName(), revision, passwordId);
                 CallResponses.send(call, response.toBuilder().setToken(token).build());

@@ -62,6 +62,20 @@ final class Progress {
         return true;
     }
 
+    /**
+     * Notifies the live watches of a stream that its client is about to reopen. Otherwise an idle watch would resume at
+     * a revision that may be compacted. The Go client would also repeat the last event before a watch without a start
+     * revision.
+     */
+    void sendResumePoints(WatchStream stream) {
+        for (Watcher watcher : stream.watchers.values()) {
+            long sent = Math.max(ring.last(), watcher.next - 1);
+            if (watcher.state == Watcher.State.LIVE && watcher.start <= sent) {
+                responses.progress(stream, watcher.id(), sent);
+            }
+        }
+    }
+
     /** Starts the periodic notifications for a stream, unless they are already running. */
     void start(WatchStream stream) {
         if (stream.progressTimer == null) {

@@ -38,7 +38,10 @@ public final class WatchHub implements AutoCloseable {
     /** While no watch is behind, the ring keeps 1/16 of its byte limit. */
     private static final int IDLE_SHARE = 16;
 
+    private static final String STALE_TOKEN = "auth: the token of this stream is no longer valid; open a new stream";
+
     private final WatchLimits limits;
+    private final StreamTokens tokens;
     private final RequestBudget requestBudget;
     private final Feed feed;
     private final Watchers watchers;
@@ -70,8 +73,15 @@ public final class WatchHub implements AutoCloseable {
 
     /** Starts the agents. The store must be open for as long as the hub is. */
     public WatchHub(
-            Store store, Host host, ResponseHeaders headers, WatchLimits limits, WatchRules rules, HeapLimit heap) {
+            Store store,
+            Host host,
+            ResponseHeaders headers,
+            WatchLimits limits,
+            WatchRules rules,
+            StreamTokens tokens,
+            HeapLimit heap) {
         this.limits = limits;
+        this.tokens = tokens;
         requestBudget = new RequestBudget(heap.parent(), limits.queuedRequestBytes());
         agent = host.startAgent("watch", INBOX, this::afterBatch);
         logAgent = host.startAgent("watch-log", INBOX, () -> {});
@@ -227,6 +237,13 @@ public final class WatchHub implements AutoCloseable {
         } else {
             WatchRequest request;
             while (!stream.isReserved && (request = stream.nextRequest()) != null) {
+                if (request.hasCreateRequest() && needsNewToken(stream)) {
+                    progress.sendResumePoints(stream);
+                    end(stream);
+                    // The Go client reopens a stream after this code, but not after UNAUTHENTICATED.
+                    stream.call().close(StatusCode.UNAVAILABLE, STALE_TOKEN);
+                    return;
+                }
                 requests.serve(stream, request);
             }
             if (stream.canSend()) {
@@ -235,6 +252,16 @@ public final class WatchHub implements AutoCloseable {
             large.resume(stream);
             stream.grant();
         }
+    }
+
+    /**
+     * Returns true if the stream has outlived its token. A stream that opens with a stale token gets etcd's refusal for
+     * each watch instead, so a client that cannot log in again retries only once. jetcd logs in after that refusal.
+     */
+    private boolean needsNewToken(WatchStream stream) {
+        StreamTokens.State token = tokens.stateOf(stream.call());
+        stream.hadReplaceableToken |= token == StreamTokens.State.REPLACEABLE;
+        return stream.hadReplaceableToken && token == StreamTokens.State.STALE;
     }
 
     private void stop(WatchStream stream) {

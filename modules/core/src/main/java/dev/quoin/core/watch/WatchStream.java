@@ -48,6 +48,8 @@ final class WatchStream implements CallListener {
     final ArrayDeque<Watcher> parked = new ArrayDeque<>();
 
     boolean ended;
+    /** True if the token was {@linkplain StreamTokens.State#REPLACEABLE replaceable} at an earlier create request. */
+    boolean hadReplaceableToken;
     /** The number of watches that are not live. */
     int behind;
     /** No live watch has a higher {@link Watcher#horizon} than this. */

@@ -67,7 +67,13 @@ final class WatchFixture {
         ResponseHeaders headers = new ResponseHeaders(CLUSTER, MEMBER);
         headers.term(TERM);
         return new WatchHub(
-                store, host, headers, limits, (call, range) -> null, new HeapLimit(Long.MAX_VALUE, 0, 0, Meters.NONE));
+                store,
+                host,
+                headers,
+                limits,
+                (call, range) -> null,
+                _ -> StreamTokens.State.FIXED,
+                new HeapLimit(Long.MAX_VALUE, 0, 0, Meters.NONE));
     }
 
     static Store openStore() {

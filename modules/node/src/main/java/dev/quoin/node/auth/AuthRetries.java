@@ -114,7 +114,7 @@ public final class AuthRetries {
             });
         }
 
-        /** Returns false for a revoked token, and for a JWT, whose revision is fixed. */
+        /** Returns false for a revoked token, and for a JWT that an administrator's change has outdated. */
         private boolean hasNewerRevision() {
             try {
                 return authentication.of(call).authRevision() > revision;

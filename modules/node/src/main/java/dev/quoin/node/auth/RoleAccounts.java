@@ -33,7 +33,7 @@ import org.jspecify.annotations.Nullable;
  * mixed cluster and after a downgrade. They would ignore roles in the entry itself, and skip the write. Thread-safe.
  */
 final class RoleAccounts {
-    private static final String PREFIX = "quoin-roles-";
+    private static final String PREFIX = Rules.ROLE_ACCOUNT_PREFIX;
 
     /** Is never created, so the core also denies it the methods that need no role, such as granting a lease. */
     static final String BLOCKED = PREFIX + "blocked";

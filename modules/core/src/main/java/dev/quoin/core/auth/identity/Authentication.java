@@ -46,6 +46,11 @@ public final class Authentication implements Callers {
         return rules.now().enabled();
     }
 
+    /** Returns the current users and roles. */
+    public Rules rules() {
+        return rules.now();
+    }
+
     /** Returns the current auth revision. */
     public long revision() {
         return rules.now().revision();
@@ -53,7 +58,10 @@ public final class Authentication implements Callers {
 
     @Override
     public Caller of(Call call) {
-        Rules now = rules.now();
+        return of(call, rules.now());
+    }
+
+    private Caller of(Call call, Rules now) {
         if (!now.enabled() || isPublicMethod(call.method())) {
             return Caller.ANONYMOUS;
         }
@@ -75,7 +83,10 @@ public final class Authentication implements Callers {
         if (caller == null) {
             throw new RequestException(EtcdError.INVALID_AUTH_TOKEN);
         }
-        return caller;
+        // A new role account does not outdate a JWT. The entry gets the current revision, so all releases apply it.
+        return now.onlyRoleAccountsChangedSince(caller.authRevision())
+                ? Caller.of(caller.username(), now.revision())
+                : caller;
     }
 
     /**
@@ -164,11 +175,13 @@ public final class Authentication implements Callers {
 
     /** Returns the permissions of a call. Looks up the token's user each time this method is called. */
     public Access access(Call call) {
-        Caller caller = of(call);
+        // Read the rules once. A change between two reads would outdate a caller who has just been authenticated.
+        Rules now = rules.now();
+        Caller caller = of(call, now);
         if (caller.isFromProvider() && hasManyRequests(call.method()) && !isStill(caller, call.currentIdentity())) {
             throw new RequestException(EtcdError.INVALID_AUTH_TOKEN);
         }
-        return access(caller);
+        return new Access(now, caller);
     }
 
     private static boolean isStill(Caller caller, Identity current) {

@@ -111,6 +111,16 @@ public final class Access {
         }
     }
 
+    /** Returns true if users or roles have changed since the caller was authenticated. */
+    public boolean hasOldRevision() {
+        return Long.compareUnsigned(caller.authRevision(), rules.revision()) < 0;
+    }
+
+    /** Returns true if an authentication provider has identified the caller by a token. */
+    public boolean isExternal() {
+        return caller.isFromProvider();
+    }
+
     /** Returns the caller's grants, or null if authentication is off. Rejects a caller with a stale auth revision. */
     private @Nullable Grants grants() {
         if (!rules.enabled()) {
@@ -119,7 +129,7 @@ public final class Access {
         if (caller.authRevision() == 0) {
             throw new RequestException(EtcdError.USER_EMPTY);
         }
-        if (Long.compareUnsigned(caller.authRevision(), rules.revision()) < 0) {
+        if (hasOldRevision()) {
             throw new RequestException(EtcdError.AUTH_OLD_REVISION);
         }
         Grants grants = rules.grants(caller.username());

@@ -17,20 +17,33 @@ public final class Rules {
     /** The auth revision of a store whose users and roles have never changed. */
     public static final long FIRST_REVISION = 1;
 
+    /** Starts the names of the users that members create for the roles of external users. */
+    public static final String ROLE_ACCOUNT_PREFIX = "quoin-roles-";
+
     private static final int USER_BYTES = 216;
     private static final int NAME_BYTES = 48;
 
     private final boolean enabled;
     private final long revision;
+    /** All changes after this revision were to role accounts. It may be higher on a member that has restarted. */
+    private final long stableSince;
+
     private final NameMap<Account> users;
     private final NameMap<RoleKeys> roles;
     private final long heapBytes;
 
     private record Account(List<String> roles, PasswordVersion password) {}
 
-    private Rules(boolean enabled, long revision, NameMap<Account> users, NameMap<RoleKeys> roles, long heapBytes) {
+    private Rules(
+            boolean enabled,
+            long revision,
+            long stableSince,
+            NameMap<Account> users,
+            NameMap<RoleKeys> roles,
+            long heapBytes) {
         this.enabled = enabled;
         this.revision = revision;
+        this.stableSince = stableSince;
         this.users = users;
         this.roles = roles;
         this.heapBytes = heapBytes;
@@ -38,7 +51,7 @@ public final class Rules {
 
     /** Returns rules without users and roles. */
     public static Rules empty(boolean enabled, long revision) {
-        return new Rules(enabled, revision, NameMap.empty(), NameMap.empty(), 0);
+        return new Rules(enabled, revision, revision, NameMap.empty(), NameMap.empty(), 0);
     }
 
     /** Returns true if authentication is enabled. */
@@ -52,6 +65,14 @@ public final class Rules {
      */
     public long revision() {
         return revision;
+    }
+
+    /**
+     * Returns true if role accounts, and nothing else, have changed since an auth revision. Members can disagree, so
+     * applying an entry must not depend on this.
+     */
+    public boolean onlyRoleAccountsChangedSince(long earlier) {
+        return stableSince <= earlier && earlier < revision;
     }
 
     /** Returns the grants of a user, or null if the user does not exist. */
@@ -97,7 +118,7 @@ public final class Rules {
 
     /** Returns a copy with authentication enabled or disabled, at a new revision. */
     public Rules switched(boolean on, long newRevision) {
-        return new Rules(on, newRevision, users, roles, heapBytes);
+        return new Rules(on, newRevision, newRevision, users, roles, heapBytes);
     }
 
     /** Returns a copy with a user added or replaced, or removed if {@code user} is null. */
@@ -106,7 +127,10 @@ public final class Rules {
                 ? null
                 : new Account(List.copyOf(user.getRolesList()), passwordAfter(name, user, newRevision));
         long bytes = heapBytes - userBytes(name) + userBytes(name, account);
-        return new Rules(enabled, newRevision, users.with(name, account), roles, bytes);
+        boolean isRoleAccount =
+                user != null && user.getOptions().getNoPassword() && name.startsWith(ROLE_ACCOUNT_PREFIX);
+        long stable = isRoleAccount ? stableSince : newRevision;
+        return new Rules(enabled, newRevision, stable, users.with(name, account), roles, bytes);
     }
 
     private PasswordVersion passwordAfter(String name, User user, long newRevision) {
@@ -119,6 +143,6 @@ public final class Rules {
     public Rules withRole(String name, @Nullable Role role, long newRevision) {
         RoleKeys keys = role == null ? null : RoleKeys.of(role);
         long bytes = heapBytes - roleBytes(name) + (keys == null ? 0 : keys.heapBytes());
-        return new Rules(enabled, newRevision, users, roles.with(name, keys), bytes);
+        return new Rules(enabled, newRevision, newRevision, users, roles.with(name, keys), bytes);
     }
 }
