@@ -43,6 +43,10 @@ final class RecordingListener implements CallListener {
         events.add(CANCEL);
     }
 
+    boolean isEmpty() {
+        return events.isEmpty();
+    }
+
     /** Returns the next event: the bytes of a message, or one of the string constants. */
     Object next() throws InterruptedException {
         Object event = events.poll(PATIENCE_SECONDS, TimeUnit.SECONDS);

@@ -61,6 +61,29 @@ public interface StreamCases extends Cases {
         assertThat(sides.clientCall().outcome()).isEqualTo(OK);
     }
 
+    /** The core opens a deferred stream in a task of the event loop, and has no listener until that task returns. */
+    @Test
+    default void bufferedMessageIsNotDeliveredInsideRequest() throws Exception {
+        Sides sides = openCall(MethodKind.BIDIRECTIONAL);
+        RecordingListener server = sides.server();
+        sides.clientCall().send(someBytes(3));
+        // After a later call on the same connection, the server has received the message.
+        ClientCall later = sides.client().call(METHOD + "Unknown", MethodKind.BIDIRECTIONAL, Map.of(), null);
+        later.halfClose();
+        later.outcome();
+
+        CompletableFuture<Boolean> waited = new CompletableFuture<>();
+        server.call.loop().execute(() -> {
+            server.call.request(1);
+            waited.complete(server.isEmpty());
+        });
+
+        assertThat(await(waited))
+                .as("the listener is not called inside request()")
+                .isTrue();
+        assertThat(server.next()).isEqualTo(someBytes(3));
+    }
+
     @Test
     default void largeMessageArrivesWholeBetweenOtherMessages() throws Exception {
         Sides sides = openCall(MethodKind.BIDIRECTIONAL);

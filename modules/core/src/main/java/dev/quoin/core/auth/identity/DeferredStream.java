@@ -3,6 +3,7 @@ package dev.quoin.core.auth.identity;
 import dev.quoin.api.transport.Call;
 import dev.quoin.api.transport.CallListener;
 import dev.quoin.api.transport.StreamHandler;
+import dev.quoin.core.response.CallResponses;
 import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 
@@ -31,10 +32,15 @@ public final class DeferredStream implements CallListener {
         if (cancelled) {
             return;
         }
-        CallListener listener = handler.open(call);
-        opened = listener;
-        if (halfClosed) {
-            listener.onHalfClose();
+        try {
+            CallListener listener = handler.open(call);
+            opened = listener;
+            if (halfClosed) {
+                listener.onHalfClose();
+            }
+        } catch (RuntimeException e) {
+            // The transport is not the caller, so it cannot end the stream.
+            CallResponses.fail(call, e);
         }
     }
 

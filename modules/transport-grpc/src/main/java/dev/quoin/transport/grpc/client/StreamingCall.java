@@ -88,15 +88,18 @@ final class StreamingCall extends GrpcCall {
 
     @Override
     public void request(int messages) {
-        if (!queue().isCurrent()) {
-            queue().execute(() -> request(messages));
+        if (queue().isCurrent() && isDelivering()) {
+            wanted += messages;
             return;
         }
-        wanted += messages;
-        if (!isDelivering() && !isOver()) {
-            read(Unpooled.EMPTY_BUFFER);
-            settle();
-        }
+        // Even on the loop, the listener must not run inside this method: its owner may still be creating it.
+        queue().execute(() -> {
+            wanted += messages;
+            if (!isOver()) {
+                read(Unpooled.EMPTY_BUFFER);
+                settle();
+            }
+        });
     }
 
     @Override
