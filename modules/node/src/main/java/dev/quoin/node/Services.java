@@ -132,7 +132,7 @@ final class Services {
                         limits,
                         authorizer,
                         storage.auth.arriving,
-                        host.clock()),
+                        host.random("referrals")),
                 authorizer,
                 storage.auth.arriving,
                 observers,
@@ -141,7 +141,7 @@ final class Services {
         leases();
         users();
         members();
-        maintenance(parts.add(new Defragmenter(host, storage.backend)));
+        maintenance(parts.add(new Defragmenter(host, storage.backend)), relay);
         new QuotaService(storage.quotas, cluster.proposer).register(methods);
         new HealthService().register(methods);
         new ReflectionService(methods).register();
@@ -168,7 +168,10 @@ final class Services {
                 cluster.consensus,
                 cluster.role,
                 this::gateBudget);
-        relay.start(clientApi.forRelayedCalls(), leaderStreams::memberStuck);
+        relay.start(
+                clientApi.forRelayedCalls(),
+                () -> leaderStreams.memberStuck(relay.mayBeStale()),
+                storage.watches::shown);
         HealthPages health = new HealthPages(
                 storage.store,
                 cluster.consensus,
@@ -321,9 +324,9 @@ final class Services {
                 .register(methods, peers);
     }
 
-    private void maintenance(Defragmenter defragmenter) {
+    private void maintenance(Defragmenter defragmenter, Relay relay) {
         FullScanTimes times = new FullScanTimes(environment.host());
-        new StatusService(state, cluster.consensus, cluster.role, config.member(), cluster.quota::bytes)
+        new StatusService(state, cluster.consensus, cluster.role, relay, config.member(), cluster.quota::bytes)
                 .register(methods);
         new HashService(state, hasher, storage.hashCache, times, waiting).register(methods);
         new MaintenanceService(state, queues.downloads(), writes, times)

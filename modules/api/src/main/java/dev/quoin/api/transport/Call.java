@@ -175,4 +175,13 @@ public interface Call {
      * member MUST still be served.
      */
     default void preferOtherMembers() {}
+
+    /**
+     * Like {@link #preferOtherMembers}, but also declares that this call has had no effect. If the caller then fails it
+     * with {@link StatusCode#UNAVAILABLE} before any message, the transport may replace the status with a signal that
+     * makes the client's library repeat the call, such as HTTP/2's {@code REFUSED_STREAM}. Call it on the event loop.
+     */
+    default void retryElsewhere() {
+        preferOtherMembers();
+    }
 }

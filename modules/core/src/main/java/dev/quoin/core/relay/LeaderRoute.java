@@ -26,8 +26,8 @@ final class LeaderRoute {
     private static final Logger LOG = LoggerFactory.getLogger(LeaderRoute.class);
     private static final int CHECKS_PER_TIMEOUT = 10;
 
-    /** A shorter wait costs watchers less than moving to another member does. */
-    private static final int BEHIND_TIMEOUTS = 3;
+    /** As long as etcd waits before it ends the streams that require a leader. */
+    private static final int GRACE_TIMEOUTS = 3;
 
     private static final int LOST_TIMEOUTS = 3;
 
@@ -37,10 +37,14 @@ final class LeaderRoute {
     private final PeerHub peers;
     private final long electionNanos;
     private final Runnable onChange;
+    private final Lag lag;
     private final Set<URI> probing = new HashSet<>();
     private volatile boolean active;
     private volatile boolean behind;
     private volatile boolean lost;
+    private volatile boolean staysStuck;
+    private long unstuckAt;
+    private boolean askingEtcd;
     private long reachedAt;
 
     /** The term to which the next two fields refer. */
@@ -49,8 +53,6 @@ final class LeaderRoute {
     private @Nullable URI url;
     private boolean declined;
     private long leaderApplied;
-    private long lastApplied;
-    private long progressAt;
     private Agent.@Nullable Timer timer;
 
     LeaderRoute(
@@ -66,6 +68,8 @@ final class LeaderRoute {
         this.peers = peers;
         this.electionNanos = electionNanos;
         this.onChange = onChange;
+        this.lag = new Lag(electionNanos);
+        this.unstuckAt = context.clock().nanoTime();
     }
 
     /** Returns true if the log or the store makes no progress. Trouble with a shared log is not local. Thread-safe. */
@@ -79,12 +83,21 @@ final class LeaderRoute {
         return active || isStalled() || role.isAside();
     }
 
-    /**
-     * Returns true if a healthy leader is ahead, and this member has applied nothing for several election timeouts.
-     * Thread-safe.
-     */
+    /** Returns true if a healthy leader is so far ahead that this member's events are too late. Thread-safe. */
     boolean isBehind() {
         return behind;
+    }
+
+    /** Returns true if this member cannot follow the others, which continue without it. Thread-safe. */
+    boolean isStuck() {
+        return behind || role.isStuck();
+    }
+
+    /**
+     * Returns true if this member has been stuck for long enough that clients of other members have moved. Thread-safe.
+     */
+    boolean staysStuck() {
+        return staysStuck;
     }
 
     /** Returns true if no leader has accepted relayed calls for longer than an election takes. Thread-safe. */
@@ -133,10 +146,6 @@ final class LeaderRoute {
         ConsensusStatus status = context.consensus().status();
         long now = context.clock().nanoTime();
         boolean lags = status.appliedIndex() < leaderApplied;
-        if (!lags || status.appliedIndex() != lastApplied) {
-            lastApplied = status.appliedIndex();
-            progressAt = now;
-        }
         if (!active || url() != null) {
             reachedAt = now;
         }
@@ -147,8 +156,18 @@ final class LeaderRoute {
             use(null);
             declined = false;
         }
-        behind = url() != null && now - progressAt >= BEHIND_TIMEOUTS * electionNanos;
-        if (active && mayExist()) {
+        boolean followsEtcd = active
+                && status.leaderId() != 0
+                && !status.leader()
+                && !context.consensus().isIsolated()
+                && peers.language(status.leaderId()) == PeerLanguage.ETCD;
+        // An election among the others must not let this member renew anything.
+        boolean othersContinue = url() != null || followsEtcd || behind && !lost && mayExist();
+        behind = lag.isExcessive(status.appliedIndex(), leaderApplied, now) && othersContinue;
+        noteStuck(now);
+        if (followsEtcd) {
+            askEtcd();
+        } else if (active && mayExist()) {
             peers.urls(status.leaderId()).forEach(this::probe);
         }
         if (timer != null) {
@@ -156,6 +175,39 @@ final class LeaderRoute {
         }
         timer = context.agent().schedule(active ? electionNanos / CHECKS_PER_TIMEOUT : electionNanos, this::check);
         onChange.run();
+    }
+
+    private void noteStuck(long now) {
+        if (!isStuck()) {
+            unstuckAt = now;
+        }
+        boolean stays = now - unstuckAt >= GRACE_TIMEOUTS * electionNanos;
+        if (stays && !staysStuck) {
+            LOG.warn("this member cannot keep up with the cluster, and refuses client requests until it has recovered");
+        }
+        staysStuck = stays;
+    }
+
+    /** etcd accepts no probe, but its commit index also shows that the others continue. */
+    private void askEtcd() {
+        if (askingEtcd) {
+            return;
+        }
+        askingEtcd = true;
+        context.consensus().readIndex(new Completion<>() {
+            @Override
+            public void done(Long index) {
+                context.agent().offer(() -> {
+                    askingEtcd = false;
+                    leaderApplied = Math.max(leaderApplied, active ? index : 0);
+                });
+            }
+
+            @Override
+            public void failed(ClusterException cause) {
+                done(0L);
+            }
+        });
     }
 
     private void probe(URI target) {

@@ -24,10 +24,13 @@ import java.util.Map;
 import java.util.Queue;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
+import java.util.function.LongConsumer;
 
 /**
  * Serves clients through the leader while this member's disk hangs or is full. Client libraries keep using every
- * connected member, and do not retry writes, so refusing their requests would fail a share of all writes.
+ * connected member, and do not retry writes, so refusing their requests would fail a share of all writes. Events are
+ * not relayed, so this ends when the member {@linkplain #isStuck is stuck}. A client must not keep a lock or its
+ * leadership through a member that shows it no events.
  *
  * <p>A write is sent to the leader at most once. A call returns to this member's handler only if it is a read, or if it
  * certainly had no effect. The public methods are thread-safe; the queue is owned by the relay agent.
@@ -57,7 +60,6 @@ public final class Relay {
 
     private final MemberContext context;
     private final MemberInfo member;
-    private final MemberRole role;
     private final PeerHub peers;
     private final LeaderRoute route;
     private final LinearizableReads reads;
@@ -74,6 +76,7 @@ public final class Relay {
     private volatile long shownIndex;
 
     private volatile Runnable whileStuck = () -> {};
+    private volatile LongConsumer shown = revision -> {};
 
     /** Creates a relay. The context's agent must be its own, because other agents may wait for the disk. */
     public Relay(
@@ -87,7 +90,6 @@ public final class Relay {
             Meters meters) {
         this.context = context;
         this.member = member;
-        this.role = role;
         this.peers = peers;
         this.reads = reads;
         this.heap = heap;
@@ -102,8 +104,10 @@ public final class Relay {
      * Starts to watch this member, and to serve the calls that other members relay.
      *
      * @param whileStuck runs repeatedly while this member {@linkplain #isStuck is stuck}; must not block
+     * @param shown receives the revision of each relayed response before the client does; must not block
      */
-    public void start(ApiHandler api, Runnable whileStuck) {
+    public void start(ApiHandler api, Runnable whileStuck, LongConsumer shown) {
+        this.shown = shown;
         this.whileStuck = whileStuck;
         peers.respond(RelayRequest.RPC, new RelayServer(context, api, reads, heap, route::isActive));
         context.agent().schedule(electionNanos, route::wake);
@@ -116,7 +120,17 @@ public final class Relay {
 
     /** Returns true if this member cannot follow the others, which continue without it. */
     public boolean isStuck() {
-        return role.isStuck() || route.isBehind();
+        return route.isStuck();
+    }
+
+    /** Returns true if this member has been stuck for several election timeouts. */
+    public boolean staysStuck() {
+        return route.staysStuck();
+    }
+
+    /** Returns true if this member's state may be old, and a leader with the current state is within reach. */
+    public boolean mayBeStale() {
+        return route.isBehind() || isInUse() && route.mayExist() && !route.isLost();
     }
 
     /** Returns true if this member may be serving its clients although it cannot store entries. */
@@ -142,7 +156,7 @@ public final class Relay {
         boolean wanted = switch (kind) {
             case LOCAL, UNRELAYED -> false;
             case SERIALIZABLE -> mustCatchUp();
-            case READ, WRITE, SECRET -> route.isActive() && route.mayExist();
+            case READ, WRITE, SECRET -> route.isActive() && route.mayExist() && !mustRefuse(call);
         };
         if (!wanted || call.header(LOCAL_ONLY) != null) {
             return false;
@@ -156,6 +170,11 @@ public final class Relay {
         }
         exchange.release();
         return false;
+    }
+
+    /** A library that would give up soon is still served during a short stall. */
+    private boolean mustRefuse(Call call) {
+        return isStuck() && (staysStuck() || Referrals.isPersistent(call));
     }
 
     private void routeChanged() {
@@ -286,6 +305,7 @@ public final class Relay {
             RareBranch.RAFT_CALL_RELAYED.reached();
             relayed.increment();
             shownIndex = Math.max(shownIndex, reply.applied());
+            shown.accept(reply.revision());
             if (reply.code() != StatusCode.OK) {
                 end(() -> call.fail(reply.code(), reply.text()));
             } else if (reply.size() <= reply.chunk().remaining()) {

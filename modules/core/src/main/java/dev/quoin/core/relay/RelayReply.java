@@ -9,6 +9,7 @@ import dev.quoin.core.wire.WireReader;
 import dev.quoin.protocol.rpc.PutResponse;
 import dev.quoin.protocol.rpc.ResponseHeader;
 import java.nio.ByteBuffer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The response of the peer RPC {@code relay}.
@@ -54,6 +55,22 @@ record RelayReply(long applied, StatusCode code, String text, int size, long han
         return applied == 0;
     }
 
+    /** Returns the revision in the header of a response's first chunk, or 0 if it has no valid header. */
+    long revision() {
+        try {
+            ResponseHeader header = header(new WireReader().reset(chunk.slice()));
+            return header == null ? 0 : header.getRevision();
+        } catch (RuntimeException e) {
+            return 0;
+        }
+    }
+
+    private static @Nullable ResponseHeader header(WireReader in) {
+        return in.next() && in.field() == PutResponse.HEADER_FIELD_NUMBER && in.isLengthDelimited()
+                ? Decoding.parse(() -> ResponseHeader.parseFrom(in.bytes()))
+                : null;
+    }
+
     byte[] encode() {
         WireBuffer head = new WireBuffer(64)
                 .varint(APPLIED, applied)
@@ -73,10 +90,10 @@ record RelayReply(long applied, StatusCode code, String text, int size, long han
      */
     static ByteBuffer withMemberId(ByteBuffer response, long memberId) {
         WireReader in = new WireReader().reset(response.slice());
-        if (!in.next() || in.field() != PutResponse.HEADER_FIELD_NUMBER || !in.isLengthDelimited()) {
+        ResponseHeader header = header(in);
+        if (header == null) {
             return response.slice();
         }
-        ResponseHeader header = Decoding.parse(() -> ResponseHeader.parseFrom(in.bytes()));
         WireBuffer head = new WireBuffer(64)
                 .message(
                         PutResponse.HEADER_FIELD_NUMBER,

@@ -1,16 +1,16 @@
 package dev.quoin.core.rpc;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.quoin.api.consensus.ConsensusNode;
 import dev.quoin.api.consensus.ConsensusStatus;
-import dev.quoin.api.host.Clock;
 import dev.quoin.api.transport.Call;
-import dev.quoin.api.transport.CallListener;
 import dev.quoin.api.transport.StatusCode;
 import dev.quoin.api.transport.StreamHandler;
 import dev.quoin.api.transport.UnaryHandler;
 import dev.quoin.core.auth.identity.PendingLogins;
 import dev.quoin.core.auth.rules.CallKind;
 import dev.quoin.core.auth.rules.MethodRules;
+import dev.quoin.core.auth.rules.MethodRules.Guard;
 import dev.quoin.core.auth.rules.MethodRules.StreamKind;
 import dev.quoin.core.auth.rules.MethodRules.Trait;
 import dev.quoin.core.kv.RangeQuery;
@@ -18,6 +18,7 @@ import dev.quoin.core.kv.TxnDecoding;
 import dev.quoin.core.kv.TxnExecution;
 import dev.quoin.core.membership.MemberRole;
 import dev.quoin.core.memory.HeapLimit;
+import dev.quoin.core.relay.Referrals;
 import dev.quoin.core.relay.Relay;
 import dev.quoin.core.response.Decoding;
 import dev.quoin.core.response.EndedStream;
@@ -30,6 +31,7 @@ import dev.quoin.protocol.rpc.MemberListRequest;
 import dev.quoin.protocol.rpc.TxnRequest;
 import java.nio.ByteBuffer;
 import java.util.function.Consumer;
+import java.util.random.RandomGenerator;
 
 /**
  * The admission check that runs before every handler. On a learner that is not a read replica, the check admits only
@@ -41,6 +43,9 @@ public final class CallAdmission {
     private static final String HAS_LEADER = "hasleader";
     private static final String YES = "true";
 
+    /** A refused login moves its client once in this many attempts, on average. */
+    private static final int LOGINS_PER_MOVE = 16;
+
     private final ConsensusNode consensus;
     private final MemberRole role;
     private final LeaderStreams streams;
@@ -49,7 +54,9 @@ public final class CallAdmission {
     private final RequestOptions limits;
     private final Authorizer authorizer;
     private final PendingLogins logins;
-    private final RefusedStreams refused;
+
+    @GuardedBy("this")
+    private final RandomGenerator random;
 
     /**
      * Creates the check.
@@ -66,12 +73,12 @@ public final class CallAdmission {
             RequestOptions limits,
             Authorizer authorizer,
             PendingLogins logins,
-            Clock clock) {
+            RandomGenerator random) {
         this.relay = relay;
         this.limits = limits;
         this.authorizer = authorizer;
         this.logins = logins;
-        this.refused = new RefusedStreams(clock);
+        this.random = random;
         this.role = role;
         this.open = new OpenStreams(heap);
         this.consensus = consensus;
@@ -89,10 +96,15 @@ public final class CallAdmission {
                 && (!rules.has(Trait.ON_LEARNER) || kind(method, request).needsCluster())) {
             throw new RequestException(EtcdError.NOT_SUPPORTED_FOR_LEARNER);
         }
+        boolean lacksLeader = !role.hasLeader(status) && needsLeader(call);
         if (consensus.isIsolated() && kind(method, request).needsCluster()) {
+            if (lacksLeader && method == EtcdMethods.AUTHENTICATE) {
+                refuseLogin(call, EtcdError.NO_LEADER.text());
+                return;
+            }
             call.preferOtherMembers();
         }
-        if (!role.hasLeader(status) && needsLeader(call)) {
+        if (lacksLeader) {
             throw new RequestException(EtcdError.NO_LEADER);
         }
         if (!relay.isInUse() || request.remaining() > limits.maxBytes()) {
@@ -102,11 +114,10 @@ public final class CallAdmission {
         CallKind kind = kind(method, request);
         authorizer.authentication().renewToken(call);
         Consumer<ByteBuffer> here = message -> {
-            if (relay.isStuck() && kind.needsCluster()) {
-                call.preferOtherMembers();
-                call.fail(StatusCode.UNAVAILABLE, Relay.TRY_ELSEWHERE);
+            if (relay.isStuck() && (kind.needsCluster() || hasUnknownToken(rules, call))) {
+                refuse(method, kind, call);
             } else if (kind == CallKind.LOCAL && mustFailHealthCheck(rules)) {
-                call.fail(StatusCode.UNAVAILABLE, LeaderStreams.STUCK);
+                call.fail(StatusCode.UNAVAILABLE, Referrals.STUCK);
             } else {
                 local.handle(call, message);
             }
@@ -114,6 +125,38 @@ public final class CallAdmission {
         if (!relay.take(kind, call, request, here)) {
             here.accept(request);
         }
+    }
+
+    /** Returns true if this member must apply more entries before it can check the caller's token. */
+    private boolean hasUnknownToken(MethodRules rules, Call call) {
+        return rules.guard() != Guard.PUBLIC
+                && (logins.isLoginPending(call) || authorizer.authentication().isTokenAhead(call));
+    }
+
+    private void refuse(EtcdMethods method, CallKind kind, Call call) {
+        if (kind == CallKind.LOCAL) {
+            call.fail(StatusCode.UNAVAILABLE, Referrals.STUCK);
+        } else if (method == EtcdMethods.AUTHENTICATE && relay.staysStuck() && Referrals.isPersistent(call)) {
+            refuseLogin(call, needsLeader(call) ? EtcdError.NO_LEADER.text() : Referrals.STUCK);
+        } else {
+            Referrals.unary(call);
+        }
+    }
+
+    /**
+     * etcd's Go client logs in before each stream, and reports an error only after 100 attempts. If each of them waited
+     * for a new connection, a watch would be silent for over a minute. But only a new connection gets a client of a
+     * load balancer to another member.
+     */
+    private void refuseLogin(Call call, String reason) {
+        if (drawMove()) {
+            call.preferOtherMembers();
+        }
+        call.fail(StatusCode.UNAVAILABLE, reason);
+    }
+
+    private synchronized boolean drawMove() {
+        return random.nextInt(LOGINS_PER_MOVE) == 0;
     }
 
     /** Classifies a request, which may need less than its method does. Throws if it cannot be decoded. */
@@ -150,9 +193,8 @@ public final class CallAdmission {
     StreamHandler admitting(EtcdMethods method, StreamHandler handler) {
         MethodRules rules = MethodRules.of(method);
         StreamKind kind = rules.stream();
-        boolean readsState = kind == StreamKind.BACKUP || kind == StreamKind.READ;
-        StreamHandler current = call ->
-                readsState && relay.mustCatchUp() ? authorizer.openAfterBarrier(call, handler) : handler.open(call);
+        StreamHandler current =
+                call -> needsBarrier(kind) ? authorizer.openAfterBarrier(call, handler) : handler.open(call);
         StreamHandler counted = call -> open.open(call, current, method.kind() == MethodKind.SERVER_STREAM);
         return call -> {
             ConsensusStatus status = consensus.status();
@@ -160,52 +202,30 @@ public final class CallAdmission {
             if (role.isRestricted(status) && !rules.has(Trait.ON_LEARNER)) {
                 return EndedStream.with(call, EtcdError.NOT_SUPPORTED_FOR_LEARNER);
             }
-            if (consensus.isIsolated() && (kind == StreamKind.WATCH || kind == StreamKind.RENEWALS)) {
+            if (consensus.isIsolated() && kind != StreamKind.PLAIN && kind != StreamKind.BACKUP) {
                 call.preferOtherMembers();
             }
             if (needsLeader && !role.hasLeader(status)) {
                 return EndedStream.with(call, EtcdError.NO_LEADER);
             }
-            if (relay.isStuck() && !worksWhileStuck(kind, call)) {
-                return kind == StreamKind.WATCH && (needsLeader || role.isStuck())
-                        ? open.open(call, this::refuseWatch, false)
-                        : EndedStream.with(call, new RequestException(EtcdError.NO_LEADER, LeaderStreams.STUCK));
+            if (!relay.isStuck() || kind == StreamKind.BACKUP && !relay.mayBeStale()) {
+                return streams.open(call, counted, kind, needsLeader);
             }
-
-            // A stream that opens during isolation waits, because its client may know no other member.
-            if (kind == StreamKind.RENEWALS && !consensus.isIsolated()) {
-                return streams.openRenewals(call, counted, needsLeader);
+            // The open watches of clients with other members have moved by now. Libraries hide every other error.
+            if (kind == StreamKind.WATCH && needsLeader && relay.staysStuck()) {
+                call.preferOtherMembers();
+                return EndedStream.with(call, EtcdError.NO_LEADER);
             }
-            if (needsLeader) {
-                return streams.open(call, counted);
-            }
-            boolean watches = kind == StreamKind.WATCH || kind == StreamKind.EVENTS;
-            return watches ? streams.openWatch(call, counted) : counted.open(call);
+            LeaderStreams.refuse(kind, call);
+            return request -> {};
         };
     }
 
-    /** Refuses a watch. A client without another member eventually gets an error that its library does not retry. */
-    private CallListener refuseWatch(Call call) {
-        call.request(1);
-        return request -> {
-            boolean isFinal = refused.keepsReturning(call.remoteAddress(), request);
-            if (isFinal) {
-                // Behind a load balancer, a new connection may reach another member.
-                call.preferOtherMembers();
-            }
-            call.fail(StatusCode.UNAVAILABLE, isFinal ? EtcdError.NO_LEADER.text() : LeaderStreams.STUCK);
-        };
+    private boolean needsBarrier(StreamKind kind) {
+        return kind == StreamKind.READ && relay.mustCatchUp() || kind == StreamKind.BACKUP && relay.mayBeStale();
     }
 
     private static boolean needsLeader(Call call) {
         return YES.equals(call.header(HAS_LEADER));
-    }
-
-    /** The leader renews leases in any case, but this member checks the permissions, and may not know the token. */
-    private boolean worksWhileStuck(StreamKind kind, Call call) {
-        return kind == StreamKind.BACKUP && !relay.mustCatchUp()
-                || kind == StreamKind.RENEWALS
-                        && !logins.isLoginPending(call)
-                        && !authorizer.authentication().isTokenAhead(call);
     }
 }

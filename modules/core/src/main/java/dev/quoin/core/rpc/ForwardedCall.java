@@ -129,4 +129,9 @@ public abstract class ForwardedCall implements Call, Waiter {
     public void preferOtherMembers() {
         call.preferOtherMembers();
     }
+
+    @Override
+    public void retryElsewhere() {
+        call.retryElsewhere();
+    }
 }

@@ -18,6 +18,7 @@ final class LeaderBoundCall extends ForwardedCall implements CallListener {
     private final Consumer<LeaderBoundCall> onEnd;
     private @Nullable CallListener handler;
     private boolean ended;
+    private boolean responded;
 
     /**
      * Wraps a call.
@@ -35,15 +36,33 @@ final class LeaderBoundCall extends ForwardedCall implements CallListener {
         return this;
     }
 
-    /** Closes the stream as unavailable. Any thread may call it. */
-    void abort(String reason) {
+    /** Runs a task that closes the stream, and cancels the handler. Any thread may call it. */
+    void abort(Consumer<Call> closing) {
+        abort(closing, true);
+    }
+
+    private void abort(Consumer<Call> closing, boolean evenIfResponded) {
         call.loop().execute(() -> {
             CallListener listener = handler;
-            if (listener != null && isOpen()) {
-                close(StatusCode.UNAVAILABLE, reason);
-                listener.onCancel();
+            synchronized (this) {
+                if (listener == null || ended || responded && !evenIfResponded) {
+                    return;
+                }
+                closing.accept(this);
             }
+            listener.onCancel();
         });
+    }
+
+    /** Like {@link #abort(Consumer)}, but spares a stream whose response has begun. */
+    void abortIfWaiting(Consumer<Call> closing) {
+        abort(closing, false);
+    }
+
+    @Override
+    public synchronized ByteBuffer allocate(int size) {
+        responded = true;
+        return call.allocate(size);
     }
 
     private synchronized boolean isOpen() {
@@ -53,6 +72,7 @@ final class LeaderBoundCall extends ForwardedCall implements CallListener {
     @Override
     public synchronized void send(ByteBuffer message) {
         if (!ended) {
+            responded = true;
             call.send(message);
         }
     }
@@ -60,12 +80,14 @@ final class LeaderBoundCall extends ForwardedCall implements CallListener {
     @Override
     public synchronized void send(List<ByteBuffer> parts) {
         if (!ended) {
+            responded = true;
             call.send(parts);
         }
     }
 
     @Override
     public synchronized boolean beginLargeMessage(int size) {
+        responded = true;
         return ended || call.beginLargeMessage(size);
     }
 

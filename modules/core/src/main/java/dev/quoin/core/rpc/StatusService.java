@@ -9,6 +9,8 @@ import dev.quoin.core.cluster.ClusterTable;
 import dev.quoin.core.cluster.MemberInfo;
 import dev.quoin.core.membership.MemberRole;
 import dev.quoin.core.read.LocalState;
+import dev.quoin.core.relay.Referrals;
+import dev.quoin.core.relay.Relay;
 import dev.quoin.core.response.CallResponses;
 import dev.quoin.core.response.ResponseHeaders;
 import dev.quoin.core.store.DatabaseSize;
@@ -32,15 +34,22 @@ public final class StatusService {
     private final ResponseHeaders headers;
     private final ConsensusNode consensus;
     private final MemberRole role;
+    private final Relay relay;
     private final MemberInfo info;
     private final LongSupplier quotaBytes;
 
     public StatusService(
-            LocalState state, ConsensusNode consensus, MemberRole role, MemberInfo info, LongSupplier quotaBytes) {
+            LocalState state,
+            ConsensusNode consensus,
+            MemberRole role,
+            Relay relay,
+            MemberInfo info,
+            LongSupplier quotaBytes) {
         this.store = state.store();
         this.headers = state.headers();
         this.consensus = consensus;
         this.role = role;
+        this.relay = relay;
         this.info = info;
         this.quotaBytes = quotaBytes;
     }
@@ -70,6 +79,9 @@ public final class StatusService {
                     .setDowngradeInfo(Downgrades.info(view.backend()));
             if (leader == 0) {
                 response.addErrors(EtcdError.NO_LEADER.text());
+            }
+            if (relay.isStuck()) {
+                response.addErrors(Referrals.STUCK);
             }
             for (AlarmMember alarm : Alarms.list(view.backend(), AlarmType.NONE)) {
                 // As in etcd's text format, an ID of 0 is omitted.

@@ -132,6 +132,14 @@ public final class WatchHub implements AutoCloseable {
         wake();
     }
 
+    /**
+     * Records that a client has seen a revision that the store may not have yet. A watch without a start revision then
+     * begins after it. Thread-safe.
+     */
+    public void shown(long revision) {
+        watchers.shown(revision);
+    }
+
     /** Returns the handler to register as a bidirectional stream. */
     public StreamHandler handler() {
         return this::open;

@@ -21,6 +21,8 @@ final class Watchers {
     /** The heap size of the streams and watches. Any thread may read it. */
     private final AtomicLong heapBytes = new AtomicLong();
 
+    private final AtomicLong shown = new AtomicLong();
+
     private int count;
     private int slow;
 
@@ -61,6 +63,11 @@ final class Watchers {
         return (long) WATCH_BYTES + range.from().length + (to == null ? 0 : to.length);
     }
 
+    /** Thread-safe. */
+    void shown(long revision) {
+        shown.accumulateAndGet(revision, Math::max);
+    }
+
     int count() {
         return count;
     }
@@ -73,7 +80,7 @@ final class Watchers {
     /**
      * Adds a watch, which may be up to date or behind.
      *
-     * @return the revision of the store when the watch was added
+     * @return the current revision when the watch was added
      */
     long add(Watcher watcher, long start) {
         if (count++ == 0) {
@@ -82,7 +89,7 @@ final class Watchers {
             feed.open();
             ring.restart(store.revision());
         }
-        long now = store.revision();
+        long now = start > 0 ? store.revision() : Math.max(store.revision(), shown.get());
         watcher.start = Math.max(0, start);
         watcher.next = start > 0 ? start : now + 1;
         WatchStream stream = watcher.stream();

@@ -263,6 +263,18 @@ public interface UnaryCases extends Cases {
     }
 
     @Test
+    default void callThatIsRefusedEverywhereEndsAsUnavailable() throws Exception {
+        TestApi api = new TestApi().unary(METHOD, (call, request) -> {
+            call.retryElsewhere();
+            call.fail(StatusCode.UNAVAILABLE, "use another member");
+        });
+        TransportClient client =
+                harness().client(harness().start(api, TransportHarness.LIMITS).address());
+
+        assertThat(ask(client, METHOD, someBytes(3)).outcome().code()).isEqualTo(StatusCode.UNAVAILABLE);
+    }
+
+    @Test
     default void clientThatIsSentAwayIsStillServed() throws Exception {
         TestApi api = new TestApi().unary(METHOD, (call, request) -> {
             call.preferOtherMembers();

@@ -25,14 +25,14 @@ import org.jspecify.annotations.Nullable;
  *
  * @param certificates its verified certificate chain, leaf first
  * @param refusal the reason for refusing its calls, or empty if it is admitted
- * @param sendAway asks the client to use other members
+ * @param exit moves the client to other members, if that is possible
  */
 record ConnectedClient(
         Authenticator authenticator,
         String address,
         List<X509Certificate> certificates,
         CompletionStage<Optional<String>> refusal,
-        Runnable sendAway) {
+        Departures.@Nullable Exit exit) {
     static final Attributes.Key<ConnectedClient> KEY = Attributes.Key.create("quoin-client");
 
     private static final Metadata.Key<String> TOKEN = Metadata.Key.of("token", Metadata.ASCII_STRING_MARSHALLER);
@@ -67,7 +67,7 @@ record ConnectedClient(
                                     address(connection),
                                     shown,
                                     admit(connection, shown),
-                                    () -> departures.sendAway(connection.get(Grpc.TRANSPORT_ATTR_REMOTE_ADDR))))
+                                    departures.exit(connection.get(Grpc.TRANSPORT_ATTR_REMOTE_ADDR))))
                     .build();
         }
 

@@ -8,6 +8,8 @@ import io.netty.channel.ChannelOutboundHandlerAdapter;
 import io.netty.channel.ChannelPromise;
 import io.netty.channel.ServerChannel;
 import io.netty.channel.socket.DuplexChannel;
+import io.netty.handler.codec.http2.Http2ConnectionHandler;
+import io.netty.handler.codec.http2.Http2Error;
 import java.net.InetSocketAddress;
 import java.net.SocketAddress;
 import java.util.Map;
@@ -28,14 +30,45 @@ final class Departures extends ChannelInboundHandlerAdapter {
         return channel;
     }
 
-    synchronized void sendAway(@Nullable SocketAddress client) {
+    /** Returns the route out of a client's connection, or null for a Unix domain socket. */
+    @Nullable
+    Exit exit(@Nullable SocketAddress client) {
         Channel channel = client == null ? null : connections.get(client);
-        if (channel != null && pauses.begin(client, System.nanoTime())) {
-            connections.remove(client, channel);
-            channel.closeFuture().addListener(closed -> pauses.drained());
-            channel.pipeline().addFirst(new LingeringClose());
-            // grpc-java sends GOAWAY, and closes the connection after its calls have ended.
-            channel.close();
+        return channel == null ? null : new Exit(channel);
+    }
+
+    /** Moves the calls of one connection elsewhere. Owned by the connection's event loop. */
+    final class Exit {
+        private final Channel channel;
+        private boolean sentAway;
+
+        private Exit(Channel channel) {
+            this.channel = channel;
+        }
+
+        void sendAway() {
+            if (!sentAway && channel.isActive() && pauses.begin(channel.remoteAddress(), System.nanoTime())) {
+                sentAway = true;
+                channel.closeFuture().addListener(closed -> pauses.drained());
+                channel.pipeline().addFirst(new LingeringClose());
+                // grpc-java sends GOAWAY, and closes the connection after its calls have ended.
+                channel.close();
+            }
+        }
+
+        /** Returns the ID of the stream that is being opened. With a direct executor, that is the newest one. */
+        int openingStream() {
+            Http2ConnectionHandler http2 = channel.pipeline().get(Http2ConnectionHandler.class);
+            return http2 == null ? 0 : http2.connection().remote().lastStreamCreated();
+        }
+
+        /** Sends REFUSED_STREAM, for which grpc-java's server has no API. */
+        void refuse(int stream) {
+            ChannelHandlerContext context = channel.pipeline().context(Http2ConnectionHandler.class);
+            if (context != null && context.handler() instanceof Http2ConnectionHandler http2) {
+                http2.resetStream(context, stream, Http2Error.REFUSED_STREAM.code(), context.newPromise());
+                context.flush();
+            }
         }
     }
 

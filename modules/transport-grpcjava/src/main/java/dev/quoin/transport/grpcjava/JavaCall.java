@@ -35,6 +35,8 @@ final class JavaCall implements Call {
     private final CallTracer course = CallTracer.current();
     private final EventLoop loop = Loops.current();
     private final Head head;
+    private final Departures.@Nullable Exit exit;
+    private final int streamId;
     private final boolean isUnary;
     private final boolean isWatch;
     private final ResponseMemory budget;
@@ -49,6 +51,7 @@ final class JavaCall implements Call {
     private @Nullable ResponseBuffers buffers;
     private @Nullable Runnable deferredStatus;
     private boolean isReset;
+    private boolean unprocessed;
     private boolean isFinished;
     private @Nullable Future<?> alarm;
     private boolean begun;
@@ -59,6 +62,8 @@ final class JavaCall implements Call {
     JavaCall(ApiMethod method, ServerCall<ByteBuffer, List<ByteBuffer>> call, Metadata headers, ResponseMemory budget) {
         this.call = call;
         head = new Head(method.path(), call, headers, course.timeout());
+        exit = head.client().exit();
+        streamId = exit == null ? 0 : exit.openingStream();
         isUnary = method instanceof ApiMethod.Unary;
         isWatch = ResponseMemory.pauses(method.path());
         this.budget = budget;
@@ -86,7 +91,17 @@ final class JavaCall implements Call {
 
     @Override
     public void preferOtherMembers() {
-        head.client().sendAway().run();
+        if (!loop.inEventLoop()) {
+            loop.execute(this::preferOtherMembers);
+        } else if (exit != null) {
+            exit.sendAway();
+        }
+    }
+
+    @Override
+    public synchronized void retryElsewhere() {
+        preferOtherMembers();
+        unprocessed = true;
     }
 
     @Override
@@ -318,13 +333,17 @@ final class JavaCall implements Call {
             } else {
                 finish(code, message);
             }
-            onCancelled.run();
         }
+        // The handler may hold a lock of its own while it waits to send.
+        onCancelled.run();
     }
 
     private void finish(StatusCode code, String message) {
         if (!isFinished && !isReset) {
             isFinished = true;
+            if (unprocessed && !begun && code == StatusCode.UNAVAILABLE && exit != null && loop.inEventLoop()) {
+                exit.refuse(streamId);
+            }
             call.close(Status.fromCodeValue(code.ordinal()).withDescription(message), new Metadata());
         }
     }

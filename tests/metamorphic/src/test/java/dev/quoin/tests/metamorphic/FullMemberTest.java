@@ -112,7 +112,7 @@ class FullMemberTest {
     }
 
     @Test
-    void memberThatCannotStoreEntriesRelaysRequestsAndMovesWatches() {
+    void memberThatCannotStoreEntriesMovesRequestsAndWatches() {
         Machine full = cluster.followers().getFirst();
         WatchRequest request = WatchRequest.newBuilder()
                 .setCreateRequest(WatchCreateRequest.getDefaultInstance())
@@ -128,7 +128,7 @@ class FullMemberTest {
         assertWritable();
         cluster.run(SETTLE);
 
-        assertThat(full.put("key", "value").isOk()).isTrue();
+        assertThat(full.put("key", "value").wasUnprocessed()).isTrue();
         assertThat(watch.text()).endsWith("use another member");
         assertThat(full.call(EtcdMethods.MAINTENANCE_STATUS, StatusRequest.getDefaultInstance())
                         .isOk())

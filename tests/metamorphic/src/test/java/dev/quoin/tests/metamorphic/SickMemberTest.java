@@ -9,6 +9,7 @@ import dev.quoin.api.transport.StatusCode;
 import dev.quoin.core.fixture.RecordedCall;
 import dev.quoin.core.maintenance.StoreOptions;
 import dev.quoin.core.membership.ClusterOptions;
+import dev.quoin.core.relay.Referrals;
 import dev.quoin.protocol.lock.LockRequest;
 import dev.quoin.protocol.method.EtcdMethods;
 import dev.quoin.protocol.rpc.AlarmRequest;
@@ -22,12 +23,15 @@ import dev.quoin.protocol.rpc.LeaseGrantRequest;
 import dev.quoin.protocol.rpc.LeaseKeepAliveRequest;
 import dev.quoin.protocol.rpc.MoveLeaderRequest;
 import dev.quoin.protocol.rpc.PutRequest;
+import dev.quoin.protocol.rpc.PutResponse;
 import dev.quoin.protocol.rpc.RangeRequest;
 import dev.quoin.protocol.rpc.RangeResponse;
 import dev.quoin.protocol.rpc.SnapshotRequest;
 import dev.quoin.protocol.rpc.StatusRequest;
+import dev.quoin.protocol.rpc.StatusResponse;
 import dev.quoin.protocol.rpc.WatchCreateRequest;
 import dev.quoin.protocol.rpc.WatchRequest;
+import dev.quoin.protocol.rpc.WatchResponse;
 import dev.quoin.testkit.host.SimDisk;
 import dev.quoin.tests.metamorphic.RepairingCluster.Machine;
 import java.io.IOException;
@@ -48,6 +52,9 @@ class SickMemberTest {
             RangeRequest.newBuilder().setKey(KEY).build();
     private static final RangeRequest STALE_GET =
             GET.toBuilder().setSerializable(true).build();
+    private static final WatchRequest WATCH = WatchRequest.newBuilder()
+            .setCreateRequest(WatchCreateRequest.newBuilder().setKey(KEY))
+            .build();
     private static final String RELAYED = "quoin_relayed_requests_total";
     private static final Duration HANG = Duration.ofSeconds(60);
 
@@ -101,17 +108,110 @@ class SickMemberTest {
     void hungDiskFailsNoWrite(boolean onLeader) throws Exception {
         hangDisk(onLeader ? leader : follower);
         write(cluster.machines, 10);
+        cluster.runUntil("all responses", () -> puts.stream().allMatch(RecordedCall::isEnded));
+        // gRPC repeats an unprocessed call on another connection.
+        puts.replaceAll(put -> put.wasUnprocessed() ? cluster.leader().begin(EtcdMethods.KV_PUT, PUT, Map.of()) : put);
 
         assertEachPutAppliedOnce();
     }
 
-    @Test
-    void stuckMemberRelaysReadsAndMovesWatchesUntilItHasCaughtUp() throws Exception {
-        WatchRequest create = WatchRequest.newBuilder()
-                .setCreateRequest(WatchCreateRequest.newBuilder().setKey(KEY))
-                .build();
-        RecordedCall watch = follower.streamRequiringLeader(EtcdMethods.WATCH, create);
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void stuckMemberRenewsNothingUntilItDeliversEventsAgain(boolean leaderIsEtcd) throws Exception {
+        cluster.network.speakAsEtcd(leader.id(), leaderIsEtcd);
+        LeaseKeepAliveRequest renew =
+                LeaseKeepAliveRequest.newBuilder().setID(grant(1)).build();
+        RecordedCall renewals = follower.streamRequiringLeader(EtcdMethods.LEASE_KEEP_ALIVE, renew);
+        RecordedCall watch = follower.streamRequiringLeader(EtcdMethods.WATCH, WATCH);
         makeStuck();
+
+        assertThat(List.of(renewals, watch, follower.call(EtcdMethods.LEASE_KEEP_ALIVE, renew)))
+                .allMatch(call -> call.status() == StatusCode.UNAVAILABLE && call.wasSentAway())
+                .allMatch(call -> call.text().endsWith("use another member"));
+        assertThat(List.of(
+                        follower.put("key", ""),
+                        follower.call(EtcdMethods.KV_RANGE, GET),
+                        follower.call(EtcdMethods.KV_RANGE_STREAM, GET)))
+                .allMatch(call -> call.status() == StatusCode.UNAVAILABLE && call.wasUnprocessed());
+        assertThat(get(leader, GET).getCount()).isZero();
+
+        cluster.run(HANG);
+        RecordedCall resumed = follower.streamRequiringLeader(EtcdMethods.WATCH, WATCH);
+        cluster.runUntil("the watch", () -> !resumed.messages().isEmpty());
+        follower.put("key", "").response();
+        cluster.runUntil("the event", () -> resumed.messages().size() == 2);
+    }
+
+    @Test
+    void stuckMemberReportsItsFaultAndGivesSnapshotOnlyWithoutQuorum() throws Exception {
+        makeStuck();
+
+        RecordedCall status = follower.call(EtcdMethods.MAINTENANCE_STATUS, StatusRequest.getDefaultInstance());
+        assertThat(StatusResponse.parseFrom(status.response()).getErrorsList()).containsExactly(Referrals.STUCK);
+        assertThat(snapshot().status()).isEqualTo(StatusCode.FAILED_PRECONDITION);
+
+        cluster.followers().getLast().kill();
+        leader.kill();
+        cluster.run(Duration.ofSeconds(5));
+        assertThat(snapshot().isOk()).isTrue();
+    }
+
+    private RecordedCall snapshot() {
+        return follower.call(EtcdMethods.MAINTENANCE_SNAPSHOT, SnapshotRequest.getDefaultInstance());
+    }
+
+    @Test
+    void leaderChangeDoesNotLetStuckMemberRelay() {
+        makeStuck();
+        leader.begin(
+                EtcdMethods.MAINTENANCE_MOVE_LEADER,
+                MoveLeaderRequest.newBuilder()
+                        .setTargetID(cluster.followers().getLast().id())
+                        .build(),
+                Map.of());
+        write(List.of(follower), 2);
+        cluster.run(Duration.ofSeconds(1));
+
+        assertThat(puts).allMatch(RecordedCall::wasUnprocessed);
+    }
+
+    @Test
+    void rangeStreamThatWaitsWhenMemberGetsStuckIsRepeatedElsewhere() {
+        stopApplying();
+
+        assertThat(follower.call(EtcdMethods.KV_RANGE_STREAM, GET).wasUnprocessed())
+                .isTrue();
+    }
+
+    @Test
+    void newWatchBeginsAfterRelayedWrite() throws Exception {
+        stopApplying();
+        long written = PutResponse.parseFrom(follower.put("key", "").response())
+                .getHeader()
+                .getRevision();
+
+        RecordedCall watch = follower.begin(EtcdMethods.WATCH, WATCH, Map.of());
+        cluster.runUntil("the watch", () -> !watch.messages().isEmpty());
+
+        assertThat(WatchResponse.parseFrom(watch.messages().getFirst())
+                        .getHeader()
+                        .getRevision())
+                .isEqualTo(written);
+    }
+
+    @Test
+    void isolatedMemberEndsWatchThatRequiresNoLeader() {
+        RecordedCall watch = follower.begin(EtcdMethods.WATCH, WATCH, Map.of());
+        isolate(follower);
+        cluster.run(Duration.ofSeconds(6));
+
+        assertThat(watch.status()).isEqualTo(StatusCode.UNAVAILABLE);
+        assertThat(watch.wasSentAway()).isTrue();
+    }
+
+    @Test
+    void stalledMemberRelaysLargeResponsesUntilItHasRecovered() throws Exception {
+        stall();
         String large = "0123456".repeat(100_000);
         follower.put("key", large).response();
 
@@ -120,17 +220,12 @@ class SickMemberTest {
             assertThat(get(follower, GET).getKvs(0).getValue().toStringUtf8()).isEqualTo(large);
         }
         assertThat(get(follower, STALE_GET).getKvs(0).getValue().toStringUtf8()).isEqualTo(large);
-        assertThat(watch.status()).isEqualTo(StatusCode.UNAVAILABLE);
-        assertThat(watch.text()).endsWith("use another member");
+        assertThat(follower.metric(RELAYED)).isGreaterThan(60);
         assertThat(follower.call(EtcdMethods.MAINTENANCE_ALARM, AlarmRequest.getDefaultInstance())
                         .text())
                 .endsWith("use another member");
 
         assertThat(get(follower, GET).getHeader().getMemberId()).isEqualTo(follower.id());
-        assertThat(follower.call(EtcdMethods.MAINTENANCE_SNAPSHOT, SnapshotRequest.getDefaultInstance())
-                        .text())
-                .as("the snapshot would lack the put")
-                .endsWith("use another member");
 
         cluster.run(HANG);
         double relayed = follower.metric(RELAYED);
@@ -140,7 +235,7 @@ class SickMemberTest {
 
     @Test
     void relayedWriteMayTakeLongerThanPeerRpc() throws Exception {
-        makeStuck();
+        stall();
         cluster.followers()
                 .getLast()
                 .data
@@ -194,29 +289,25 @@ class SickMemberTest {
     }
 
     @Test
-    void watchThatKeepsReturningToStuckMemberEnds() {
-        makeStuck();
-        List<String> errors = new ArrayList<>();
-        for (int i = 0; i < 40; i++) {
-            RecordedCall watch = follower.streamRequiringLeader(EtcdMethods.WATCH, WatchRequest.getDefaultInstance());
-            RecordedCall another = follower.streamRequiringLeader(
-                    EtcdMethods.WATCH,
-                    WatchRequest.newBuilder()
-                            .setCreateRequest(WatchCreateRequest.newBuilder().setStartRevision(i))
-                            .build());
-            cluster.run(Duration.ofMillis(100));
-            errors.add(watch.text());
-            assertThat(another.text()).endsWith("use another member");
-        }
+    void newWatchGetsNoLeaderOnlyAfterOpenWatchesHadTimeToMove() {
+        RecordedCall open = follower.streamRequiringLeader(EtcdMethods.WATCH, WATCH);
+        stopApplying();
+        cluster.runUntil("the end of the watch", open::isEnded);
 
-        assertThat(errors.getFirst()).endsWith("use another member");
-        assertThat(errors.getLast()).isEqualTo("etcdserver: no leader");
+        RecordedCall resumed = follower.streamRequiringLeader(EtcdMethods.WATCH, WATCH);
+        cluster.run(Duration.ofSeconds(4));
+        RecordedCall late = follower.streamRequiringLeader(EtcdMethods.WATCH, WATCH);
+        cluster.runUntil("the refusal", late::isEnded);
+
+        assertThat(resumed.text()).endsWith("use another member");
+        assertThat(late.text()).isEqualTo("etcdserver: no leader");
     }
 
     @Test
     void serializableReadsSeeRelayedWriteDuringTransferAndWorkWithoutQuorum() throws Exception {
-        makeStuck();
+        stopApplying();
         follower.put("key", "").response();
+        cluster.run(Duration.ofSeconds(6));
         Machine next = cluster.followers().getLast();
         leader.begin(
                 EtcdMethods.MAINTENANCE_MOVE_LEADER,
@@ -328,7 +419,8 @@ class SickMemberTest {
                                 .setRole("root")
                                 .build())
                 .response();
-        makeStuck();
+        stopApplying();
+        cluster.run(Duration.ofSeconds(2));
         leader.call(EtcdMethods.AUTH_ENABLE, AuthEnableRequest.getDefaultInstance())
                 .response();
         AuthenticateRequest login = AuthenticateRequest.newBuilder()
@@ -390,12 +482,23 @@ class SickMemberTest {
         assertThat(isolated.put("key", "").wasSentAway()).isFalse();
     }
 
-    /** Writes more than the follower can apply ahead of its hung log. */
-    private void makeStuck() {
+    /** Lets the follower relay calls, while it still applies entries. */
+    private void stall() {
         hangDisk(follower);
+        leader.put("ballast", "").response();
+        cluster.run(Duration.ofSeconds(3));
+    }
+
+    /** Writes more than the follower can apply ahead of its hung log. */
+    private void stopApplying() {
+        stall();
         for (int i = 0; i < 20; i++) {
             leader.put("ballast", "x".repeat(1 << 20)).response();
         }
+    }
+
+    private void makeStuck() {
+        stopApplying();
         cluster.run(Duration.ofSeconds(6));
     }
 

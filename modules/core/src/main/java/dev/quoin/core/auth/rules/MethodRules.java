@@ -37,15 +37,17 @@ public record MethodRules(Guard guard, CallKind kind, StreamKind stream, Set<Tra
     public enum StreamKind {
         /** Is refused while the member is stuck. Also the value for unary methods. */
         PLAIN,
-        /** Also waits until the member has applied the writes that it relayed. */
+        /**
+         * Waits until the member has applied the writes that it relayed. Once it has begun, it needs no more entries.
+         */
         READ,
-        /** Like {@link #READ}, but works while the member is stuck. */
+        /** Like {@link #READ}, but works on a stuck member if no leader is within reach. */
         BACKUP,
-        /** Ends when the member gets stuck. */
+        /** Ends when the member gets stuck or stays isolated. */
         EVENTS,
         /** Like {@link #EVENTS}, and clients reopen it by themselves. */
         WATCH,
-        /** Works while the member is stuck, because the leader serves each request. */
+        /** Ends when the member gets stuck or is isolated. */
         RENEWALS
     }
 

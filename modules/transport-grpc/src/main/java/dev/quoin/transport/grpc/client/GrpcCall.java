@@ -34,6 +34,7 @@ abstract class GrpcCall extends MessageStream implements Call, MessageReader.Sin
     private @Nullable Identity identity;
     private boolean headersSent;
     private boolean delivering;
+    private boolean unprocessed;
     private int held;
     private volatile boolean cancelled;
 
@@ -66,7 +67,18 @@ abstract class GrpcCall extends MessageStream implements Call, MessageReader.Sin
 
     @Override
     public final void preferOtherMembers() {
-        connection().loop().execute(() -> client.sendAway(connection()));
+        // GOAWAY must precede the call's status, or the client could retry on this connection.
+        if (queue().isCurrent()) {
+            client.sendAway(connection());
+        } else {
+            queue().execute(this::preferOtherMembers);
+        }
+    }
+
+    @Override
+    public final void retryElsewhere() {
+        preferOtherMembers();
+        unprocessed = true;
     }
 
     @Override
@@ -191,6 +203,10 @@ abstract class GrpcCall extends MessageStream implements Call, MessageReader.Sin
     }
 
     final void endWith(StatusCode code, String message) {
+        if (unprocessed && !headersSent && code == StatusCode.UNAVAILABLE) {
+            reset(Http2Error.REFUSED_STREAM);
+            return;
+        }
         sendTrailers(headersSent ? Responses.trailers(code, message) : Responses.trailersOnly(code, message));
     }
 

@@ -136,6 +136,16 @@ abstract class HttpCall implements Call, Outbox.Owner {
         send(List.of(message));
     }
 
+    /** Closes the connection after the response, so that a load balancer can choose another member. */
+    @Override
+    public final void preferOtherMembers() {
+        if (!loop.isCurrent()) {
+            loop.execute(this::preferOtherMembers);
+        } else if (!head.exchange().hasEnded()) {
+            head.exchange().closeWhenDone();
+        }
+    }
+
     @Override
     public final boolean isCancelled() {
         return cancelled;

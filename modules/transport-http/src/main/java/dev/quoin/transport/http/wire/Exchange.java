@@ -209,6 +209,11 @@ public final class Exchange {
         owner.closeAfterResponse();
     }
 
+    /** Like {@link #closeAfterResponse}, but keeps reading the body of this request. */
+    public void closeWhenDone() {
+        owner.closeWhenDone();
+    }
+
     private void head(HttpResponse response, @Nullable String contentType) {
         HttpHeaders headers = response.headers();
         common.forEach(headers::set);

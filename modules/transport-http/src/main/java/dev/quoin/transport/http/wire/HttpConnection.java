@@ -254,6 +254,10 @@ public final class HttpConnection extends ChannelInboundHandlerAdapter {
         takeAhead();
     }
 
+    void closeWhenDone() {
+        draining = true;
+    }
+
     void closeAfterResponse() {
         closing = true;
     }
