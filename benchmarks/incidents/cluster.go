@@ -3,6 +3,7 @@ package main
 import (
 	"cmp"
 	"context"
+	"crypto/tls"
 	"errors"
 	"fmt"
 	"os"
@@ -10,12 +11,12 @@ import (
 	"path/filepath"
 	"slices"
 	"strings"
+	"sync/atomic"
 	"syscall"
 	"time"
 
+	pb "go.etcd.io/etcd/api/v3/etcdserverpb"
 	clientv3 "go.etcd.io/etcd/client/v3"
-	"google.golang.org/grpc"
-	"google.golang.org/grpc/backoff"
 )
 
 const (
@@ -24,17 +25,17 @@ const (
 )
 
 type member struct {
-	name, program string
-	id            uint64
-	host          host
-	volume        volume
-	process       *process
+	name, program, scheme string
+	id                    uint64
+	host                  host
+	volume                volume
+	process               *process
 	// admin knows only this member, and is not measured.
 	admin *clientv3.Client
 }
 
-func (m *member) clientURL() string { return "http://" + m.host.address + ":2379" }
-func (m *member) peerURL() string   { return "http://" + m.host.address + ":2380" }
+func (m *member) clientURL() string { return m.scheme + m.host.address + ":2379" }
+func (m *member) peerURL() string   { return m.scheme + m.host.address + ":2380" }
 
 func clientURLs(members []*member) (urls []string) {
 	for _, m := range members {
@@ -46,6 +47,9 @@ func clientURLs(members []*member) (urls []string) {
 // A cluster runs one store. Only the goroutine that measures the store changes it.
 type cluster struct {
 	store
+	// label begins the names of the cluster's files.
+	label   string
+	auth    string
 	index   int
 	opts    *options
 	members []*member
@@ -54,14 +58,28 @@ type cluster struct {
 	term   uint64
 	// exits counts the members that exited by themselves.
 	exits int
+	// processes are killed when the cluster stops.
+	processes []*process
+	// certificates has the TLS configuration of each client identity. It is empty without TLS.
+	certificates map[string]*tls.Config
+}
+
+var clusterCount atomic.Int32
+
+func newCluster(s store, label, auth string, opts *options) *cluster {
+	// etcd has no external users.
+	if auth == authExternal && len(s.quoinPrograms) < len(s.Programs) {
+		auth = authSimple
+	}
+	return &cluster{store: s, label: label, auth: auth, index: int(clusterCount.Add(1)) - 1, opts: opts}
 }
 
 func (c *cluster) path(name string) string {
-	return filepath.Join(sandboxDirectory(), c.Name+"-"+name)
+	return filepath.Join(sandboxDirectory(), c.label+"-"+name)
 }
 
 func (c *cluster) logFile(name string) string {
-	return filepath.Join(cmp.Or(c.opts.logDir, sandboxDirectory()), c.Name+"-"+name+".log")
+	return filepath.Join(cmp.Or(c.opts.logDir, sandboxDirectory()), c.label+"-"+name+".log")
 }
 
 // others returns the other two members, beginning with the next one.
@@ -74,29 +92,46 @@ func (c *cluster) start() (err error) {
 	if err = os.MkdirAll(filepath.Dir(c.logFile("")), 0o755); err != nil {
 		return err
 	}
-	reconnectQuickly := grpc.WithConnectParams(grpc.ConnectParams{
-		Backoff:           backoff.Config{BaseDelay: 200 * time.Millisecond, Multiplier: 1, MaxDelay: time.Second},
-		MinConnectTimeout: probeTimeout,
-	})
+	scheme := "http://"
+	if c.opts.tls {
+		scheme = "https://"
+	}
 	for i := range clusterSize {
-		m := &member{name: fmt.Sprintf("m%d", i+1), program: c.Programs[i%len(c.Programs)]}
+		m := &member{name: fmt.Sprintf("m%d", i+1), program: c.Programs[i%len(c.Programs)], scheme: scheme}
 		if m.host, err = newHost(c.path(m.name), c.index, i); err != nil {
 			return err
 		}
 		if m.volume, err = newVolume(c.path(m.name)); err != nil {
 			return err
 		}
-		if m.admin, err = connect([]*member{m}, reconnectQuickly); err != nil {
-			return err
-		}
 		c.members = append(c.members, m)
 	}
+	if err = errors.Join(c.issueCertificates(), c.startDirectory()); err != nil {
+		return err
+	}
 	for _, m := range c.members {
+		config := c.clientConfig(administrator, m.clientURL())
+		config.DialOptions = reconnectWithin(200 * time.Millisecond)
+		if m.admin, err = clientv3.New(config); err != nil {
+			return err
+		}
 		if err = c.startMember(m); err != nil {
 			return err
 		}
 	}
-	return c.heal()
+	if err = c.heal(); err != nil {
+		return err
+	}
+	return c.enableUsers()
+}
+
+// spawn starts a process that ends with the cluster.
+func (c *cluster) spawn(name string, command *exec.Cmd) (*process, error) {
+	p, err := startProcess(command, c.logFile(name))
+	if err == nil {
+		c.processes = append(c.processes, p)
+	}
+	return p, err
 }
 
 func (c *cluster) startMember(m *member) (err error) {
@@ -104,24 +139,32 @@ func (c *cluster) startMember(m *member) (err error) {
 	for _, peer := range c.members {
 		peers = append(peers, peer.name+"="+peer.peerURL())
 	}
-	m.process, err = startProcess(exec.Command("nsenter", "--net="+m.host.namespace, m.program,
+	command := exec.Command("nsenter", "--net="+m.host.namespace, m.program,
 		"--name="+m.name,
 		"--data-dir="+m.volume.path("data"),
 		"--listen-client-urls="+m.clientURL(),
 		"--advertise-client-urls="+m.clientURL(),
 		"--listen-peer-urls="+m.peerURL(),
 		"--initial-advertise-peer-urls="+m.peerURL(),
-		"--initial-cluster="+strings.Join(peers, ",")), c.logFile(m.name))
+		"--initial-cluster="+strings.Join(peers, ","))
+	command.Args = append(command.Args, c.securityFlags()...)
+	m.process, err = c.spawn(m.name, command)
 	return err
 }
 
-func (c *cluster) stop() {
-	for _, m := range c.members {
-		m.admin.Close()
-		if m.process != nil {
-			m.process.stop(syscall.SIGKILL)
-		}
+// stop returns the CPU time of the cluster's processes.
+func (c *cluster) stop() (cpu time.Duration) {
+	for _, p := range c.processes {
+		p.stop(syscall.SIGKILL)
+		cpu += p.cpu
 	}
+	for _, m := range c.members {
+		if m.admin != nil {
+			m.admin.Close()
+		}
+		m.volume.remove()
+	}
+	return cpu
 }
 
 // restartExited does the job of a service manager.
@@ -154,7 +197,7 @@ func (c *cluster) probe(ctx context.Context) error {
 			}
 			return fmt.Errorf("%s accepts no write: %w", m.name, err)
 		}
-		status, err := m.admin.Status(ctx, m.clientURL())
+		status, err := pb.NewMaintenanceClient(m.admin.ActiveConnection()).Status(ctx, &pb.StatusRequest{})
 		if err != nil {
 			return fmt.Errorf("%s reports no status: %w", m.name, err)
 		}
@@ -169,6 +212,18 @@ func (c *cluster) probe(ctx context.Context) error {
 	}
 	c.leader, c.term = c.members[i], term
 	return nil
+}
+
+// assignRole succeeds if the member had the role at the last probe. Otherwise it moves the leadership.
+func (c *cluster) assignRole(ctx context.Context, m *member, wanted role) error {
+	if (m == c.leader) == (wanted == leader) {
+		return nil
+	}
+	if wanted == follower {
+		m = c.others(m)[0]
+	}
+	_, err := c.leader.admin.MoveLeader(ctx, m.id)
+	return errors.Join(fmt.Errorf("%s does not become the leader", m.name), err)
 }
 
 // chooseSick returns a member with the given role, after the cluster has been healthy in one term for the settle time.
@@ -192,13 +247,8 @@ func (c *cluster) chooseSick(wanted role, round int) (*member, error) {
 		default:
 			sick = c.others(c.leader)[round%2]
 		}
-		if (sick == c.leader) != (wanted == leader) {
-			target := sick
-			if wanted == follower {
-				target = c.others(sick)[0]
-			}
-			_, err := c.leader.admin.MoveLeader(ctx, target.id)
-			return errors.Join(fmt.Errorf("%s does not become the leader", target.name), err)
+		if err := c.assignRole(ctx, sick, wanted); err != nil {
+			return err
 		}
 		if time.Since(healthySince) < c.opts.settle {
 			return errors.New("the cluster does not stay healthy")

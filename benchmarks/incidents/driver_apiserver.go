@@ -7,6 +7,7 @@ import (
 	"crypto/rsa"
 	"crypto/tls"
 	"crypto/x509"
+	"encoding/json"
 	"encoding/pem"
 	"errors"
 	"fmt"
@@ -16,6 +17,7 @@ import (
 	"os/exec"
 	"strconv"
 	"strings"
+	"sync/atomic"
 	"syscall"
 )
 
@@ -29,7 +31,14 @@ type apiServer struct {
 }
 
 func startAPIServer(c *cluster) (driver, error) {
-	port := strconv.Itoa(6443 + c.index)
+	return newAPIServer(c, "apiserver", c.members)
+}
+
+// lastPort numbers the listeners in the sandbox's network namespace.
+var lastPort atomic.Int32
+
+func newAPIServer(c *cluster, name string, members []*member) (*apiServer, error) {
+	port := strconv.Itoa(6442 + int(lastPort.Add(1)))
 	// The server signs its own certificate, and is reachable only in the sandbox.
 	transport := &http.Transport{TLSClientConfig: &tls.Config{InsecureSkipVerify: true}, ForceAttemptHTTP2: true}
 	a := &apiServer{client: &http.Client{Transport: transport}, url: "https://127.0.0.1:" + port, token: rand.Text()}
@@ -39,13 +48,13 @@ func startAPIServer(c *cluster) (driver, error) {
 	}
 	keyText := pem.EncodeToMemory(&pem.Block{Type: "RSA PRIVATE KEY", Bytes: x509.MarshalPKCS1PrivateKey(key)})
 	err = errors.Join(
-		os.WriteFile(c.path("sa.key"), keyText, 0o600),
-		os.WriteFile(c.path("tokens.csv"), []byte(a.token+",admin,admin,system:masters\n"), 0o600))
+		os.WriteFile(c.path(name+"-sa.key"), keyText, 0o600),
+		os.WriteFile(c.path(name+"-tokens.csv"), []byte(a.token+",admin,admin,system:masters\n"), 0o600))
 	if err != nil {
 		return nil, err
 	}
-	a.process, err = startProcess(exec.Command("kube-apiserver",
-		"--etcd-servers="+strings.Join(clientURLs(c.members), ","),
+	command := exec.Command("kube-apiserver",
+		"--etcd-servers="+strings.Join(clientURLs(members), ","),
 		// Compaction would leave free pages in etcd's file, which hide a full volume.
 		"--etcd-compaction-interval=0",
 		"--bind-address=127.0.0.1",
@@ -53,17 +62,22 @@ func startAPIServer(c *cluster) (driver, error) {
 		// The reconciler rejects a loopback address.
 		"--endpoint-reconciler-type=none",
 		"--secure-port="+port,
-		"--cert-dir="+c.path("certificates"),
-		"--token-auth-file="+c.path("tokens.csv"),
+		"--cert-dir="+c.path(name+"-certificates"),
+		"--token-auth-file="+c.path(name+"-tokens.csv"),
 		"--service-account-issuer=https://127.0.0.1",
-		"--service-account-key-file="+c.path("sa.key"),
-		"--service-account-signing-key-file="+c.path("sa.key"),
-		"--service-cluster-ip-range=10.96.0.0/16"), c.logFile("apiserver"))
+		"--service-account-key-file="+c.path(name+"-sa.key"),
+		"--service-account-signing-key-file="+c.path(name+"-sa.key"),
+		"--service-cluster-ip-range=10.96.0.0/16")
+	if c.opts.tls {
+		command.Args = append(command.Args, "--etcd-cafile="+c.path("ca.crt"),
+			"--etcd-certfile="+c.path("root.crt"), "--etcd-keyfile="+c.path("root.key"))
+	}
+	a.process, err = c.spawn(name, command)
 	if err != nil {
 		return nil, err
 	}
 	err = a.process.await(func(ctx context.Context) error {
-		if err := a.send(ctx, http.MethodGet, "/readyz", ""); err != nil || a.read(ctx) == nil {
+		if err := a.send(ctx, http.MethodGet, "/readyz", "", nil); err != nil || a.read(ctx) == nil {
 			return err
 		}
 		return a.write(ctx, "read")
@@ -75,13 +89,16 @@ func startAPIServer(c *cluster) (driver, error) {
 	return a, nil
 }
 
-func (a *apiServer) send(ctx context.Context, method, path, body string) error {
+func (a *apiServer) send(ctx context.Context, method, path, body string, result any) error {
 	request, err := http.NewRequestWithContext(ctx, method, a.url+path, strings.NewReader(body))
 	if err != nil {
 		return err
 	}
 	request.Header.Set("Authorization", "Bearer "+a.token)
 	request.Header.Set("Content-Type", "application/json")
+	if method == http.MethodPatch {
+		request.Header.Set("Content-Type", "application/merge-patch+json")
+	}
 	response, err := a.client.Do(request)
 	if err != nil {
 		return err
@@ -91,17 +108,20 @@ func (a *apiServer) send(ctx context.Context, method, path, body string) error {
 	if response.StatusCode >= http.StatusMultipleChoices {
 		return fmt.Errorf("%s: %s", response.Status, bytes.TrimSpace(text))
 	}
-	return err
+	if err != nil || result == nil {
+		return err
+	}
+	return json.Unmarshal(text, result)
 }
 
 func (a *apiServer) write(ctx context.Context, name string) error {
 	return a.send(ctx, http.MethodPost, configMaps,
-		fmt.Sprintf(`{"apiVersion":"v1","kind":"ConfigMap","metadata":{"name":%q}}`, name))
+		fmt.Sprintf(`{"apiVersion":"v1","kind":"ConfigMap","metadata":{"name":%q}}`, name), nil)
 }
 
 // read passes no resource version, so the API server reads from the store.
 func (a *apiServer) read(ctx context.Context) error {
-	return a.send(ctx, http.MethodGet, configMaps+"/read", "")
+	return a.send(ctx, http.MethodGet, configMaps+"/read", "", nil)
 }
 
 func (a *apiServer) key(name string) string { return "/registry/configmaps/default/" + name }

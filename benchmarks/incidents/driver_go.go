@@ -3,34 +3,60 @@ package main
 import (
 	"context"
 	"fmt"
+	"sync/atomic"
 	"time"
 
 	clientv3 "go.etcd.io/etcd/client/v3"
 	"go.uber.org/zap"
 	"google.golang.org/grpc"
+	"google.golang.org/grpc/backoff"
 )
 
 // goClients names the Go clients after the members that they know.
 var goClients = []string{"all", "healthy", "sick"}
 
-// connect returns a client with kube-apiserver's keepalive settings. It does not wait for a connection.
-func connect(members []*member, dialOptions ...grpc.DialOption) (*clientv3.Client, error) {
-	return clientv3.New(clientv3.Config{
-		Endpoints:            clientURLs(members),
+// clientConfig has kube-apiserver's keepalive settings.
+func (c *cluster) clientConfig(user identity, endpoints ...string) clientv3.Config {
+	return clientv3.Config{
+		Endpoints:            endpoints,
+		TLS:                  c.certificates[user.certificate],
+		Username:             user.name,
+		Password:             user.password,
+		DialTimeout:          requestTimeout,
 		DialKeepAliveTime:    30 * time.Second,
 		DialKeepAliveTimeout: 10 * time.Second,
-		DialOptions:          dialOptions,
 		Logger:               zap.NewNop(),
-	})
+	}
+}
+
+// reconnectWithin limits gRPC's backoff, which otherwise grows to 2 minutes.
+func reconnectWithin(delay time.Duration) []grpc.DialOption {
+	config := backoff.DefaultConfig
+	config.BaseDelay, config.MaxDelay = min(config.BaseDelay, delay), delay
+	return []grpc.DialOption{grpc.WithConnectParams(grpc.ConnectParams{Backoff: config, MinConnectTimeout: 20 * time.Second})}
+}
+
+// getRange sends a Range or a RangeStream.
+func getRange(ctx context.Context, kv clientv3.KV, streamed bool, key string, opts ...clientv3.OpOption) (*clientv3.GetResponse, error) {
+	if !streamed {
+		return kv.Get(ctx, key, opts...)
+	}
+	chunks, err := kv.GetStream(ctx, key, opts...)
+	if err != nil {
+		return nil, err
+	}
+	return clientv3.GetStreamToGetResponse(chunks)
 }
 
 type goDriver struct {
-	etcd *clientv3.Client
+	etcd        *clientv3.Client
+	rangeStream bool
+	reads       atomic.Int64
 }
 
 // newGoDriver returns after each member has served the client.
-func newGoDriver(members []*member) (*goDriver, error) {
-	etcd, err := connect(members)
+func newGoDriver(c *cluster, members []*member) (*goDriver, error) {
+	etcd, err := clientv3.New(c.clientConfig(c.user(), clientURLs(members)...))
 	if err != nil {
 		return nil, err
 	}
@@ -50,7 +76,7 @@ func newGoDriver(members []*member) (*goDriver, error) {
 		etcd.Close()
 		return nil, err
 	}
-	return &goDriver{etcd}, nil
+	return &goDriver{etcd: etcd, rangeStream: c.opts.rangeStream}, nil
 }
 
 // write puts the key in both branches, so a second application raises its version to 2.
@@ -65,7 +91,7 @@ func (d *goDriver) write(ctx context.Context, name string) error {
 }
 
 func (d *goDriver) read(ctx context.Context) error {
-	_, err := d.etcd.Get(ctx, readKey)
+	_, err := getRange(ctx, d.etcd, d.rangeStream && d.reads.Add(1)%2 == 0, readKey)
 	return err
 }
 

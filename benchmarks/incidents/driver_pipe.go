@@ -24,18 +24,23 @@ type pipeDriver struct {
 	pending sync.Map // from the ID to a channel for the response
 }
 
-func startJetcd(c *cluster) (driver, error) {
-	return startPipeDriver(c, "jetcd", os.ExpandEnv("$JAVA_HOME/bin/java"),
+func jetcdCommand(class string) *exec.Cmd {
+	return exec.Command(os.ExpandEnv("$JAVA_HOME/bin/java"),
 		"-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-XX:-UsePerfData", "-Xmx256m",
-		"-cp", os.ExpandEnv("$INCIDENTS_DRIVERS/target/lib/*"), os.ExpandEnv("$INCIDENTS_DRIVERS/JetcdDriver.java"))
+		"-cp", driverFile("target/classes")+":"+driverFile("target/lib/*"), class)
+}
+
+func startJetcd(c *cluster) (driver, error) {
+	return startPipeDriver(c, "jetcd", jetcdCommand("JetcdDriver"))
 }
 
 func startEtcd3(c *cluster) (driver, error) {
-	return startPipeDriver(c, "etcd3", "node", os.ExpandEnv("$INCIDENTS_DRIVERS/etcd3-driver.js"))
+	return startPipeDriver(c, "etcd3", exec.Command("node", driverFile("etcd3-driver.js")))
 }
 
-func startPipeDriver(c *cluster, name, program string, arguments ...string) (driver, error) {
-	command := exec.Command(program, append(arguments, clientURLs(c.members)...)...)
+func startPipeDriver(c *cluster, name string, command *exec.Cmd) (driver, error) {
+	command.Args = append(command.Args, clientURLs(c.members)...)
+	command.Env = c.driverEnvironment()
 	input, err := command.StdinPipe()
 	if err != nil {
 		return nil, err

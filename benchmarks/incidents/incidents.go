@@ -27,6 +27,12 @@ type incident struct {
 	inject func(*fault) error
 }
 
+func (in incident) String() string { return in.name }
+
+const noIncident = "none"
+
+var incidentsAndNone = append([]incident{{noIncident, follower, func(*fault) error { return nil }}}, incidents...)
+
 var incidents = []incident{
 	{"transfer", leader, (*fault).transfer},
 	{"follower-restart", follower, (*fault).restart},
@@ -59,6 +65,10 @@ type fault struct {
 	cluster *cluster
 	sick    *member
 	end     time.Time
+	// staysDown keeps a killed member down until the end.
+	staysDown bool
+	// stopped is set if the member's process did not run.
+	stopped bool
 	// warning is set if the fault may have had no effect.
 	warning string
 }
@@ -75,16 +85,24 @@ func (f *fault) transfer() error {
 }
 
 func (f *fault) restart() error { return f.stopFor(syscall.SIGTERM, 3*time.Second) }
-func (f *fault) kill() error    { return f.stopFor(syscall.SIGKILL, 4*time.Second) }
 
+func (f *fault) kill() error {
+	if f.staysDown {
+		return f.stopFor(syscall.SIGKILL, time.Until(f.end))
+	}
+	return f.stopFor(syscall.SIGKILL, min(4*time.Second, time.Until(f.end)))
+}
+
+// stopFor counts the downtime from the exit, because a member may serve its clients while it shuts down.
 func (f *fault) stopFor(signal syscall.Signal, downtime time.Duration) error {
-	restart := time.After(min(downtime, time.Until(f.end)))
+	f.stopped = true
 	f.sick.process.stop(signal)
-	<-restart
+	time.Sleep(downtime)
 	return f.cluster.startMember(f.sick)
 }
 
 func (f *fault) freeze() error {
+	f.stopped = true
 	if err := f.sick.process.Signal(syscall.SIGSTOP); err != nil {
 		return err
 	}

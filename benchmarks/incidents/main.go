@@ -8,7 +8,6 @@ import (
 	"io"
 	"log"
 	"os"
-	"sync"
 	"time"
 )
 
@@ -17,10 +16,30 @@ const (
 	exitIncomplete = 2
 )
 
+// A benchmark is one command of this program.
+type benchmark interface {
+	measure() error
+	// print prints the results so far, and returns the number of violations. It may run concurrently with measure.
+	print() int
+}
+
+var benchmarks = map[string]func(*options) benchmark{
+	"incidents":    func(opts *options) benchmark { return &report{opts: opts} },
+	"applications": func(opts *options) benchmark { return &trials{opts: opts} },
+	"streams":      func(opts *options) benchmark { return &streamCheck{opts: opts} },
+}
+
 func main() {
 	log.SetFlags(0)
-	log.SetPrefix("incidents: ")
-	opts, err := parseOptions(os.Args[1:])
+	if len(os.Args) < 2 || benchmarks[os.Args[1]] == nil {
+		log.Print("run this program with benchmarks/bench incidents, applications or streams")
+		os.Exit(exitIncomplete)
+	}
+	log.SetPrefix(os.Args[1] + ": ")
+	opts, err := parseOptions(os.Args[1], os.Args[2:])
+	if err == nil && sandboxDirectory() == "" {
+		err = prepare(opts)
+	}
 	switch {
 	case errors.Is(err, flag.ErrHelp):
 	case err != nil:
@@ -29,15 +48,14 @@ func main() {
 	case sandboxDirectory() == "":
 		os.Exit(runInSandbox(opts.workDir))
 	default:
-		os.Exit(compare(opts))
+		os.Exit(compare(opts, benchmarks[os.Args[1]](opts)))
 	}
 }
 
 // compare returns the exit code. It may return in the middle of an incident, because the sandbox cleans up.
-func compare(opts *options) int {
-	results := newReport(opts)
+func compare(opts *options, results benchmark) int {
 	finished := make(chan error, 2)
-	go func() { finished <- measureStores(opts, results) }()
+	go func() { finished <- results.measure() }()
 	go func() {
 		_, _ = io.Copy(io.Discard, os.Stdin)
 		finished <- errors.New("interrupted")
@@ -60,58 +78,4 @@ func compare(opts *options) int {
 	}
 	fmt.Println("No violation.")
 	return 0
-}
-
-func measureStores(opts *options, results *report) error {
-	failures := make([]error, len(opts.stores))
-	var running sync.WaitGroup
-	for i, s := range opts.stores {
-		running.Go(func() {
-			if err := measureStore(i, opts, results); err != nil {
-				log.Printf("%s: %v", s.Name, err)
-				failures[i] = fmt.Errorf("the results of %s are incomplete", s.Name)
-			}
-		})
-		if !opts.parallel {
-			running.Wait()
-		}
-	}
-	running.Wait()
-	return errors.Join(failures...)
-}
-
-func measureStore(index int, opts *options, results *report) error {
-	c := &cluster{store: opts.stores[index], index: index, opts: opts}
-	defer c.stop()
-	log.Printf("%s: starting and warming up", c.Name)
-	if err := c.start(); err != nil {
-		return err
-	}
-	// These clients start slowly, so all runs share them.
-	var shared []*client
-	for _, library := range opts.clients {
-		if start := externalDrivers[library]; start != nil {
-			d, err := start(c)
-			if err != nil {
-				return fmt.Errorf("%s: %w", library, err)
-			}
-			defer d.close()
-			shared = append(shared, &client{name: library, driver: d, retriesWrites: library == "etcd3"})
-		}
-	}
-	if err := warmUp(c, shared); err != nil {
-		return err
-	}
-	for round := 1; round <= opts.rounds; round++ {
-		for _, in := range opts.incidents {
-			result, err := runIncident(c, in, round, shared)
-			if err != nil {
-				return fmt.Errorf("round %d, %s: %w", round, in.name, err)
-			}
-			if err := results.add(result); err != nil {
-				return err
-			}
-		}
-	}
-	return nil
 }

@@ -8,7 +8,7 @@ type host struct {
 }
 
 func newHost(path string, clusterIndex, memberIndex int) (host, error) {
-	subnet := fmt.Sprintf("10.%d.%d", 100+clusterIndex, memberIndex)
+	subnet := fmt.Sprintf("10.%d.%d", 100+clusterIndex%100, clusterIndex/100*clusterSize+memberIndex)
 	h := host{path + ".net", subnet + ".2"}
 	return h, shell(`
 		touch "$1"

@@ -21,6 +21,8 @@ type process struct {
 	*os.Process
 	logFile string
 	exited  chan struct{}
+	// cpu is valid after the exit.
+	cpu time.Duration
 }
 
 func startProcess(command *exec.Cmd, logFile string) (*process, error) {
@@ -36,9 +38,10 @@ func startProcess(command *exec.Cmd, logFile string) (*process, error) {
 	if err := command.Start(); err != nil {
 		return nil, err
 	}
-	p := &process{command.Process, logFile, make(chan struct{})}
+	p := &process{Process: command.Process, logFile: logFile, exited: make(chan struct{})}
 	go func() {
 		_ = command.Wait()
+		p.cpu = command.ProcessState.UserTime() + command.ProcessState.SystemTime()
 		close(p.exited)
 	}()
 	return p, nil

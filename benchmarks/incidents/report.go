@@ -36,15 +36,16 @@ func (r *clientResult) violatef(format string, arguments ...any) {
 }
 
 type runResult struct {
-	Store     string          `json:"store"`
-	Incident  string          `json:"incident"`
-	Round     int             `json:"round"`
-	Sick      string          `json:"sick"`
-	Start     time.Time       `json:"start"`
-	Elections int             `json:"elections"`
-	Exits     int             `json:"exits,omitempty"`
-	Warning   string          `json:"warning,omitempty"`
-	Clients   []*clientResult `json:"clients"`
+	Store      string          `json:"store"`
+	Incident   string          `json:"incident"`
+	Round      int             `json:"round"`
+	Sick       string          `json:"sick"`
+	Start      time.Time       `json:"start"`
+	Elections  int             `json:"elections"`
+	Exits      int             `json:"exits,omitempty"`
+	Warning    string          `json:"warning,omitempty"`
+	MachineCPU int             `json:"machineCpuPercent"`
+	Clients    []*clientResult `json:"clients"`
 }
 
 func (r *runResult) title() string {
@@ -58,8 +59,6 @@ type report struct {
 	runs  []*runResult
 }
 
-func newReport(opts *options) *report { return &report{opts: opts} }
-
 func (r *report) add(run *runResult) error {
 	r.mutex.Lock()
 	defer r.mutex.Unlock()
@@ -72,17 +71,23 @@ func (r *report) add(run *runResult) error {
 		}
 	}
 	log.Print(line)
-	if r.opts.jsonFile == "" {
-		return nil
-	}
-	text, err := json.Marshal(map[string]any{
+	return saveJSON(r.opts.jsonFile, map[string]any{
 		"stores": r.opts.stores, "rate": r.opts.rate, "seconds": r.opts.duration.Seconds(),
 		"parallel": r.opts.parallel, "cores": runtime.NumCPU(), "runs": r.runs,
+		"tls": r.opts.tls, "auth": r.opts.auth, "rangeStream": r.opts.rangeStream,
 	})
+}
+
+// saveJSON does nothing if the file name is empty.
+func saveJSON(file string, results map[string]any) error {
+	if file == "" {
+		return nil
+	}
+	text, err := json.Marshal(results)
 	if err != nil {
 		return err
 	}
-	return os.WriteFile(r.opts.jsonFile, append(text, '\n'), 0o644)
+	return os.WriteFile(file, append(text, '\n'), 0o644)
 }
 
 // print prints the tables, warnings and violations, and returns the number of violations.

@@ -1,7 +1,9 @@
 package main
 
 import (
+	"errors"
 	"fmt"
+	"log"
 	"slices"
 	"sync"
 	"time"
@@ -14,8 +16,63 @@ const (
 	warmupRate = 500
 )
 
+func (results *report) measure() error {
+	opts := results.opts
+	failures := make([]error, len(opts.stores))
+	var running sync.WaitGroup
+	for i, s := range opts.stores {
+		running.Go(func() {
+			if err := measureStore(i, opts, results); err != nil {
+				log.Printf("%s: %v", s.Name, err)
+				failures[i] = fmt.Errorf("the results of %s are incomplete", s.Name)
+			}
+		})
+		if !opts.parallel {
+			running.Wait()
+		}
+	}
+	running.Wait()
+	return errors.Join(failures...)
+}
+
+func measureStore(index int, opts *options, results *report) error {
+	c := newCluster(opts.stores[index], opts.stores[index].Name, opts.auth, opts)
+	defer c.stop()
+	log.Printf("%s: starting and warming up", c.Name)
+	if err := c.start(); err != nil {
+		return err
+	}
+	// These clients start slowly, so all runs share them.
+	var shared []*client
+	for _, library := range opts.clients {
+		if start := externalDrivers[library]; start != nil {
+			d, err := start(c)
+			if err != nil {
+				return fmt.Errorf("%s: %w", library, err)
+			}
+			defer d.close()
+			shared = append(shared, &client{name: library, driver: d, retriesWrites: library == "etcd3"})
+		}
+	}
+	if err := warmUp(c, shared); err != nil {
+		return err
+	}
+	for round := 1; round <= opts.rounds; round++ {
+		for _, in := range opts.incidents {
+			result, err := runIncident(c, in, round, shared)
+			if err != nil {
+				return fmt.Errorf("round %d, %s: %w", round, in.name, err)
+			}
+			if err := results.add(result); err != nil {
+				return err
+			}
+		}
+	}
+	return nil
+}
+
 func warmUp(c *cluster, shared []*client) error {
-	d, err := newGoDriver(c.members)
+	d, err := newGoDriver(c, c.members)
 	if err != nil {
 		return err
 	}
@@ -48,7 +105,7 @@ func runIncident(c *cluster, in incident, round int, shared []*client) (*runResu
 	observers := map[*load]*observer{}
 	if slices.Contains(c.opts.clients, "go") {
 		for i, known := range [][]*member{c.members, c.others(sick), {sick}} {
-			d, err := newGoDriver(known)
+			d, err := newGoDriver(c, known)
 			if err != nil {
 				return nil, err
 			}
@@ -66,6 +123,7 @@ func runIncident(c *cluster, in incident, round int, shared []*client) (*runResu
 	}
 
 	start, term := time.Now(), c.term
+	meter := startCPUMeter()
 	running := startLoads(loads, start)
 	time.Sleep(beforeIncident)
 	f := &fault{cluster: c, sick: sick, end: start.Add(c.opts.duration - afterIncident)}
@@ -82,7 +140,7 @@ func runIncident(c *cluster, in incident, round int, shared []*client) (*runResu
 
 	result := &runResult{
 		Store: c.Name, Incident: in.name, Round: round, Sick: sick.name, Start: start.UTC(),
-		Elections: int(c.term - term), Exits: c.exits, Warning: f.warning,
+		Elections: int(c.term - term), Exits: c.exits, Warning: f.warning, MachineCPU: meter.percent(),
 	}
 	for _, l := range loads {
 		figures := l.summarize()

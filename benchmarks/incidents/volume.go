@@ -31,6 +31,12 @@ func newVolume(path string) (volume, error) {
 	return volume{root}, err
 }
 
+// remove frees the image of a volume that no process uses. If it fails, the sandbox does so at its exit.
+func (v volume) remove() {
+	v.root.Close()
+	_ = shell(`umount "$1"; rm "${1%.volume}.img"`, v.root.Name())
+}
+
 func (v volume) path(name string) string { return filepath.Join(v.root.Name(), name) }
 
 // control does not run fsfreeze, which could outlive this process and freeze the volume after the sandbox's last thaw.

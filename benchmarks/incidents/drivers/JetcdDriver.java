@@ -8,16 +8,14 @@ import io.etcd.jetcd.op.CmpTarget;
 import io.etcd.jetcd.op.Op;
 import io.etcd.jetcd.options.PutOption;
 import java.util.concurrent.CompletableFuture;
+import javax.net.ssl.SSLException;
 
 /** Sends requests through jetcd to the endpoints in its arguments. {@code driver_pipe.go} describes the protocol. */
 final class JetcdDriver {
     private JetcdDriver() {}
 
-    public static void main(String[] endpoints) {
-        try (Client client = Client.builder()
-                .endpoints(endpoints)
-                .loadBalancerPolicy("round_robin")
-                .build()) {
+    public static void main(String[] endpoints) throws SSLException {
+        try (Client client = Clients.builder(endpoints).build()) {
             KV kv = client.getKVClient();
             for (String line = IO.readln(); line != null; line = IO.readln()) {
                 String[] words = line.split(" ");

@@ -1,11 +1,8 @@
 // Sends requests through etcd3 to the endpoints in its arguments. driver_pipe.go describes the protocol.
 const readline = require('node:readline');
-const { Etcd3 } = require('etcd3');
+const { connect } = require('./etcd3-client');
 
-const client = new Etcd3({
-  hosts: process.argv.slice(2),
-  defaultCallOptions: () => ({ deadline: Date.now() + 10_000 }),
-});
+const client = connect(process.argv.slice(2), 10_000);
 
 const requests = {
   read: (key) => client.get(key).string(),

@@ -14,7 +14,7 @@
   <artifactId>quoin-benchmarks-jetcd</artifactId>
   <packaging>pom</packaging>
   <name>Quoin: benchmarks: jetcd</name>
-  <description>The class path of JetcdDriver.java. Only bench incidents uses this file.</description>
+  <description>The class path of the Java programs in this directory.</description>
 
   <dependencies>
     <dependency>

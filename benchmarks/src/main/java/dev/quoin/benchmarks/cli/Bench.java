@@ -49,6 +49,8 @@ import picocli.CommandLine.Spec;
             "  costs          Measures the CPU cost of TLS, encryption and other options.",
             "  control-plane  Compares stores under a real Kubernetes control plane.",
             "  incidents      Counts failed and slow requests while a member has trouble.",
+            "  applications   Checks that applications keep working during a lasting fault.",
+            "  streams        Checks that new authenticated streams get a response.",
             "  crowds         Checks that Quoin serves the bursts that etcd serves.",
             "  ranges         Compares the CPU time of each range shape with etcd.",
             "  mixed          Compares clusters of etcd and Quoin members.",

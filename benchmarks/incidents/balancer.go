@@ -1,0 +1,62 @@
+package main
+
+import (
+	"context"
+	"io"
+	"net"
+	"net/http"
+	"sync/atomic"
+	"time"
+)
+
+const healthInterval = 2 * time.Second
+
+// startBalancer returns the URL of a TCP load balancer. It sends a new connection to the preferred member while that
+// member passes /readyz, and otherwise to the others in turn. Like HAProxy by default, it leaves open connections alone.
+func startBalancer(ctx context.Context, c *cluster, preferred *member) (string, error) {
+	listener, err := net.Listen("tcp", "127.0.0.1:0")
+	if err != nil {
+		return "", err
+	}
+	context.AfterFunc(ctx, func() { listener.Close() })
+	var down atomic.Bool
+	prober := &http.Client{
+		Timeout: healthInterval, Transport: &http.Transport{TLSClientConfig: c.certificates["unnamed"].Clone()},
+	}
+	go every(ctx, healthInterval, func() {
+		response, err := prober.Get(preferred.clientURL() + "/readyz")
+		if err == nil {
+			_, _ = io.Copy(io.Discard, response.Body)
+			response.Body.Close()
+		}
+		down.Store(err != nil || response.StatusCode != http.StatusOK)
+	})
+	others := c.others(preferred)
+	go func() {
+		for turn := 0; ; turn++ {
+			connection, err := listener.Accept()
+			if err != nil {
+				return
+			}
+			target := preferred
+			if down.Load() {
+				target = others[turn%len(others)]
+			}
+			go forward(connection, target)
+		}
+	}()
+	return preferred.scheme + listener.Addr().String(), nil
+}
+
+func forward(client net.Conn, target *member) {
+	defer client.Close()
+	server, err := net.DialTimeout("tcp", target.host.address+":2379", probeTimeout)
+	if err != nil {
+		return
+	}
+	go func() {
+		_, _ = io.Copy(server, client)
+		server.Close()
+	}()
+	_, _ = io.Copy(client, server)
+}

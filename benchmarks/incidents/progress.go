@@ -1,0 +1,129 @@
+package main
+
+import (
+	"fmt"
+	"slices"
+	"sync"
+	"time"
+)
+
+const (
+	// toleratedErrors is the number of errors that an application may get after it has had time to avoid the sick member.
+	toleratedErrors = 2
+	maxViolations   = 3
+)
+
+// A progress records the successes and errors of one application in one layout. It is safe for concurrent use.
+type progress struct {
+	application, layout string
+	// reconnectDelay is the longest time for which the library may leave a stopped member alone after its return.
+	reconnectDelay time.Duration
+
+	mutex      sync.Mutex // guards the fields below
+	events     []event
+	violations []string
+}
+
+// An event without an error is a success.
+type event struct {
+	at  time.Time
+	err error
+}
+
+func (p *progress) report(err error) {
+	p.mutex.Lock()
+	defer p.mutex.Unlock()
+	p.events = append(p.events, event{time.Now(), err})
+}
+
+func (p *progress) violatef(format string, arguments ...any) {
+	p.mutex.Lock()
+	defer p.mutex.Unlock()
+	if len(p.violations) < maxViolations {
+		p.violations = append(p.violations, fmt.Sprintf(format, arguments...))
+	}
+}
+
+// await returns true after a success later than since, or false after the deadline.
+func (p *progress) await(since, deadline time.Time) bool {
+	for ; ; time.Sleep(100 * time.Millisecond) {
+		p.mutex.Lock()
+		found := slices.ContainsFunc(p.events, func(e event) bool { return e.err == nil && e.at.After(since) })
+		p.mutex.Unlock()
+		if found || time.Now().After(deadline) {
+			return found
+		}
+	}
+}
+
+// A timeline describes a trial to the checks.
+type timeline struct {
+	// The incident lasts from start to repaired. At healed, all members accept writes again.
+	start, repaired, healed, end time.Time
+	timeout                      time.Duration
+	// faulty is false for the incident none. stopped is true if the sick member's process did not run.
+	faulty, stopped bool
+}
+
+// recoveryStart returns the time from which the application must work, even if it knows only the sick member.
+func (p *progress) recoveryStart(t timeline) time.Time {
+	if t.stopped && p.layout == layoutSick {
+		return t.healed.Add(p.reconnectDelay)
+	}
+	return t.healed
+}
+
+// longestGap returns the longest part of a period without a success or, if errors count, without any event.
+func longestGap(events []event, from, to time.Time, errorsCount bool) (longest time.Duration) {
+	for _, e := range events {
+		if e.at.After(from) && e.at.Before(to) && (e.err == nil || errorsCount) {
+			longest, from = max(longest, e.at.Sub(from)), e.at
+		}
+	}
+	return max(longest, to.Sub(from))
+}
+
+// judge applies the same checks to every application. benchmarks/README.md gives the reasons for them.
+func (p *progress) judge(t timeline) *applicationResult {
+	p.mutex.Lock()
+	defer p.mutex.Unlock()
+	r := &applicationResult{
+		Application: p.application, Layout: p.layout, Errors: map[string][]int64{},
+		LongestPause:   longestGap(p.events, t.start, t.end, false).Milliseconds(),
+		LongestSilence: longestGap(p.events, t.start, t.end, true).Milliseconds(),
+	}
+	mustWork, mustReport := t.start, t.start
+	if t.faulty && p.layout == layoutSick {
+		mustWork = p.recoveryStart(t)
+		if t.stopped {
+			mustReport = mustWork
+		}
+	}
+	var late []error
+	var last error
+	for _, e := range p.events {
+		switch {
+		case e.at.Before(t.start) || e.at.After(t.end):
+		case e.err == nil:
+			r.Successes++
+		default:
+			r.Failed++
+			last = e.err
+			r.Errors[e.err.Error()] = append(r.Errors[e.err.Error()], e.at.Sub(t.start).Milliseconds())
+			if e.at.After(mustWork.Add(t.timeout)) && e.at.Before(t.repaired) {
+				late = append(late, e.err)
+			}
+		}
+	}
+	if silence := longestGap(p.events, mustReport, t.end, true); silence > t.timeout {
+		r.findf("hang", "neither progress nor an error for %.0f s", silence.Seconds())
+	} else if pause := longestGap(p.events, mustWork, t.end, false); pause > t.timeout {
+		r.findf("stall", "no progress for %.0f s; the last error is: %v", pause.Seconds(), last)
+	} else if len(late) > toleratedErrors {
+		r.findf("errors", "%d errors after the first %v, such as: %v", len(late), t.timeout, late[0])
+	}
+	for _, violation := range p.violations {
+		r.findf("unsafe", "%s", violation)
+	}
+	return r
+}

@@ -1,0 +1,152 @@
+package main
+
+import (
+	"context"
+	"fmt"
+	"slices"
+	"sync"
+	"time"
+)
+
+// A layout names the endpoints that a client knows.
+const (
+	layoutAll      = "all"
+	layoutBalancer = "balancer"
+	layoutHealthy  = "healthy"
+	layoutSick     = "sick"
+	// layoutLeader stands for whichever instance of a replicated application is elected.
+	layoutLeader = "elected"
+)
+
+var layouts = []string{layoutAll, layoutBalancer, layoutHealthy, layoutSick}
+
+// A trial runs the applications through one incident on a new cluster. Only the goroutine that runs it changes it.
+type trial struct {
+	// ctx ends the applications.
+	ctx           context.Context
+	cluster       *cluster
+	incident      incident
+	sick, healthy *member
+	feed          *feed
+	endpoints     map[string][]string
+	tracked       []*progress
+	libraries     []*process
+	// started is canceled after all applications have opened their streams, and before the incident.
+	started context.Context
+}
+
+// setUpMutex keeps concurrent trials from overloading the machine by starting their processes together.
+var setUpMutex sync.Mutex
+
+func (t *trial) track(application, layout string) *progress {
+	p := &progress{application: application, layout: layout}
+	t.tracked = append(t.tracked, p)
+	return p
+}
+
+func runTrial(s store, in incident, round int, opts *options) *trialResult {
+	c := newCluster(s, fmt.Sprintf("%s-%s-%d", s.Name, in.name, round), opts.authOf(in, round), opts)
+	result := &trialResult{Store: s.Name, Incident: in.name, Round: round, Auth: c.auth, Baseline: len(s.quoinPrograms) == 0}
+	ctx, cancel := context.WithCancel(context.Background())
+	t := &trial{ctx: ctx, cluster: c, incident: in}
+	err := t.setUp(round)
+	if err == nil {
+		err = t.run(result)
+	}
+	if err != nil {
+		result.Incomplete = err.Error()
+	}
+	cancel()
+	result.ProcessCPU = c.stop().Milliseconds()
+	return result
+}
+
+func (t *trial) setUp(round int) (err error) {
+	setUpMutex.Lock()
+	unlock := sync.OnceFunc(setUpMutex.Unlock)
+	defer unlock()
+	c := t.cluster
+	if err = c.start(); err != nil {
+		return err
+	}
+	if t.sick, err = c.chooseSick(t.incident.role, round); err != nil {
+		return err
+	}
+	t.healthy = c.others(t.sick)[0]
+	if t.healthy == c.leader {
+		t.healthy = c.others(t.sick)[1]
+	}
+	balancer, err := startBalancer(t.ctx, c, t.sick)
+	if err != nil {
+		return err
+	}
+	t.endpoints = map[string][]string{
+		layoutAll:      clientURLs(slices.Insert(c.others(t.sick), 0, t.sick)),
+		layoutBalancer: {balancer},
+		layoutHealthy:  {t.healthy.clientURL()},
+		layoutSick:     {t.sick.clientURL()},
+	}
+	t.feed = &feed{etcd: t.healthy.admin}
+	if err = poll(readyTimeout, t.feed.write); err != nil {
+		return err
+	}
+	go t.feed.run(t.ctx, t.track("writer", layoutHealthy))
+	started, markStarted := context.WithCancel(t.ctx)
+	defer markStarted()
+	t.started = started
+	for _, a := range c.opts.applications {
+		if err = a.start(t, a.name); err != nil {
+			return fmt.Errorf("%s: %w", a.name, err)
+		}
+	}
+	unlock()
+	// The checks report an application that never works.
+	deadline := time.Now().Add(c.opts.progressTimeout)
+	for _, p := range t.tracked {
+		p.await(time.Time{}, deadline)
+	}
+	markStarted()
+	time.Sleep(2 * beforeIncident)
+	// The load of the start may have caused an election.
+	return poll(readyTimeout, func(ctx context.Context) error {
+		if err := c.probe(ctx); err != nil {
+			return err
+		}
+		return c.assignRole(ctx, t.sick, t.incident.role)
+	})
+}
+
+func (t *trial) run(result *trialResult) error {
+	c, meter, term := t.cluster, startCPUMeter(), t.cluster.term
+	times := timeline{start: time.Now(), timeout: c.opts.progressTimeout, faulty: t.incident.name != noIncident}
+	f := &fault{cluster: c, sick: t.sick, end: times.start.Add(c.opts.incidentDuration), staysDown: true}
+	go t.feed.burst(t.ctx, c.opts.burst)
+	if err := t.incident.inject(f); err != nil {
+		return err
+	}
+	times.stopped = f.stopped || t.sick.process.hasExited()
+	err := c.heal()
+	if err != nil {
+		err = fmt.Errorf("the cluster does not heal: %w", err)
+	}
+	times.healed, times.repaired = time.Now(), f.end
+	f.awaitEnd()
+	result.MachineCPU = meter.percent()
+	// Every application must succeed once more, so that a hang at the end of the incident is noticed.
+	since := time.Now()
+	for _, p := range t.tracked {
+		p.await(since, since.Add(p.recoveryStart(times).Sub(times.healed)+times.timeout))
+	}
+	times.end = time.Now()
+	result.Sick, result.Start, result.Warning = t.sick.name, times.start.UTC(), f.warning
+	result.Elections, result.Exits, result.Healed = int(c.term-term), c.exits, times.healed.Sub(times.start).Milliseconds()
+	for _, p := range t.tracked {
+		result.Applications = append(result.Applications, p.judge(times))
+	}
+	for _, program := range t.libraries {
+		if program.hasExited() {
+			return program.failure("an application exited")
+		}
+	}
+	return err
+}
