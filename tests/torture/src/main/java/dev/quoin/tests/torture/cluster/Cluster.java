@@ -63,6 +63,7 @@ public final class Cluster implements AutoCloseable {
     private final List<Member> machines = new CopyOnWriteArrayList<>();
     private final List<Member> members = new CopyOnWriteArrayList<>();
     private final List<Member> replicas = new CopyOnWriteArrayList<>();
+    private final LeaderTrouble leaderTrouble;
     private @Nullable LogService service;
     private volatile boolean closed;
 
@@ -71,6 +72,11 @@ public final class Cluster implements AutoCloseable {
         this.setup = setup;
         this.journal = journal;
         this.network = setup.network() ? new Network() : null;
+        this.leaderTrouble = new LeaderTrouble(journal::now, () -> machines.forEach(Member::checkProcess));
+    }
+
+    public LeaderTrouble leaderTrouble() {
+        return leaderTrouble;
     }
 
     /** Creates the machines and starts the members, without waiting until they are ready. */
@@ -93,8 +99,8 @@ public final class Cluster implements AutoCloseable {
             certificates.write(setup.directory()).forEach(flags::putIfAbsent);
         }
         for (int i = 0; i <= setup.size() + setup.replicas(); i++) {
-            Member member =
-                    new Member(i + 1, setup, network, certificates == null ? null : certificates.root(), journal);
+            Member member = new Member(
+                    i + 1, setup, network, certificates == null ? null : certificates.root(), journal, leaderTrouble);
             machines.add(member);
             if (member.isEtcd()) {
                 etcdFlags(flags).forEach(member::flag);

@@ -12,8 +12,11 @@ import io.grpc.StatusRuntimeException;
 import io.netty.handler.ssl.SslContext;
 import java.net.ConnectException;
 import java.time.Duration;
+import java.util.Objects;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
+import java.util.function.LongPredicate;
 import org.jspecify.annotations.Nullable;
 
 /** One process of a member, and the connection to it. A call never reaches a later process. Thread-safe. */
@@ -35,15 +38,18 @@ public final class Incarnation {
     private final @Nullable SslContext tls;
     private final @Nullable Volume volume;
     private final Node node;
-    private final MemberLog log;
+    private final LongPredicate mayHaveStoppedRelaying;
     private final boolean etcd;
     private final @Nullable RootToken root;
     private final AtomicLong knownSnapshots = new AtomicLong();
-    private final AtomicLong servedRevision = new AtomicLong(1);
+    private final AtomicReference<Served> served = new AtomicReference<>(new Served(1, 0));
     private volatile ApiClient client;
     private volatile boolean mayFail;
     private boolean disconnected;
     private long connectedAt = System.nanoTime();
+
+    /** The revision of a serializable read, and the {@linkplain Journal#now time} at which that read began. */
+    public record Served(long revision, long began) {}
 
     Incarnation(
             String name,
@@ -51,7 +57,7 @@ public final class Incarnation {
             @Nullable SslContext tls,
             @Nullable Volume volume,
             Node node,
-            MemberLog log,
+            LongPredicate mayHaveStoppedRelaying,
             boolean etcd,
             boolean auth,
             boolean mayFail) {
@@ -60,7 +66,7 @@ public final class Incarnation {
         this.tls = tls;
         this.volume = volume;
         this.node = node;
-        this.log = log;
+        this.mayHaveStoppedRelaying = mayHaveStoppedRelaying;
         this.etcd = etcd;
         this.root = auth ? new RootToken() : null;
         this.mayFail = mayFail;
@@ -146,14 +152,22 @@ public final class Incarnation {
         return knownSnapshots;
     }
 
-    /** Returns the highest revision that this process has returned for a serializable read. */
-    public AtomicLong servedRevision() {
-        return servedRevision;
+    /** Returns the serializable read for which this process has returned the highest revision. */
+    public Served newestServed() {
+        return Objects.requireNonNull(served.get());
     }
 
-    /** Returns true if this process has relayed requests, so that its responses may have been ahead of its data. */
-    public boolean hasRelayed() {
-        return log.contains("relaying client requests to the leader");
+    /** Records a serializable read. */
+    public void served(Served read) {
+        served.updateAndGet(newest -> read.revision >= newest.revision ? read : newest);
+    }
+
+    /**
+     * Returns true if this process may have relayed a read, and has lacked a fit, reachable leader since. It may then
+     * return its own, older data: see docs/guarantees.md.
+     */
+    public boolean mayFallBehind(Served read) {
+        return mayHaveStoppedRelaying.test(read.began);
     }
 
     /** Returns true if a fault entitles this process to exit, and to return any error. */

@@ -46,15 +46,23 @@ public final class Member {
     private final @Nullable WallClock clock;
     private final NodeSpec spec;
     private final MemberLog log;
+    private final LeaderTrouble leaderTrouble;
     private volatile @Nullable Incarnation process;
     private boolean mayFail;
     private int starts;
 
-    Member(int host, Setup setup, @Nullable Network network, @Nullable SslContext tls, Journal journal) {
+    Member(
+            int host,
+            Setup setup,
+            @Nullable Network network,
+            @Nullable SslContext tls,
+            Journal journal,
+            LeaderTrouble leaderTrouble) {
         this.host = host;
         this.tls = tls;
         this.auth = setup.auth();
         this.journal = journal;
+        this.leaderTrouble = leaderTrouble;
         String name = "m" + host;
         address = network == null ? "127.0.0.1" : Network.address(host);
         enterHost = network == null ? List.of() : network.addHost(host);
@@ -169,7 +177,19 @@ public final class Member {
         wrapper.addAll(enterHost);
         starts++;
         process = new Incarnation(
-                toString(), address, tls, volume, spec.through(wrapper).launch(), log, isEtcd(), auth, mayFail);
+                toString(),
+                address,
+                tls,
+                volume,
+                spec.through(wrapper).launch(),
+                this::mayHaveStoppedRelaying,
+                isEtcd(),
+                auth,
+                mayFail);
+    }
+
+    private boolean mayHaveStoppedRelaying(long since) {
+        return log.contains("relaying client requests to the leader") && leaderTrouble.affected(toString(), since);
     }
 
     /** Ends the process with SIGKILL, if there is one. */
@@ -210,6 +230,7 @@ public final class Member {
         Incarnation running = process;
         boolean exited = running != null && !running.mayFail() && hasExited();
         for (String line : log.newLines()) {
+            leaderTrouble.logged(toString(), line);
             if (line.contains("ready to serve client requests")) {
                 journal.memberServed();
             } else if (line.contains("receiving the files of another member's store")) {

@@ -86,6 +86,7 @@ public final class Nemesis {
             journal.event(injection
                     + leader.map(member -> " (leader: " + member + ")").orElse(""));
             journal.count("fault " + injection.fault, 1);
+            announce(injection);
             endings.push(injection.fault.inject(round, injection.victim));
         }
         journal.count("rounds with " + injections.size() + (injections.size() == 1 ? " fault" : " faults"), 1);
@@ -104,7 +105,16 @@ public final class Nemesis {
             monitor.require(done::isDone, REPAIR_STEPS, () -> "the operator cannot " + operator.progress());
         }
         monitor.requireRecovered("after " + injections);
+        cluster.leaderTrouble().recovered();
         return injections.stream().map(Injection::fault).toList();
+    }
+
+    private void announce(Injection injection) {
+        switch (injection.fault) {
+            case FULL_DISK, SLOW_DISK, HUNG_DISK ->
+                cluster.leaderTrouble().diskFaultBegins(injection.victim.toString());
+            default -> cluster.leaderTrouble().faultBegins();
+        }
     }
 
     /** Returns true if the next round upgrades a member. */

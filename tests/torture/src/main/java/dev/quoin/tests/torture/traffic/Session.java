@@ -115,7 +115,9 @@ final class Session implements AutoCloseable {
     }
 
     RangeResponse range(Incarnation process, RangeRequest request) {
-        long began = request.getSerializable() ? process.servedRevision().get() : judge.floor();
+        Incarnation.Served newest = process.newestServed();
+        long sentAt = journal.now();
+        long began = request.getSerializable() ? newest.revision() : judge.floor();
         RangeResponse response;
         try {
             response = call(process, EtcdMethods.KV_RANGE, request, RangeResponse.class, EtcdError.COMPACTED.text());
@@ -131,9 +133,8 @@ final class Session implements AutoCloseable {
         if (!request.getSerializable()) {
             judge.acknowledged(revision, checkers -> checkers.operations().range(began, request, response));
         } else if (revision >= oldest) {
-            process.servedRevision().accumulateAndGet(revision, Math::max);
-            // A member that can no longer relay returns its own, older data: see docs/guarantees.md.
-            boolean fellBack = revision < began && process.hasRelayed();
+            process.served(new Incarnation.Served(revision, sentAt));
+            boolean fellBack = revision < began && process.mayFallBehind(newest);
             if (fellBack) {
                 journal.count("serializable reads behind a relayed one", 1);
             }
