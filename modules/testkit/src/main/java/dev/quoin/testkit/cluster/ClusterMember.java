@@ -215,8 +215,8 @@ final class ClusterMember {
     }
 
     /**
-     * Returns the highest revision that clients have seen from this process. A serializable read must never return a
-     * lower one.
+     * Returns the highest revision that clients have seen from the store of this process. A serializable read must
+     * never return a lower one.
      */
     long seenRevision() {
         return process == null ? 1 : process.seenRevision;
@@ -232,11 +232,7 @@ final class ClusterMember {
         }
     }
 
-    /**
-     * Returns a value that changes when the process restarts or relays a call, or null if there is no process. A member
-     * that cannot reach the leader serves serializable reads from its own state, which may be older than a relayed
-     * response.
-     */
+    /** Returns a value that changes when the process restarts or relays a call, or null if there is no process. */
     @Nullable
     Object sourceKey() {
         String relayed = "quoin_relayed_requests_total";

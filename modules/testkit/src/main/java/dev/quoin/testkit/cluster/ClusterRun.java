@@ -33,6 +33,7 @@ public final class ClusterRun {
     private final RandomGenerator random;
     private final Roster roster;
     private final Nemesis nemesis;
+    private final StreamClient streams;
     private @Nullable LostDisks lostDisks;
     private final int founders;
     private final List<WatchClient> watchers = new ArrayList<>();
@@ -46,6 +47,7 @@ public final class ClusterRun {
         this.roster = roster;
         this.founders = world.founders.size();
         this.nemesis = new Nemesis(world, roster);
+        this.streams = new StreamClient(world);
     }
 
     /**
@@ -124,6 +126,7 @@ public final class ClusterRun {
             skipToCheckpoint();
         }
         checkConfigurations();
+        world.shown.start();
         nemesis.start();
         if (world.has(Feature.REPAIR) && !world.scenario.hasFixedMembers()) {
             lostDisks = new LostDisks(world, roster, users.stream().anyMatch(MembershipClient.class::isInstance));
@@ -212,13 +215,20 @@ public final class ClusterRun {
         ClusterMember faulty = random.nextInt(4) == 0 ? any : world.leaderOr(any);
         List<PermanentFault> faults = List.of(PermanentFault.values());
         PermanentFault fault = faults.get(random.nextInt(faults.size()));
-        Liveness liveness = new Liveness(world, faulty.name() + " is faulty (" + fault + ")");
+        String situation = faulty.name() + " is faulty (" + fault + ")";
+        Liveness liveness = new Liveness(world, situation);
         Runnable watchEnds = fault == PermanentFault.ISOLATED && world.factory.needsPeers()
                 ? liveness.watchWithLeader(faulty)
                 : () -> {};
         fault.inflict(world, faulty);
-        liveness.check(world.members.stream().filter(member -> member != faulty).toList());
+        List<ClusterMember> healthy =
+                world.members.stream().filter(member -> member != faulty).toList();
+        liveness.check(healthy);
         watchEnds.run();
+        if (fault != PermanentFault.PAUSED) {
+            new PartialService(world, liveness, faulty, healthy.getFirst()).check();
+        }
+        streams.awaitResponses(situation);
         PermanentFault.reset(world, faulty);
         roster.start(faulty);
     }
@@ -249,6 +259,7 @@ public final class ClusterRun {
                 "all watches are complete",
                 () -> watchers.stream().flatMap(WatchClient::histories).allMatch(WatchHistory::isComplete),
                 TIMEOUT);
+        streams.awaitResponses("all faults are removed");
         awaitAgreement();
         new FinalComparison(world, roster).run();
     }
@@ -280,6 +291,11 @@ public final class ClusterRun {
             }
         }
         users.add(new MaintenanceClient(world));
+        if (world.scenario == Scenario.MIXED
+                || world.scenario == Scenario.FAULTY_MEMBER
+                || world.scenario == Scenario.FULL_VOLUME) {
+            users.add(streams);
+        }
         for (int i = 0; world.scenario == Scenario.LONG_LEASES && i < LONG_LEASE_CLIENTS; i++) {
             longLeases.add(new LongLeaseClient(world, LEASE_CLIENTS + i));
         }

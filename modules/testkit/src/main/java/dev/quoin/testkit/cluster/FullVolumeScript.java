@@ -35,6 +35,7 @@ final class FullVolumeScript extends Script {
             }
             liveness.check(votersOtherThan(full));
         }
+        new PartialService(world, liveness, full, votersOtherThan(full).getFirst()).check();
         if (random.nextBoolean()) {
             remove(full);
             liveness.check(votersOtherThan(full));

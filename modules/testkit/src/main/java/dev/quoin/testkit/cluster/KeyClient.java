@@ -25,7 +25,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
-import org.jspecify.annotations.Nullable;
 
 /**
  * A client that sends puts, deletes, transactions, reads, compactions and hash requests. It uses few keys, so that
@@ -93,12 +92,12 @@ final class KeyClient extends Client {
                 .setPrevKv(random.nextBoolean())
                 .build();
         long began = operations.begin();
-        Object process = member.sourceKey();
+        ShownRevisions.Call call = world.shown.begin(member);
         send(member, EtcdMethods.KV_PUT, request, reply -> {
             if (reply.isOk()) {
                 PutResponse response = reply.as(PutResponse.parser());
                 operations.put(began, request, response);
-                recordRevision(member, process, response.getHeader().getRevision());
+                call.showed(response.getHeader().getRevision());
                 seen.put(request.getKey().toStringUtf8(), response.getHeader().getRevision());
             }
         });
@@ -112,12 +111,12 @@ final class KeyClient extends Client {
                 .setPrevKv(random.nextBoolean())
                 .build();
         long began = operations.begin();
-        Object process = member.sourceKey();
+        ShownRevisions.Call call = world.shown.begin(member);
         send(member, EtcdMethods.KV_DELETE_RANGE, request, reply -> {
             if (reply.isOk()) {
                 DeleteRangeResponse response = reply.as(DeleteRangeResponse.parser());
                 operations.delete(began, request, response);
-                recordRevision(member, process, response.getHeader().getRevision());
+                call.showed(response.getHeader().getRevision());
             }
         });
     }
@@ -165,12 +164,12 @@ final class KeyClient extends Client {
         }
         TxnRequest request = txn.build();
         long began = operations.begin();
-        Object process = member.sourceKey();
+        ShownRevisions.Call call = world.shown.begin(member);
         send(member, EtcdMethods.KV_TXN, request, reply -> {
             if (reply.isOk()) {
                 TxnResponse response = reply.as(TxnResponse.parser());
                 operations.txn(began, request, response);
-                recordRevision(member, process, response.getHeader().getRevision());
+                call.showed(response.getHeader().getRevision());
                 recordModRevision(key, response);
             }
         });
@@ -178,10 +177,14 @@ final class KeyClient extends Client {
 
     private void anyTxn(ClusterMember member) {
         TxnRequest request = shapes.next(world.checks.ledger.store());
-        long began = TxnShapes.isSerializable(request) ? member.seenRevision() : operations.begin();
+        long began = operations.begin();
+        ShownRevisions.Call call = world.shown.begin(member);
         send(member, EtcdMethods.KV_TXN, request, reply -> {
             if (reply.isOk()) {
-                operations.anyTxn(began, request, reply.as(TxnResponse.parser()));
+                operations.anyTxn(
+                        TxnShapes.isSerializable(request) ? call.floor() : began,
+                        request,
+                        reply.as(TxnResponse.parser()));
             }
         });
     }
@@ -207,7 +210,7 @@ final class KeyClient extends Client {
                 .setRevision(random.nextInt(6) == 0 ? 1 + random.nextLong(current) : 0)
                 .build();
         long began = request.getSerializable() ? member.seenRevision() : operations.begin();
-        Object process = member.sourceKey();
+        ShownRevisions.Call call = world.shown.begin(member);
         boolean streamed = random.nextInt(8) == 0;
         RangeResponse.Builder merged = RangeResponse.newBuilder();
         Consumer<byte[]> merge = message -> merged.mergeFrom(
@@ -217,16 +220,11 @@ final class KeyClient extends Client {
         send(member, streamed ? EtcdMethods.KV_RANGE_STREAM : EtcdMethods.KV_RANGE, request, merge, reply -> {
             if (reply.isOk()) {
                 RangeResponse response = merged.build();
-                operations.range(began, request, response);
-                recordRevision(member, process, response.getHeader().getRevision());
+                // A stream is never relayed.
+                operations.range(request.getSerializable() && !streamed ? call.floor() : began, request, response);
+                call.showed(response.getHeader().getRevision());
             }
         });
-    }
-
-    private static void recordRevision(ClusterMember member, @Nullable Object process, long revision) {
-        if (process != null) {
-            member.recordRevision(process, revision);
-        }
     }
 
     private void compact(ClusterMember member) {

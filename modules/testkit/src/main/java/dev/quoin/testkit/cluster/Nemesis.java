@@ -18,6 +18,7 @@ import java.util.random.RandomGenerator;
 final class Nemesis {
     private static final long MAX_SYNC_NANOS = 5_000_000;
     private static final Duration TRANSFER_TIMEOUT = Duration.ofMillis(500);
+    private static final Duration LONGEST_FAULT = Duration.ofMillis(4100);
 
     private final World world;
     private final Roster roster;
@@ -51,7 +52,23 @@ final class Nemesis {
         LAGGING_SUCCESSOR,
         OVERTAKING_SNAPSHOT,
         INSTALLING_LEADER,
-        FULL_VOLUME
+        FULL_VOLUME;
+
+        boolean hindersMessages() {
+            return switch (this) {
+                case PARTITION,
+                        ONE_WAY,
+                        LOSS,
+                        DISORDER,
+                        DELAY,
+                        PAUSE,
+                        LAGGING_THREADS,
+                        LAGGING_SUCCESSOR,
+                        OVERTAKING_SNAPSHOT,
+                        INSTALLING_LEADER -> true;
+                default -> false;
+            };
+        }
     }
 
     Nemesis(World world, Roster roster) {
@@ -132,6 +149,7 @@ final class Nemesis {
         world.fault("removes all faults");
         links.healAll();
         threads.healAll();
+        world.shown.reachable();
         for (ClusterMember member : world.members) {
             resetDiskLatency(member);
             member.site().host().disk().heal();
@@ -149,6 +167,9 @@ final class Nemesis {
         ClusterMember member = World.any(roster.members(), random);
         if (member == null) {
             return;
+        }
+        if (fault.hindersMessages()) {
+            world.shown.mayBeUnreachable(LONGEST_FAULT);
         }
         switch (fault) {
             case PARTITION -> links.partition();

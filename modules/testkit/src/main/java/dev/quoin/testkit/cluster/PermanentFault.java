@@ -26,6 +26,9 @@ enum PermanentFault {
         if (this == HUNG_APPLY || this == FROZEN_VOLUME) {
             host.suspend(world.factory::isApplyThread);
         }
+        if (this == PAUSED || this == ISOLATED) {
+            world.shown.mayBeUnreachable(FOREVER);
+        }
         if (this == PAUSED) {
             member.pause();
         }
@@ -41,5 +44,6 @@ enum PermanentFault {
         member.site().host().disk().stallSyncsUntil(0);
         member.site().host().disk().reportFullUntil(0);
         world.network.mend();
+        world.shown.reachable();
     }
 }

@@ -32,6 +32,7 @@ final class World {
     final String suffix;
 
     final RootSession root;
+    final ShownRevisions shown = new ShownRevisions(this);
 
     /** True after a disaster has ended this cluster. Its clients, operators and faults then do nothing. */
     boolean ended;

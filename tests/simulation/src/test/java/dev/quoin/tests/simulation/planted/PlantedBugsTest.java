@@ -290,6 +290,33 @@ class PlantedBugsTest {
     }
 
     @Test
+    void serializableReadIgnoresRelayedResponses() {
+        find(
+                PlantedBug.of("a member forgets that it has relayed responses that are newer than its store")
+                        .inCore("relay/Relay", "shownIndex = Math.max(shownIndex, reply.applied());", ""),
+                Scenario.FAULTY_MEMBER,
+                "a response at revision");
+    }
+
+    @Test
+    void stuckMemberKeepsServing() {
+        find(
+                PlantedBug.of("a member that applies nothing keeps relaying writes and renewing leases")
+                        .inCore("relay/Relay", "return route.isStuck();", "return false;"),
+                Scenario.FAULTY_MEMBER,
+                "delivers no events");
+    }
+
+    @Test
+    void deferredStreamLosesRequest() {
+        find(
+                PlantedBug.of("a stream that has waited for a login loses its request")
+                        .inCore("auth/identity/DeferredStream", "opened.onMessage(message);", ""),
+                seed -> Scenario.of(seed) == Scenario.MIXED && hasSimpleTokens(seed),
+                "responds to the stream");
+    }
+
+    @Test
     void nothingIsFoundInCleanCopy() {
         MemberFactory members = BuggyMembers.members(java.util.Map.of());
         for (long seed = 1; seed <= CLEAN_SEEDS; seed++) {
