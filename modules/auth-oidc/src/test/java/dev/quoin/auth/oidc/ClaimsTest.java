@@ -6,6 +6,7 @@ import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
+import com.nimbusds.jose.util.Base64URL;
 import dev.quoin.api.auth.AuthContext;
 import dev.quoin.api.auth.Authenticator;
 import dev.quoin.api.auth.Credentials;
@@ -40,6 +41,13 @@ final class ClaimsTest {
         try (Authenticator opened = provider.open(provider.configSpec().read(configuration), context)) {
             return opened.identify(new Credentials(Authenticator.Listener.CLIENT, List.of(), token));
         }
+    }
+
+    @Test
+    void acceptsCertificateThumbprintThatKeySetOmits() throws IOException {
+        String token = issuer.token(
+                header -> header.x509CertSHA256Thumbprint(Base64URL.encode(new byte[32])), claims -> claims);
+        assertThat(identify(token).isKnown()).isTrue();
     }
 
     @Test

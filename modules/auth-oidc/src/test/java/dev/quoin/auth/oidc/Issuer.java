@@ -46,6 +46,10 @@ final class Issuer {
 
     /** Returns an otherwise valid token with modified claims. */
     String token(UnaryOperator<JWTClaimsSet.Builder> changes) {
+        return token(UnaryOperator.identity(), changes);
+    }
+
+    String token(UnaryOperator<JWSHeader.Builder> header, UnaryOperator<JWTClaimsSet.Builder> changes) {
         JWTClaimsSet.Builder claims = new JWTClaimsSet.Builder()
                 .issuer(NAME)
                 .audience(AUDIENCE)
@@ -53,7 +57,7 @@ final class Issuer {
                 .expirationTime(Date.from(Instant.now().plus(Duration.ofHours(1))));
         try {
             SignedJWT token = new SignedJWT(
-                    new JWSHeader.Builder(JWSAlgorithm.ES256)
+                    header.apply(new JWSHeader.Builder(JWSAlgorithm.ES256))
                             .keyID(key.getKeyID())
                             .build(),
                     changes.apply(claims).build());

@@ -24,6 +24,11 @@ public record IssuerAccess(String caFile, String tokenFile) {
         return isPinned || origin(url).equalsIgnoreCase(origin(issuer)) ? this : new IssuerAccess(caFile, "");
     }
 
+    /** Withholds the token after a redirect to another origin. */
+    IssuerAccess forRedirect(String from, String to) {
+        return origin(from).equalsIgnoreCase(origin(to)) ? this : new IssuerAccess(caFile, "");
+    }
+
     private static String origin(String url) {
         return url.replaceFirst("^(\\w+://[^/?#]*).*", "$1").replaceFirst("^(https:.*):443$", "$1");
     }

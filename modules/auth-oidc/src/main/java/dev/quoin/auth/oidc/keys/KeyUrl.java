@@ -10,6 +10,7 @@ import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
 import java.time.Duration;
+import java.util.Set;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
@@ -19,14 +20,13 @@ import javax.net.ssl.HttpsURLConnection;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManager;
 
-/**
- * A key set at a URL. Redirects are not followed: an issuer that moves its keys publishes the new URL in its metadata
- * instead.
- */
+/** A key set at a URL. Redirects are followed, because a failed fetch keeps withdrawn keys valid. */
 final class KeyUrl implements KeyFetcher {
     static final Duration TIMEOUT = Duration.ofSeconds(10);
 
     private static final int OK = 200;
+    private static final Set<Integer> REDIRECTS = Set.of(301, 302, 303, 307, 308);
+    private static final int MAX_REDIRECTS = 5;
     private static final int MAX_CAUSES = 10;
 
     private final URI url;
@@ -62,7 +62,7 @@ final class KeyUrl implements KeyFetcher {
 
     @Override
     public String text() throws KeysException {
-        FutureTask<String> fetch = new FutureTask<>(this::read);
+        FutureTask<String> fetch = new FutureTask<>(() -> read(MAX_REDIRECTS));
         // Interrupting a virtual thread closes the socket on which it waits.
         Thread.ofVirtual().name("oidc-fetch").start(fetch);
         try {
@@ -84,7 +84,7 @@ final class KeyUrl implements KeyFetcher {
     }
 
     /** Sends the request. The JDK's newer HTTP client would reject a host name with an underscore. */
-    private String read() throws IOException, GeneralSecurityException, KeysException {
+    private String read(int redirectsLeft) throws IOException, GeneralSecurityException, KeysException {
         HttpURLConnection connection = (HttpURLConnection) url.toURL().openConnection();
         KeyStore authorities = access.authorities();
         // Other requests keep the JVM's default context, which may have a client certificate.
@@ -100,8 +100,16 @@ final class KeyUrl implements KeyFetcher {
         connection.setInstanceFollowRedirects(false);
         connection.setRequestProperty("Connection", "close");
         try {
-            if (connection.getResponseCode() != OK) {
-                throw new KeysException(location(), "responded with status " + connection.getResponseCode());
+            int status = connection.getResponseCode();
+            String target = connection.getHeaderField("Location");
+            if (REDIRECTS.contains(status) && target != null) {
+                if (redirectsLeft == 0) {
+                    throw new KeysException(location(), "too many redirects");
+                }
+                return redirected(url.resolve(target)).read(redirectsLeft - 1);
+            }
+            if (status != OK) {
+                throw new KeysException(location(), "responded with status " + status);
             }
             byte[] body = connection.getInputStream().readNBytes(MAX_BYTES + 1);
             if (body.length > MAX_BYTES) {
@@ -111,6 +119,17 @@ final class KeyUrl implements KeyFetcher {
         } finally {
             connection.disconnect();
         }
+    }
+
+    /** Applies the rules for a configured URL to the target of a redirect, and never leaves https. */
+    private KeyUrl redirected(URI target) throws KeysException {
+        String to = target.toString();
+        boolean isAsSecure =
+                "https".equalsIgnoreCase(target.getScheme()) || url.getScheme().equalsIgnoreCase(target.getScheme());
+        if (isAsSecure && KeyFetcher.of(to, access.forRedirect(location(), to)) instanceof KeyUrl next) {
+            return next;
+        }
+        throw new KeysException(location(), "redirects to a URL that is not https");
     }
 
     /**

@@ -125,7 +125,11 @@ public final class TokenVerifier {
         if (!ALGORITHMS.contains(header.getAlgorithm())) {
             return false;
         }
-        List<JWK> candidates = new JWKSelector(JWKMatcher.forJWSHeader(header)).select(version.keys());
+        // Ignore x5t#S256. The matcher would require it of the key, where it is optional (RFC 7517, section 4.9).
+        JWSHeader selecting = new JWSHeader.Builder(header.getAlgorithm())
+                .keyID(header.getKeyID())
+                .build();
+        List<JWK> candidates = new JWKSelector(JWKMatcher.forJWSHeader(selecting)).select(version.keys());
 
         for (Key key : KeyConverter.toJavaKeys(candidates)) {
             if (key instanceof PublicKey && token.verify(verifiers.createJWSVerifier(header, key))) {
