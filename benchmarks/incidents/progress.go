@@ -8,9 +8,11 @@ import (
 )
 
 const (
-	// toleratedErrors is the number of errors that an application may get after it has had time to avoid the sick member.
-	toleratedErrors = 2
-	maxViolations   = 3
+	// After it has had time to avoid the sick member, an application may exceed one of these limits, but not both.
+	toleratedErrors       = 2
+	toleratedErrorPercent = 10
+
+	maxViolations = 3
 )
 
 // A progress records the successes and errors of one application in one layout. It is safe for concurrent use.
@@ -101,7 +103,12 @@ func (p *progress) judge(t timeline) *applicationResult {
 	}
 	var late []error
 	var last error
+	lateAttempts := 0
 	for _, e := range p.events {
+		isLate := e.at.After(mustWork.Add(t.timeout)) && e.at.Before(t.repaired)
+		if isLate {
+			lateAttempts++
+		}
 		switch {
 		case e.at.Before(t.start) || e.at.After(t.end):
 		case e.err == nil:
@@ -110,7 +117,7 @@ func (p *progress) judge(t timeline) *applicationResult {
 			r.Failed++
 			last = e.err
 			r.Errors[e.err.Error()] = append(r.Errors[e.err.Error()], e.at.Sub(t.start).Milliseconds())
-			if e.at.After(mustWork.Add(t.timeout)) && e.at.Before(t.repaired) {
+			if isLate {
 				late = append(late, e.err)
 			}
 		}
@@ -119,8 +126,8 @@ func (p *progress) judge(t timeline) *applicationResult {
 		r.findf("hang", "neither progress nor an error for %.0f s", silence.Seconds())
 	} else if pause := longestGap(p.events, mustWork, t.end, false); pause > t.timeout {
 		r.findf("stall", "no progress for %.0f s; the last error is: %v", pause.Seconds(), last)
-	} else if len(late) > toleratedErrors {
-		r.findf("errors", "%d errors after the first %v, such as: %v", len(late), t.timeout, late[0])
+	} else if len(late) > max(toleratedErrors, lateAttempts*toleratedErrorPercent/100) {
+		r.findf("errors", "%d of %d attempts failed after the first %v, such as: %v", len(late), lateAttempts, t.timeout, late[0])
 	}
 	for _, violation := range p.violations {
 		r.findf("unsafe", "%s", violation)

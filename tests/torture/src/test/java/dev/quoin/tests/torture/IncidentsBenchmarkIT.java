@@ -39,6 +39,11 @@ class IncidentsBenchmarkIT {
     }
 
     @Test
+    void passesGoTests() {
+        run("go", "-C", SOURCES, "test", "-buildvcs=false", ".");
+    }
+
+    @Test
     void reportsKilledLeaderAndCleansUp() throws IOException {
         assumeTrue(Sandbox.isSupported() && Volume.isSupported(), "requires root, namespaces and loop devices");
         Path work = Files.createDirectory(directory.resolve("work"));
