@@ -55,6 +55,7 @@ func throughGateway(work func(*gateway, context.Context, *instance) error) attem
 		user := i.trial.cluster.passwordUser()
 		transport := &http.Transport{
 			TLSClientConfig:     i.trial.cluster.certificates[user.certificate].Clone(),
+			DialContext:         i.host.DialContext,
 			TLSHandshakeTimeout: callTimeout,
 			IdleConnTimeout:     2 * callTimeout,
 			ForceAttemptHTTP2:   true,

@@ -82,8 +82,10 @@ func (i *instance) addWatches(ctx context.Context) error {
 	lasting := i.etcd.Watch(clientv3.WithRequireLeader(ctx), "/configuration", clientv3.WithRev(revision+1))
 	for ticks := time.Tick(retryInterval); ; {
 		select {
-		case response := <-lasting:
-			return cmp.Or(response.Err(), errWatchClosed)
+		case response, open := <-lasting:
+			if !open || response.Err() != nil {
+				return cmp.Or(response.Err(), errWatchClosed)
+			}
 		case <-ticks:
 			if err := i.follow(ctx, following{requireLeader: true, once: true}); err != nil {
 				i.progress.report(err)

@@ -2,9 +2,11 @@ package main
 
 import (
 	"context"
+	"net"
 	"time"
 
 	clientv3 "go.etcd.io/etcd/client/v3"
+	"google.golang.org/grpc"
 )
 
 // The programs in the directory drivers use the same times.
@@ -48,6 +50,7 @@ type instance struct {
 	replica
 	trial     *trial
 	endpoints []string
+	host      *net.Dialer
 	etcd      *clientv3.Client
 	// oldSnapshots belongs to the backup job.
 	oldSnapshots int
@@ -57,7 +60,9 @@ type instance struct {
 type attempt func(*instance, context.Context) error
 
 func (t *trial) newInstance(layout string, p *progress) *instance {
-	return &instance{replica: replica{feed: t.feed, progress: p}, trial: t, endpoints: t.endpoints[layout]}
+	return &instance{
+		replica: replica{feed: t.feed, progress: p}, trial: t, endpoints: t.endpoints[layout], host: newClientHost(),
+	}
 }
 
 func inLayouts(layouts []string, interval time.Duration, work attempt) func(*trial, string) error {
@@ -93,6 +98,10 @@ func (i *instance) dial(ctx context.Context, user identity, endpoints []string) 
 	config := i.trial.cluster.clientConfig(user, endpoints...)
 	config.DialTimeout, config.DialOptions = callTimeout, reconnectWithin(3*time.Second)
 	config.DialKeepAliveTime, config.DialKeepAliveTimeout = 10*time.Second, 3*time.Second
+	config.DialOptions = append(config.DialOptions,
+		grpc.WithContextDialer(func(ctx context.Context, address string) (net.Conn, error) {
+			return i.host.DialContext(ctx, "tcp", address)
+		}))
 	etcd, err := clientv3.New(config)
 	if err == nil {
 		context.AfterFunc(ctx, func() { etcd.Close() })

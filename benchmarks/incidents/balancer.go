@@ -13,7 +13,7 @@ const healthInterval = 2 * time.Second
 
 // startBalancer returns the URL of a TCP load balancer. It sends a new connection to the preferred member while that
 // member passes /readyz, and otherwise to the others in turn. Like HAProxy by default, it leaves open connections alone.
-func startBalancer(ctx context.Context, c *cluster, preferred *member) (string, error) {
+func startBalancer(ctx, started context.Context, c *cluster, preferred *member) (string, error) {
 	listener, err := net.Listen("tcp", "127.0.0.1:0")
 	if err != nil {
 		return "", err
@@ -24,6 +24,8 @@ func startBalancer(ctx context.Context, c *cluster, preferred *member) (string, 
 		Timeout: healthInterval, Transport: &http.Transport{TLSClientConfig: c.certificates["unnamed"].Clone()},
 	}
 	go every(ctx, healthInterval, func() {
+		// A slow first probe must not keep the applications away from the preferred member.
+		<-started.Done()
 		response, err := prober.Get(preferred.clientURL() + "/readyz")
 		if err == nil {
 			_, _ = io.Copy(io.Discard, response.Body)
@@ -31,7 +33,7 @@ func startBalancer(ctx context.Context, c *cluster, preferred *member) (string, 
 		}
 		down.Store(err != nil || response.StatusCode != http.StatusOK)
 	})
-	others := c.others(preferred)
+	others, host := c.others(preferred), newClientHost()
 	go func() {
 		for turn := 0; ; turn++ {
 			connection, err := listener.Accept()
@@ -42,15 +44,15 @@ func startBalancer(ctx context.Context, c *cluster, preferred *member) (string, 
 			if down.Load() {
 				target = others[turn%len(others)]
 			}
-			go forward(connection, target)
+			go forward(host, connection, target)
 		}
 	}()
 	return preferred.scheme + listener.Addr().String(), nil
 }
 
-func forward(client net.Conn, target *member) {
+func forward(host *net.Dialer, client net.Conn, target *member) {
 	defer client.Close()
-	server, err := net.DialTimeout("tcp", target.host.address+":2379", probeTimeout)
+	server, err := host.Dial("tcp", target.host.address+":2379")
 	if err != nil {
 		return
 	}

@@ -1,6 +1,10 @@
 package main
 
-import "fmt"
+import (
+	"fmt"
+	"net"
+	"sync/atomic"
+)
 
 // A host is the network namespace of a member. The sandbox's namespace has the clients, and routes between the hosts.
 type host struct {
@@ -19,6 +23,14 @@ func newHost(path string, clusterIndex, memberIndex int) (host, error) {
 		ip link set $2 up
 		nsenter --net="$1" sh -ec "ip address add $3.2/24 dev $2p; ip link set $2p up; ip route add default via $3.1"`,
 		h.namespace, fmt.Sprintf("c%dm%d", clusterIndex, memberIndex), subnet)
+}
+
+var clientCount atomic.Uint32
+
+// newClientHost returns a dialer with its own source address, so that a member sees the client as a separate machine.
+func newClientHost() *net.Dialer {
+	n := clientCount.Add(1)
+	return &net.Dialer{LocalAddr: &net.TCPAddr{IP: net.IPv4(10, 99, byte(n>>8), byte(n))}, Timeout: callTimeout}
 }
 
 // dropPackets makes the router discard the packets between two hosts, without an error for the sender.

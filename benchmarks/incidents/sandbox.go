@@ -16,7 +16,7 @@ import (
 // the shell thaws the volumes first.
 const supervisor = `
 unshare --mount --net --pid --fork --mount-proc sh -c '
-  ip link set lo up && echo 1 >/proc/sys/net/ipv4/ip_forward || exit 2
+  ip link set lo up && ip route add local 10.99.0.0/16 dev lo && echo 1 >/proc/sys/net/ipv4/ip_forward || exit 2
   "$@"
   status=$?
   for volume in "$INCIDENTS_SANDBOX"/*.volume; do

@@ -76,7 +76,10 @@ func (t *trial) setUp(round int) (err error) {
 	if t.healthy == c.leader {
 		t.healthy = c.others(t.sick)[1]
 	}
-	balancer, err := startBalancer(t.ctx, c, t.sick)
+	started, markStarted := context.WithCancel(t.ctx)
+	defer markStarted()
+	t.started = started
+	balancer, err := startBalancer(t.ctx, started, c, t.sick)
 	if err != nil {
 		return err
 	}
@@ -91,9 +94,6 @@ func (t *trial) setUp(round int) (err error) {
 		return err
 	}
 	go t.feed.run(t.ctx, t.track("writer", layoutHealthy))
-	started, markStarted := context.WithCancel(t.ctx)
-	defer markStarted()
-	t.started = started
 	for _, a := range c.opts.applications {
 		if err = a.start(t, a.name); err != nil {
 			return fmt.Errorf("%s: %w", a.name, err)

@@ -5,17 +5,18 @@ const { connect } = require('./etcd3-client');
 
 const feed = '/feed/key';
 
-// The library resumes a disconnected watch by itself.
-async function cache(client, print) {
-  const list = await client.get(feed).exec();
-  print('listed', list.kvs[0].version);
-  const watcher = client.watch().key(feed).startRevision(String(Number(list.header.revision) + 1)).watcher();
-  watcher.on('put', (kv) => print('updated', kv.version)).on('disconnected', (error) => print('error', error));
+// Each attempt has its own client, because a client creates no more watches after a member has rejected one.
+async function cache(newClient, print) {
+  const client = newClient();
   try {
-    await new Promise((_, reject) => watcher.on('error', reject).on('end', () => reject('the watch was closed')));
+    const list = await client.get(feed).exec();
+    print('listed', list.kvs[0].version);
+    const watcher = client.watch().key(feed).startRevision(String(Number(list.header.revision) + 1)).watcher();
+    watcher.on('put', (kv) => print('updated', kv.version));
+    print('error', await new Promise((end) => watcher.on('error', end).on('disconnected', end)));
+    watcher.removeAllListeners('put').cancel().catch(console.error);
   } finally {
-    watcher.removeAllListeners('put').removeAllListeners('disconnected');
-    watcher.cancel().catch(console.error);
+    client.close();
   }
 }
 
@@ -29,10 +30,10 @@ async function lock(client, print) {
   }
 }
 
-async function repeat(attempt, layout, client) {
+async function repeat(attempt, layout, argument) {
   const print = (event, detail) => console.log(attempt.name, layout, event, String(detail).replaceAll('\n', ' '));
   for (;;) {
-    await attempt(client, print).catch((error) => print('error', error));
+    await attempt(argument, print).catch((error) => print('error', error));
     await sleep(1000);
   }
 }
@@ -42,12 +43,12 @@ process.on('unhandledRejection', (error) => console.error(error));
 
 for (const argument of process.argv.slice(2)) {
   const [layout, hosts] = argument.split('=');
-  const client = connect(hosts.split(','), 5000, {
+  const newClient = () => connect(hosts.split(','), 5000, {
     'grpc.keepalive_time_ms': 10_000,
     'grpc.keepalive_timeout_ms': 3000,
     'grpc.max_reconnect_backoff_ms': 3000,
     'grpc.use_local_subchannel_pool': 1,
   });
-  repeat(cache, layout, client);
-  repeat(lock, layout, client);
+  repeat(cache, layout, newClient);
+  repeat(lock, layout, newClient());
 }

@@ -56,6 +56,9 @@ class ApplicationsIT {
                 "--time-limit=10m",
                 "--logs=target/applications",
                 "--work-dir=" + directory));
-        return new Command(words).run("", Duration.ofMinutes(20)).expectSuccess().text();
+        return new Command(words)
+                .run("", Duration.ofMinutes(20))
+                .expectSuccess()
+                .text();
     }
 }
