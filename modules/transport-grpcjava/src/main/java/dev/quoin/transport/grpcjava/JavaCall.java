@@ -29,6 +29,9 @@ final class JavaCall implements Call {
     /** A message of this size makes grpc-java's call unready, so {@link #drained} is certain to follow. */
     private static final int LARGE = 64 << 10;
 
+    /** Responses up to this size may exceed the budget by 1/8, so that unread long ones do not keep them out. */
+    private static final int SHORT = 512 << 10;
+
     private static final String TOO_MANY = "etcdserver: too many requests";
 
     private final ServerCall<ByteBuffer, List<ByteBuffer>> call;
@@ -70,6 +73,10 @@ final class JavaCall implements Call {
         memory = budget.share(
                 () -> Math.max(allocated, unwritten), () -> loop.execute(this::reset), () -> loop.execute(resume));
         memory.awaitsClient(false);
+        if (method.path().equals("/etcdserverpb.KV/RangeStream")) {
+            // The budget does not cover small messages, and the handler accounts only for its last one.
+            call.setOnReadyThreshold(1);
+        }
     }
 
     // ---- queries for handlers
@@ -149,7 +156,8 @@ final class JavaCall implements Call {
             memory.touch();
             budget.evictStalled();
         }
-        return budget.used() + more <= budget.limit();
+        long reserve = allocated + more <= Math.min(SHORT, budget.limit() / 8) ? budget.limit() / 8 : 0;
+        return budget.used() + more <= budget.limit() + reserve;
     }
 
     private void refuse() {

@@ -29,6 +29,7 @@ import org.junit.jupiter.api.Timeout;
 @Timeout(60)
 final class ResponseBudgetTest {
     private static final String LIST = "/quoin.test.Kit/List";
+    private static final String PAGE = "/quoin.test.Kit/Page";
     private static final String WRITE = "/quoin.test.Kit/Write";
 
     private final CountDownLatch sent = new CountDownLatch(1);
@@ -46,6 +47,7 @@ final class ResponseBudgetTest {
             call.close(StatusCode.OK, "");
             sent.countDown();
         });
+        api.unary(PAGE, (call, request) -> call.complete(call.allocate(100_000)));
         api.unary(WRITE, (call, request) -> call.complete(ByteBuffer.allocate(3 << 20)));
         transport = new GrpcJavaTransportProvider()
                 .open(
@@ -77,6 +79,19 @@ final class ResponseBudgetTest {
             assertThat(refused.read() == null).isTrue();
             assertThat(refused.outcome().code()).isEqualTo(StatusCode.RESOURCE_EXHAUSTED);
             assertThat(list(client, 3).read()).hasSize(3 << 20);
+        }
+    }
+
+    @Test
+    void servesShortResponseWhileLongOnesFillTheBudget() throws Exception {
+        try (TransportClient slow = new GrpcTestClient(address);
+                TransportClient client = new GrpcTestClient(address)) {
+            list(slow, 5);
+            assertThat(sent.await(60, TimeUnit.SECONDS)).isTrue();
+            ClientCall page = client.call(PAGE, MethodKind.BIDIRECTIONAL, Map.of(), null);
+            page.send(new byte[0]);
+            page.halfClose();
+            assertThat(page.read()).hasSize(100_000);
         }
     }
 

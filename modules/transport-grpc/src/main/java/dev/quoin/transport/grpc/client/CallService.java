@@ -26,4 +26,14 @@ record CallService(
         RequestMemory requests,
         HeldMemory calls,
         HeldMemory fewCalls,
-        ReconnectPauses pauses) {}
+        ReconnectPauses pauses) {
+    /** Read-ahead stops at 25% of a budget's limit. The ceiling is 3 times the limit. */
+    private static final int READ_AHEAD_DIVISOR = 12;
+
+    /** Returns true if memory is so plentiful that a long response may queue more than one chunk. Thread-safe. */
+    boolean allowsReadAhead() {
+        return !chunks.isLow()
+                && responses.used() < responses.ceiling() / READ_AHEAD_DIVISOR
+                && small.used() <= small.ceiling() / READ_AHEAD_DIVISOR;
+    }
+}

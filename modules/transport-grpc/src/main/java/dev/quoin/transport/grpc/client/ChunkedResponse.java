@@ -55,7 +55,7 @@ final class ChunkedResponse {
      * otherwise no response would ever finish.
      */
     boolean isReady() {
-        return backlog.isEmpty() || backlog.isShort() && !call.chunks().isLow();
+        return backlog.isEmpty() || backlog.isShort() && call.service().allowsReadAhead();
     }
 
     boolean isComplete() {

@@ -72,7 +72,8 @@ public final class ClientTransportSettings {
                         MAX_QUEUED,
                         MemoryShare.atMostDefault(MemoryPart.MESSAGES, 4),
                         "64MiB",
-                        "Unsent responses of a connection, in bytes, above which its new calls are refused.",
+                        "Unsent responses of a connection, in bytes, above which its new calls are refused."
+                                + " Large reads and watch events do not count.",
                         ConfigRange.any())
                 .size(
                         MAX_RESPONSES,

@@ -142,7 +142,7 @@ abstract class GrpcCall extends MessageStream implements Call, MessageReader.Sin
             Http2Connection owner = connection();
             long sent = owner.sentBytes();
             Runnable closeIfStuck = () -> {
-                if (!owner.channel().isWritable() && owner.sentBytes() == sent) {
+                if (owner.isSocketFull() && owner.sentBytes() == sent) {
                     owner.abort();
                 }
             };

@@ -37,6 +37,7 @@ final class StreamingCall extends GrpcCall {
     // Event loop only.
     private @Nullable CallListener listener;
     private long wanted;
+    private long responseBytes;
     private int received;
     private int owed;
     private boolean lastCame;
@@ -57,6 +58,7 @@ final class StreamingCall extends GrpcCall {
         this.handler = handler;
         this.oneRequest = kind == MethodKind.SERVER_STREAM || kind == MethodKind.UNARY;
         this.isWatch = ResponseMemory.pauses(head.path());
+        setPaced(oneRequest || isWatch);
     }
 
     // ---- requests
@@ -263,7 +265,8 @@ final class StreamingCall extends GrpcCall {
         } else {
             respond(message);
         }
-        notifyReady(backlog.queued(size, pendingBytes() - before));
+        responseBytes += size;
+        notifyReady(backlog.queued(size, pendingBytes() - before) || isBulk() && backlog.isEmpty());
         if (pendingBytes() == 0) {
             noteProgress();
         }
@@ -271,7 +274,10 @@ final class StreamingCall extends GrpcCall {
 
     @Override
     protected void drained() {
-        notifyReady(backlog.drainedTo(pendingBytes()));
+        long chunksBefore = backlog.bytes() / ChunkPool.SIZE;
+        boolean hasBecomeShort = backlog.drainedTo(pendingBytes());
+        // A long response resumes after each chunk, or a slow client would look stalled to the handler.
+        notifyReady(isBulk() ? backlog.isEmpty() || backlog.bytes() / ChunkPool.SIZE < chunksBefore : hasBecomeShort);
         noteProgress();
     }
 
@@ -290,12 +296,20 @@ final class StreamingCall extends GrpcCall {
 
     @Override
     public boolean isReady() {
-        return (backlog.isShort() || isBulk() && backlog.bytes() < BULK_READY_BYTES && !chunks().isLow())
+        return hasSpace()
                 && !isCancelled()
                 && !(isWatch && service().events().isCongested() && !unread().mayGrow())
                 && !(isWatch
                         && service().small().isCongested()
                         && !smallWaiter().mayGrow());
+    }
+
+    private boolean hasSpace() {
+        if (!isBulk()) {
+            return backlog.isShort();
+        }
+        return backlog.isEmpty()
+                || backlog.bytes() < BULK_READY_BYTES && service().allowsReadAhead();
     }
 
     /**
@@ -327,6 +341,10 @@ final class StreamingCall extends GrpcCall {
     private void closeOnLoop(StatusCode code, String message) {
         if (!isOver()) {
             ending = true;
+            if (responseBytes < UnreadBytes.THRESHOLD) {
+                // Only the number of calls bounds short responses.
+                setPaced(false);
+            }
             if (isInsideMessage()) {
                 // A status cannot follow a partly sent message.
                 reset(Http2Error.INTERNAL_ERROR);

@@ -200,6 +200,10 @@ final class UnaryCall extends GrpcCall implements Runnable {
         }
         if (message != null) {
             heapBytes = message instanceof ByteBuffer plain ? plain.remaining() : 0;
+            if (heapBytes == 0 && size(message) >= UnreadBytes.THRESHOLD) {
+                // The handler has assembled this response because memory was plentiful.
+                setPaced(true);
+            }
             respond(message);
             chargeUnsent();
         }
@@ -214,6 +218,7 @@ final class UnaryCall extends GrpcCall implements Runnable {
 
     /** Sends the headers and the message size. The chunks follow. */
     void beginChunks(int size) {
+        setPaced(size >= UnreadBytes.THRESHOLD);
         beginResponse();
         beginMessage(size);
     }

@@ -5,6 +5,7 @@ import dev.quoin.net.loop.Flushable;
 import dev.quoin.net.loop.LoopQueue;
 import dev.quoin.net.protocol.HeldMemory;
 import io.netty.buffer.ByteBuf;
+import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelFutureListener;
@@ -66,6 +67,7 @@ public final class Http2Connection extends ByteToMessageDecoder implements Flush
     private final ArrayDeque<Runnable> postponed = new ArrayDeque<>();
 
     private boolean reading;
+    private boolean awaitsSocket;
     private boolean touched;
     private boolean closing;
     private boolean narrow;
@@ -249,7 +251,7 @@ public final class Http2Connection extends ByteToMessageDecoder implements Flush
 
     /** Returns true if so much output is queued that new calls should be refused. */
     public boolean isOverloaded() {
-        return sender.queuedBytes() > options.maxQueuedBytes();
+        return sender.queuedBytes() - sender.pacedBytes() > options.maxQueuedBytes();
     }
 
     // ---- shutdown
@@ -396,10 +398,37 @@ public final class Http2Connection extends ByteToMessageDecoder implements Flush
 
     @Override
     public void flush() {
-        sender.pump();
+        boolean isPacing = sender.pacedBytes() > 0;
+        if (!awaitsSocket) {
+            sender.pump();
+        }
         touched = false;
         output.flush();
+        if (isPacing
+                && !awaitsSocket
+                && channel().bytesBeforeUnwritable() < channel().config().getWriteBufferHighWaterMark()) {
+            awaitSocket();
+        }
         opener.flushed(this);
+    }
+
+    /**
+     * Leaves further output in the streams until the socket has accepted the channel's queue. Otherwise, the paced
+     * streams of every slow connection would fill that queue, which no budget covers.
+     */
+    private void awaitSocket() {
+        awaitsSocket = true;
+        ctx.writeAndFlush(Unpooled.EMPTY_BUFFER).addListener(written -> {
+            awaitsSocket = false;
+            if (written.isSuccess() && !closing) {
+                touched();
+            }
+        });
+    }
+
+    /** Returns true if output waits for the socket. Event loop only. */
+    public boolean isSocketFull() {
+        return awaitsSocket || !channel().isWritable();
     }
 
     @Override

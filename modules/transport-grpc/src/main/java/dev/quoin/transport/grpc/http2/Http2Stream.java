@@ -20,6 +20,7 @@ public abstract class Http2Stream {
     private boolean remoteEnded;
     private boolean closed;
     private int chargedBytes;
+    private boolean isPaced;
     private boolean inLine;
     private @Nullable ArrayDeque<ByteBuf> chunks;
     private long pending;
@@ -69,6 +70,16 @@ public abstract class Http2Stream {
         return pending;
     }
 
+    /**
+     * Says whether the member decides how far this stream runs ahead of its client. Such output does not make the
+     * connection {@linkplain Http2Connection#isOverloaded overloaded}, so another budget must bound it.
+     */
+    protected final void setPaced(boolean paced) {
+        connection.sender().queued(pending, 0, isPaced);
+        isPaced = paced;
+        connection.sender().queued(0, pending, isPaced);
+    }
+
     /** Sends headers. */
     protected final void sendHeaders(byte[] block) {
         connection.output().headers(id, block, false);
@@ -100,7 +111,7 @@ public abstract class Http2Stream {
         }
         chunks.add(bytes);
         pending += length;
-        connection.sender().queued(pending - length, pending);
+        connection.sender().queued(pending - length, pending, isPaced);
         joinLine();
     }
 
@@ -201,7 +212,7 @@ public abstract class Http2Stream {
         }
         pending -= length;
         sendWindow -= length;
-        connection.sender().queued(pending + length, pending);
+        connection.sender().queued(pending + length, pending, isPaced);
         connection.sender().spend(length);
         connection.sentOnStream();
     }
@@ -261,7 +272,7 @@ public abstract class Http2Stream {
             chunks.forEach(ByteBuf::release);
             chunks.clear();
         }
-        connection.sender().queued(pending, 0);
+        connection.sender().queued(pending, 0, isPaced);
         pending = 0;
         trailers = null;
     }

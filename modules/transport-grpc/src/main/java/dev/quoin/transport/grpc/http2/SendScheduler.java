@@ -18,6 +18,7 @@ final class SendScheduler {
     private int initialStreamWindow = DEFAULT_WINDOW;
     private long queuedBytes;
     private long smallQueuedBytes;
+    private long pacedBytes;
     private long sentBytes;
 
     SendScheduler(Channel channel) {
@@ -62,13 +63,19 @@ final class SendScheduler {
         return queuedBytes;
     }
 
+    /** Returns the queued bytes of the {@linkplain Http2Stream#setPaced paced} streams. */
+    long pacedBytes() {
+        return pacedBytes;
+    }
+
     /** Returns the queued bytes of the streams that have few of them. */
     long smallQueuedBytes() {
         return smallQueuedBytes;
     }
 
     /** Records a change in the queued bytes of one stream. */
-    void queued(long before, long after) {
+    void queued(long before, long after, boolean isPaced) {
+        pacedBytes += isPaced ? after - before : 0;
         queuedBytes += after - before;
         smallQueuedBytes += ifSmall(after) - ifSmall(before);
     }

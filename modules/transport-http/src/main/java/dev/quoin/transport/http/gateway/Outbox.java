@@ -89,6 +89,10 @@ final class Outbox {
     /** Keep-alives do not wait for the budget, or leases would expire. */
     private final boolean isUrgent;
 
+    /** True unless the call is a stream of events or keep-alives. */
+    private final boolean isBulk;
+
+    private final ResponseMemory budget;
     private final ResponseMemory.Share memory;
     private final Queue<Object> queue = new ConcurrentLinkedQueue<>();
     private final AtomicLong unsent = new AtomicLong();
@@ -121,8 +125,9 @@ final class Outbox {
         type = head.method().response().getDescriptorForType();
         isUrgent = head.method() == EtcdMethods.LEASE_KEEP_ALIVE;
         loop = head.exchange().connection().loop();
-        memory = head.responses()
-                .share(() -> unsent.get() + lent.get(), () -> loop.execute(owner::evicted), this::schedule);
+        isBulk = !isUrgent && !ResponseMemory.pauses(head.method().path());
+        budget = head.responses();
+        memory = budget.share(() -> unsent.get() + lent.get(), () -> loop.execute(owner::evicted), this::schedule);
         memory.awaitsClient(false);
     }
 
@@ -201,7 +206,9 @@ final class Outbox {
     }
 
     private boolean hasSpace() {
-        return unsent.get() < READY_BYTES && (isUrgent || memory.mayGrow());
+        // While many clients are slow, each long response queues only one chunk.
+        long readyBytes = isBulk && budget.used() > budget.limit() / 4 ? 1 : READY_BYTES;
+        return unsent.get() < readyBytes && (isUrgent || memory.mayGrow());
     }
 
     // ---- the event loop
@@ -265,7 +272,10 @@ final class Outbox {
     }
 
     private void convert(ResponseJson current) {
-        ByteBuf json = slice == null ? Unpooled.buffer(insideMessage ? SLICE_BYTES + (8 << 10) : 256) : slice;
+        ByteBuf json = slice == null
+                ? Unpooled.buffer(
+                        insideMessage ? Math.clamp(2L * piece.remaining(), 256, SLICE_BYTES + (8 << 10)) : 256)
+                : slice;
         slice = json;
         current.convert(piece, json, sliceBytes);
         if (current.isComplete() && piece.hasRemaining()) {
@@ -276,7 +286,12 @@ final class Outbox {
             piece = ByteBuffer.allocate(0);
             memory.progress();
         }
-        if (current.isComplete() || json.readableBytes() >= sliceBytes) {
+        // No budget covers an incomplete slice, so it does not wait for the handler's next piece.
+        boolean isDrained = sliceBytes == SLICE_BYTES
+                && json.readableBytes() >= SMALL_BYTES / 2
+                && !piece.hasRemaining()
+                && queue.isEmpty();
+        if (current.isComplete() || json.readableBytes() >= sliceBytes || isDrained) {
             if (pass == Pass.WRITE) {
                 write(json, current.isComplete());
             } else {
