@@ -191,6 +191,23 @@ public final class RangeRead implements AutoCloseable {
         records().pause();
     }
 
+    /** Returns true if {@link #trim} would drop rows that took a sort to find. */
+    public boolean hasSurplus() {
+        return records instanceof SortedRecords sorted && sorted.hasSurplus();
+    }
+
+    /** Returns an upper bound for the heap that remains after {@link #trim}. */
+    public long trimmedBytes() {
+        return records instanceof SortedRecords sorted ? sorted.trimmedBytes() : 0;
+    }
+
+    /** Keeps only the next rows of a sort, and no longer charges them to its budget. */
+    public void trim() {
+        if (records instanceof SortedRecords sorted) {
+            sorted.trim();
+        }
+    }
+
     /** Returns the size of the response so far, including the measured records. */
     public long size() {
         return measured + (out == null ? 0 : out.size());

@@ -31,6 +31,11 @@ public final class ResponseChunks {
         this.nextSize = Math.clamp(expected, FIRST, LARGEST);
     }
 
+    /** Returns a capacity that usually holds records like this one, until they have reached {@code bytes}. */
+    public static int capacityFor(int bytes, ByteBuffer record) {
+        return bytes + bytes / 8 + record.remaining();
+    }
+
     /** Writes a message field from a buffer, without changing the buffer's position. */
     public void message(int field, ByteBuffer content) {
         int length = content.remaining();

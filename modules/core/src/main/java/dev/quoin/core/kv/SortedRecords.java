@@ -26,6 +26,8 @@ final class SortedRecords implements RangeRecords {
      */
     private static final int UNIT_BYTES = 64 << 10;
 
+    private static final int MIN_WINDOW_BYTES = 128 << 10;
+
     /** All writes wait for a transaction, so its sort may repeat only this much reading, and take two passes. */
     private static final long MAX_TXN_LOOKUP_BYTES = 256 << 20;
 
@@ -40,6 +42,10 @@ final class SortedRecords implements RangeRecords {
 
     private long rowBytes;
     private long allowedBytes = UNIT_BYTES;
+
+    /** The size of the rows that {@link #trim} keeps. It grows with the range, which bounds the repeated passes. */
+    private long windowBytes = MIN_WINDOW_BYTES;
+
     private long takenBeforePass;
 
     /** The input of the pass in progress, or null. */
@@ -74,13 +80,17 @@ final class SortedRecords implements RangeRecords {
             if (step.isOver()) {
                 return false;
             }
-            if (pass == null && taken >= takenBeforePass && taken < takenBeforePass + rows.size()) {
+            if (hasNextRow()) {
                 emit(step, sink);
             } else if (!select(step)) {
                 return false;
             }
         }
         return true;
+    }
+
+    private boolean hasNextRow() {
+        return pass == null && taken >= takenBeforePass && taken < takenBeforePass + rows.size();
     }
 
     private long remaining() {
@@ -109,6 +119,8 @@ final class SortedRecords implements RangeRecords {
         if (remaining() > (view instanceof StoreTxn ? 2L : MAX_PASSES) * rows.size()) {
             throw tooLarge();
         }
+        long remainingBytes = rowBytes / Math.max(1, rows.size()) * remaining();
+        windowBytes = Math.max(windowBytes, Math.min(remainingBytes / MAX_PASSES, rowBytes / 2));
         return true;
     }
 
@@ -195,11 +207,36 @@ final class SortedRecords implements RangeRecords {
         }
     }
 
+    boolean hasSurplus() {
+        return rowBytes > windowBytes;
+    }
+
+    long trimmedBytes() {
+        return Math.min(rowBytes, windowBytes);
+    }
+
+    /** Keeps only the next rows, and returns the whole reservation. A later pass finds the other rows again. */
+    void trim() {
+        if (!hasNextRow()) {
+            release();
+            return;
+        }
+        for (; takenBeforePass < taken; takenBeforePass++) {
+            rowBytes -= rows.removeFirst().heapBytes();
+        }
+        while (hasSurplus()) {
+            rowBytes -= rows.removeLast().heapBytes();
+        }
+        heap.close();
+        allowedBytes = UNIT_BYTES;
+    }
+
     @Override
     public void release() {
         pause();
         pass = null;
         rows.clear();
+        rowBytes = 0;
         heap.close();
         allowedBytes = UNIT_BYTES;
     }

@@ -33,7 +33,7 @@ final class KeyPieces implements PacedStream.ChunkSource {
     }
 
     @Override
-    public boolean send() {
+    public boolean send(int chunkBytes) {
         while (left > 0 && call.isReady()) {
             List<byte[]> keys = LeaseKeys.chunk(view.backend(), lease, from, CHUNK_BYTES);
             ResponseChunks piece = new ResponseChunks(call::allocate, (int) Math.min(left, ResponseChunks.LARGEST));

@@ -25,7 +25,7 @@ final class MeasuredRange implements PacedStream.ChunkSource {
      * The target size of a chunk. It is smaller than the chunk's buffer, so that the last record rarely overflows into
      * another buffer.
      */
-    private static final int CHUNK_BYTES = ResponseChunks.LARGEST - (8 << 10);
+    static final int CHUNK_BYTES = ResponseChunks.LARGEST - (8 << 10);
 
     /** The maximum number of steps before the thread turns to another read. */
     private static final int BURST = 16;
@@ -39,6 +39,7 @@ final class MeasuredRange implements PacedStream.ChunkSource {
     private final int size;
     private @Nullable List<ByteBuffer> head;
     private @Nullable ResponseChunks chunk;
+    private long lastChunkBytes;
     private long left;
 
     MeasuredRange(Call call, RangeQuery query, StoreView view, RangeRead read) {
@@ -71,13 +72,13 @@ final class MeasuredRange implements PacedStream.ChunkSource {
     }
 
     @Override
-    public boolean send() {
+    public boolean send(int chunkBytes) {
         if (head != null) {
             call.send(head);
             head = null;
         }
         for (int steps = 0; steps < BURST && left > 0 && call.isReady(); steps++) {
-            sendChunk();
+            sendChunk(Math.min(chunkBytes, CHUNK_BYTES));
         }
         read.pause();
         fields.forget();
@@ -91,8 +92,8 @@ final class MeasuredRange implements PacedStream.ChunkSource {
         return true;
     }
 
-    private void sendChunk() {
-        boolean ended = read.readMeasured(RangeRead.SLICE_KEYS, CHUNK_BYTES, this::append);
+    private void sendChunk(int bytes) {
+        boolean ended = read.readMeasured(RangeRead.SLICE_KEYS, bytes, record -> append(record, bytes));
         ResponseChunks filled = chunk;
         chunk = null;
         left -= filled == null ? 0 : filled.size();
@@ -100,15 +101,17 @@ final class MeasuredRange implements PacedStream.ChunkSource {
             throw new IllegalStateException("the records of a range differ from their measured size by " + left);
         }
         if (filled != null) {
+            lastChunkBytes = filled.size();
             call.send(filled.finish());
         }
     }
 
-    private void append(ByteBuffer record) {
+    private void append(ByteBuffer record, int bytes) {
         if (chunk == null) {
             // Without values or with a filter, a step can yield far less than it reads.
             boolean isDense = !query.keysOnly() && query.bounds().isEverything();
-            chunk = new ResponseChunks(call::allocate, (int) Math.min(left, isDense ? ResponseChunks.LARGEST : 4096));
+            int capacity = bytes == CHUNK_BYTES ? ResponseChunks.LARGEST : ResponseChunks.capacityFor(bytes, record);
+            chunk = new ResponseChunks(call::allocate, (int) Math.min(left, isDense ? capacity : 4096));
         }
         query.append(chunk, RangeResponse.KVS_FIELD_NUMBER, record, query.keysOnly() ? fields.read(record) : fields);
     }
@@ -116,6 +119,26 @@ final class MeasuredRange implements PacedStream.ChunkSource {
     @Override
     public void setQueued(boolean queued) {
         view.setQueued(queued);
+    }
+
+    @Override
+    public long lastChunkBytes() {
+        return lastChunkBytes;
+    }
+
+    @Override
+    public boolean isCostlyToPause() {
+        return read.hasSurplus();
+    }
+
+    @Override
+    public long trimmedBytes() {
+        return read.trimmedBytes();
+    }
+
+    @Override
+    public void trim() {
+        read.trim();
     }
 
     @Override

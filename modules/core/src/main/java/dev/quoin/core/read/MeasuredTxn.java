@@ -35,6 +35,7 @@ final class MeasuredTxn implements PacedStream.ChunkSource {
     private @Nullable WireBuffer before;
 
     private @Nullable RangeRead measuring;
+    private long lastChunkBytes;
     private long size;
 
     /**
@@ -113,7 +114,7 @@ final class MeasuredTxn implements PacedStream.ChunkSource {
     }
 
     @Override
-    public boolean send() {
+    public boolean send(int chunkBytes) {
         if (queries.isEmpty() && before != null) {
             call.send(before.wrap());
         }
@@ -123,7 +124,9 @@ final class MeasuredTxn implements PacedStream.ChunkSource {
                 call.send(frame(before, part));
                 before = null;
             }
-            if (!part.send()) {
+            boolean isSent = part.send(chunkBytes);
+            lastChunkBytes = part.lastChunkBytes();
+            if (!isSent) {
                 return false;
             }
             parts.removeFirst();
@@ -135,6 +138,26 @@ final class MeasuredTxn implements PacedStream.ChunkSource {
     @Override
     public void setQueued(boolean queued) {
         view.setQueued(queued);
+    }
+
+    @Override
+    public long lastChunkBytes() {
+        return lastChunkBytes;
+    }
+
+    @Override
+    public boolean isCostlyToPause() {
+        return parts.stream().anyMatch(MeasuredRange::isCostlyToPause);
+    }
+
+    @Override
+    public long trimmedBytes() {
+        return parts.stream().mapToLong(MeasuredRange::trimmedBytes).sum();
+    }
+
+    @Override
+    public void trim() {
+        parts.forEach(MeasuredRange::trim);
     }
 
     @Override

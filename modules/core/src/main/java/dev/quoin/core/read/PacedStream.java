@@ -14,8 +14,9 @@ import org.jspecify.annotations.Nullable;
  * The listener for a call with one request and a long response. A reader thread produces the response in chunks, and
  * pauses while the client applies backpressure.
  *
- * <p>A stream with a {@linkplain #through queue} sends only while it holds a permit. If it waits for its client while
- * other reads wait, it gives up the permit, and queues again when the client continues.
+ * <p>A stream with a {@linkplain #through queue} sends only while it holds a permit. While it waits for its client, it
+ * exchanges the permit for a share of the {@link PausedMemory} budgets, and queues again when the client continues. If
+ * those budgets are full, it keeps the permit until a timeout, which slows down the admission of further reads.
  */
 public final class PacedStream implements CallListener, Runnable {
     private final Call call;
@@ -28,6 +29,19 @@ public final class PacedStream implements CallListener, Runnable {
     private @Nullable ReadQueue queue;
     private long weight;
     private @Nullable Permit permit;
+    private long chargedChunk;
+    private long chargedState;
+
+    /** True if the last chunk was sent on a slot that no other read needed. */
+    private boolean usesSpareSlot;
+
+    private boolean isSlow;
+    private long idleNanos;
+    private long begunNanos;
+
+    /** An estimate, which counts one chunk for each call of the source. */
+    private long sentBytes;
+
     private boolean hasSent;
     private boolean isTimerSet;
     private volatile @Nullable ChunkSource chunks;
@@ -37,9 +51,33 @@ public final class PacedStream implements CallListener, Runnable {
         /**
          * Sends some chunks. Called repeatedly as the client consumes them.
          *
+         * @param chunkBytes the size at which a chunk should end, unless the source's own chunks are smaller
          * @return true after the last one
          */
-        boolean send();
+        boolean send(int chunkBytes);
+
+        /** Returns the size of the last chunk that was sent. */
+        default long lastChunkBytes() {
+            return 0;
+        }
+
+        /** Returns true if the source keeps a view between chunks. */
+        default boolean holdsView() {
+            return true;
+        }
+
+        /** Returns true if giving up the permit has a cost, which only a slow client justifies. */
+        default boolean isCostlyToPause() {
+            return false;
+        }
+
+        /** Returns an upper bound for the heap that remains after {@link #trim}. */
+        default long trimmedBytes() {
+            return 0;
+        }
+
+        /** Frees the memory that the next few chunks do not need. The caller accounts for the rest. */
+        default void trim() {}
 
         /** Frees the memory that the next {@link #send} can rebuild. */
         default void shrink() {}
@@ -102,6 +140,7 @@ public final class PacedStream implements CallListener, Runnable {
 
     /** Starts sending the response. */
     public void begin(ChunkSource begun) {
+        begunNanos = readers.nanoTime();
         chunks = begun;
         schedule();
     }
@@ -112,12 +151,14 @@ public final class PacedStream implements CallListener, Runnable {
             return;
         }
         if (queue != null && permit == null && !call.isCancelled()) {
+            releaseChunk();
             source.setQueued(true);
             queue.submit(
                     call,
                     weight,
                     granted -> {
                         permit = granted;
+                        releaseState();
                         source.setQueued(false);
                         run();
                     },
@@ -132,6 +173,7 @@ public final class PacedStream implements CallListener, Runnable {
     @Override
     public void run() {
         if (!sendChunks()) {
+            idleNanos = 0;
             hasSent = true;
             pause();
         }
@@ -139,6 +181,10 @@ public final class PacedStream implements CallListener, Runnable {
 
     private void pause() {
         ReadQueue turns = queue;
+        ChunkSource source = chunks;
+        if (turns != null && source != null && permit != null && !call.isReady() && shouldGiveWay(turns, source)) {
+            exchangePermit(turns.rules(), source);
+        }
         if (turns != null && permit != null && !isTimerSet) {
             hasSent = false;
             isTimerSet = true;
@@ -152,8 +198,55 @@ public final class PacedStream implements CallListener, Runnable {
         }
     }
 
+    private boolean shouldGiveWay(ReadQueue turns, ChunkSource source) {
+        return !usesSpareSlot
+                && leavesViews(turns, source)
+                && (!source.isCostlyToPause()
+                        || (idleNanos > 0 && turns.permits().hasWaiters()));
+    }
+
+    /** Returns true if the reads that would take over the permit can get views too. */
+    private static boolean leavesViews(ReadQueue turns, ChunkSource source) {
+        return !source.holdsView() || turns.rules().views().hasAmpleCapacity();
+    }
+
+    /** Releases the permit if the budgets can take over the memory that it covers. */
+    private void exchangePermit(PauseRules rules, ChunkSource source) {
+        long chunk = Math.max(PausedMemory.MIN_CHUNK_BYTES, source.lastChunkBytes());
+        long state = source.trimmedBytes();
+        if (!rules.chunks().tryTake(chunk)) {
+            return;
+        }
+        chargedChunk = chunk;
+        if (rules.state().tryTake(state)) {
+            chargedState = state;
+            source.trim();
+            releasePermit();
+        } else {
+            releaseChunk();
+        }
+    }
+
+    private void releaseChunk() {
+        if (queue != null) {
+            queue.rules().chunks().release(chargedChunk);
+            chargedChunk = 0;
+        }
+    }
+
+    private void releaseState() {
+        if (queue != null) {
+            queue.rules().state().release(chargedState);
+            chargedState = 0;
+        }
+    }
+
+    private long timerNanos(ReadQueue turns) {
+        return Math.min(turns.rules().graceNanos() * weight, turns.rules().stallNanos());
+    }
+
     private void setTimer(ReadQueue turns) {
-        readers.schedule(turns.stallNanos(), () -> checkStall(turns));
+        readers.schedule(timerNanos(turns), () -> checkStall(turns));
     }
 
     private void checkStall(ReadQueue turns) {
@@ -165,9 +258,11 @@ public final class PacedStream implements CallListener, Runnable {
             setTimer(turns);
             return;
         }
-        if ((!hasSent || turns.rotates().getAsBoolean())
-                && permit != null
-                && turns.permits().hasWaiters()) {
+        idleNanos = hasSent ? 0 : idleNanos + timerNanos(turns);
+        boolean isStalled = idleNanos >= turns.rules().stallNanos();
+        boolean rotates = turns.rules().rotates();
+        isSlow |= isStalled;
+        if (permit != null && (turns.permits().hasWaiters() ? isStalled || rotates : isStalled && rotates)) {
             source.shrink();
             releasePermit();
         }
@@ -190,7 +285,11 @@ public final class PacedStream implements CallListener, Runnable {
         }
         try {
             if (!call.isCancelled()) {
-                if (!call.isReady() || !rest.send()) {
+                if (!call.isReady()) {
+                    return false;
+                }
+                if (!rest.send(planChunk(rest))) {
+                    sentBytes += rest.lastChunkBytes();
                     return false;
                 }
                 call.close(StatusCode.OK, "");
@@ -202,6 +301,20 @@ public final class PacedStream implements CallListener, Runnable {
         return true;
     }
 
+    /** Returns the size of the next chunks. They are small only if the stream expects to give up its permit. */
+    private int planChunk(ChunkSource source) {
+        ReadQueue turns = queue;
+        if (turns == null) {
+            return PausedMemory.FULL_CHUNK;
+        }
+        usesSpareSlot = !isSlow
+                && !turns.permits().hasWaiters()
+                && turns.permits().used() <= turns.rules().spareSlots();
+        return usesSpareSlot || source.isCostlyToPause() || !leavesViews(turns, source)
+                ? PausedMemory.FULL_CHUNK
+                : turns.rules().chunks().chunkBytes(sentBytes, readers.nanoTime() - begunNanos);
+    }
+
     private void end() {
         ChunkSource ended = chunks;
         chunks = null;
@@ -210,6 +323,8 @@ public final class PacedStream implements CallListener, Runnable {
                 ended.close();
             }
         } finally {
+            releaseChunk();
+            releaseState();
             releasePermit();
         }
     }

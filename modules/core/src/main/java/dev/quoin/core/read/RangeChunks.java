@@ -47,6 +47,7 @@ final class RangeChunks implements PacedStream.ChunkSource {
     private long headerRevision;
     private long revision;
     private long count;
+    private long lastChunkBytes;
     private long sent;
     /** True if the current scan has sent records, and {@link #from} has not been advanced past them yet. */
     private boolean passing;
@@ -62,7 +63,7 @@ final class RangeChunks implements PacedStream.ChunkSource {
     }
 
     @Override
-    public boolean send() {
+    public boolean send(int chunkBytes) {
         try (StoreView view = store.openView()) {
             pin(view);
             if (query.countOnly()) {
@@ -75,12 +76,23 @@ final class RangeChunks implements PacedStream.ChunkSource {
             try (KeyScan scan =
                     query.keysOnly() ? view.outlines(unsent, revision, false, true) : view.sweep(unsent, revision)) {
                 for (int chunks = 0; chunks == 0 || chunks < BURST && call.isReady(); chunks++) {
-                    if (chunk(view, scan)) {
+                    if (chunk(view, scan, Math.min(chunkBytes, CHUNK_BYTES))) {
                         return true;
                     }
                 }
             }
         }
+        fields.forget();
+        return false;
+    }
+
+    @Override
+    public long lastChunkBytes() {
+        return lastChunkBytes;
+    }
+
+    @Override
+    public boolean holdsView() {
         return false;
     }
 
@@ -96,9 +108,11 @@ final class RangeChunks implements PacedStream.ChunkSource {
         }
     }
 
-    private boolean chunk(StoreView view, KeyScan scan) {
-        ResponseChunks out = new ResponseChunks(call::allocate, sent == 0 ? FIRST_BYTES : ResponseChunks.LARGEST);
-        boolean hasMore = hasEnough() || scan.nextRecords(record -> take(record, out));
+    private boolean chunk(StoreView view, KeyScan scan, long bytes) {
+        int capacity = (int) Math.min(bytes + bytes / 2, ResponseChunks.LARGEST);
+        ResponseChunks out = new ResponseChunks(call::allocate, sent == 0 ? FIRST_BYTES : capacity);
+        boolean hasMore = hasEnough() || scan.nextRecords(record -> take(record, out, bytes));
+        lastChunkBytes = out.size();
         if (hasMore) {
             pass(scan);
         }
@@ -135,11 +149,11 @@ final class RangeChunks implements PacedStream.ChunkSource {
     }
 
     /** Appends a record, and returns true if the chunk and the limit allow another. */
-    private boolean take(ByteBuffer record, ResponseChunks out) {
+    private boolean take(ByteBuffer record, ResponseChunks out, long bytes) {
         sent++;
         passing = true;
         query.append(out, RangeResponse.KVS_FIELD_NUMBER, record, query.keysOnly() ? fields.read(record) : fields);
-        return out.size() < CHUNK_BYTES && !hasEnough();
+        return out.size() < bytes && !hasEnough();
     }
 
     private void last(ResponseChunks out) {

@@ -81,6 +81,7 @@ public final class RangeServer {
         private @Nullable RangeRead read;
         private @Nullable Permit permit;
         private long sortBytes;
+        private boolean isShort;
         private boolean takesPieces = true;
 
         Range(Call call, RangeQuery query) {
@@ -110,7 +111,7 @@ public final class RangeServer {
             }
             boolean isLarge = !query.needsSort() && first.size() > ReadQueues.SMALL_BYTES;
             close();
-            if (isLarge) {
+            if (isLarge && (query.range().single() || !queues.isBusy())) {
                 awaitSlots();
             } else {
                 queues.trial(call, () -> guarded(this::trial));
@@ -131,7 +132,8 @@ public final class RangeServer {
         }
 
         private void trial() {
-            sortBytes = RangeRead.sortBytes(openView(), query);
+            StoreView opened = openView();
+            sortBytes = RangeRead.sortBytes(opened, query);
             RangeRead brief = newRead(ByteBuffer::allocate);
             for (int i = 0; turn().slots() == 1 && i < TRIAL_STEPS && brief.size() <= ReadQueues.SMALL_BYTES; i++) {
                 if (brief.step(RangeRead.SLICE_KEYS, ReadQueues.SMALL_BYTES, true)
@@ -140,12 +142,14 @@ public final class RangeServer {
                     return;
                 }
             }
+            brief.close();
+            isShort = queues.mayPass(opened, List.of(query));
             close();
             awaitSlots();
         }
 
         private ReadQueues.Turn turn() {
-            return queues.turnOf(query.range().single(), sortBytes);
+            return queues.turnOf(isShort || query.range().single(), sortBytes);
         }
 
         private void awaitSlots() {

@@ -10,8 +10,8 @@ import dev.quoin.core.response.CallResponses;
 import dev.quoin.core.response.ResponseHeaders;
 import dev.quoin.core.store.Store;
 import dev.quoin.core.store.StoreView;
-import dev.quoin.core.wire.WireBuffer;
 import java.nio.ByteBuffer;
+import java.util.List;
 
 /** Serves streamed ranges. A paused stream holds no view, and resumes at its original revision. */
 public final class RangeStreams implements StreamHandler {
@@ -58,7 +58,16 @@ public final class RangeStreams implements StreamHandler {
                 return;
             }
             queues.trial(call, () -> {
-                if (isSmall(query) && chunks.send()) {
+                boolean isSmall;
+                try (StoreView view = store.openView()) {
+                    isSmall = queues.fit(view, List.of(query), ReadQueues.SMALL_BYTES);
+                    stream.through(
+                            queues.turnOf(isSmall || queues.mayPass(view, List.of(query)), 0)
+                                    .queue(),
+                            1,
+                            null);
+                }
+                if (isSmall && chunks.send(PausedMemory.FULL_CHUNK)) {
                     call.close(StatusCode.OK, "");
                 } else {
                     stream.begin(chunks);
@@ -69,15 +78,6 @@ public final class RangeStreams implements StreamHandler {
             read.run();
         } else {
             reads.begin(call, read);
-        }
-    }
-
-    private boolean isSmall(RangeQuery query) {
-        try (StoreView view = store.openView();
-                RangeRead read = new RangeRead(view, query, new WireBuffer(0), ByteBuffer::allocate, queues.heap)) {
-            read.measureRest();
-            return read.step(RangeRead.SLICE_KEYS, 2 * ReadQueues.SMALL_BYTES, true)
-                    && read.size() <= ReadQueues.SMALL_BYTES;
         }
     }
 

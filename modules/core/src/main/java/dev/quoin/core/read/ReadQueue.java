@@ -5,19 +5,37 @@ import dev.quoin.api.support.ResourceQueue.Permit;
 import dev.quoin.api.transport.Call;
 import dev.quoin.core.response.CallResponses;
 import dev.quoin.protocol.error.EtcdError;
-import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
 /**
  * Runs reads on the reader threads as permits become available. A read has no view and no response while it waits for
  * its first permit. Thread-safe.
- *
- * @param stallNanos the time without progress after which a client gives up its permit, if other reads wait
- * @param rotates returns true if a client that reads slowly gives up its permit after that time too
  */
-public record ReadQueue(Readers readers, ResourceQueue permits, long stallNanos, BooleanSupplier rotates) {
+public final class ReadQueue {
     /** The heap of a decoded request that is too small to be charged elsewhere. */
     private static final int REQUEST_BYTES = 512;
+
+    private final Readers readers;
+    private final ResourceQueue permits;
+    private final PauseRules rules;
+
+    ReadQueue(Readers readers, ResourceQueue permits, PauseRules rules) {
+        this.readers = readers;
+        this.permits = permits;
+        this.rules = rules;
+    }
+
+    public Readers readers() {
+        return readers;
+    }
+
+    ResourceQueue permits() {
+        return permits;
+    }
+
+    PauseRules rules() {
+        return rules;
+    }
 
     /**
      * Queues a read.

@@ -4,8 +4,14 @@ import dev.quoin.api.support.HeapAccounts;
 import dev.quoin.api.support.ResourceQueue;
 import dev.quoin.api.support.ResourceQueue.Permit;
 import dev.quoin.api.transport.Call;
+import dev.quoin.core.kv.RangeQuery;
+import dev.quoin.core.kv.RangeRead;
 import dev.quoin.core.response.HeapBudget;
 import dev.quoin.core.store.ClientViews;
+import dev.quoin.core.store.StoreView;
+import dev.quoin.core.wire.WireBuffer;
+import java.nio.ByteBuffer;
+import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
@@ -19,6 +25,9 @@ public final class ReadQueues {
     /** The size of the largest response that a trial sends. */
     static final int SMALL_BYTES = 64 << 10;
 
+    /** The size of the largest short list. It fits in one full chunk, after which it needs no permit. */
+    private static final int SHORT_BYTES = 240 << 10;
+
     /** The heap of one slot. A large read takes one slot, or more if it sorts. */
     private static final int SLOT_BYTES = 1 << 20;
 
@@ -29,6 +38,10 @@ public final class ReadQueues {
     /** Long enough that sorts are rarely repeated, and that {@link ClientViews} has revoked a stalled download. */
     private static final long LONG_STALL_NANOS = 4_000_000_000L;
 
+    /** Several times as long as it takes to sort the rows of one slot again. */
+    private static final long SORT_GRACE_NANOS = 20_000_000L;
+
+    private static final long DOWNLOAD_GRACE_NANOS = 50_000_000L;
     private static final long VIEW_RETRY_NANOS = 50_000_000L;
 
     private static final String WAITING = "read-requests";
@@ -39,8 +52,9 @@ public final class ReadQueues {
     /** The budget for sorts, and for responses that are built on the heap. */
     final HeapBudget heap;
 
-    // Gets do not wait for lists, nor lists for sorts. A sort keeps its turn, because it would have to start over.
+    // Gets and short lists do not wait for long lists, nor lists for sorts, nor sorts for much larger ones.
     private final ReadQueue gets;
+    private final ReadQueue smallSorts;
     private final ReadQueue sorts;
     private final ReadQueue hugeSorts;
 
@@ -56,14 +70,22 @@ public final class ReadQueues {
         heap = new HeapBudget(accounts, "read-responses", heapBytes);
         Function<LongSupplier, ResourceQueue> permits =
                 capacity -> new ResourceQueue(accounts, WAITING, heapBytes, capacity);
-        trials = new ReadQueue(readers, permits.apply(() -> TRIALS), STALL_NANOS, () -> false);
-        large = new ReadQueue(
-                readers, permits.apply(() -> Math.min(max, views.capacity())), STALL_NANOS, views::hasAmpleCapacity);
-        gets = new ReadQueue(readers, permits.apply(() -> max / 2), STALL_NANOS, views::hasAmpleCapacity);
-        sorts = new ReadQueue(readers, permits.apply(() -> max / 2), LONG_STALL_NANOS, () -> false);
-        hugeSorts = new ReadQueue(readers, permits.apply(() -> max * 3 / 4), LONG_STALL_NANOS, () -> false);
-        downloads =
-                new ReadQueue(readers, permits.apply(() -> ClientViews.MAX_DOWNLOADS), LONG_STALL_NANOS, () -> false);
+        // The transports account for the chunks.
+        PausedMemory chunks = new PausedMemory(HeapAccounts.unlimited(), max * SLOT_BYTES / 2);
+        PausedMemory rows = new PausedMemory(accounts, heapBytes / 2);
+        PausedMemory files = new PausedMemory(
+                accounts, Math.min(heapBytes, ClientViews.MAX_PAUSED_DOWNLOADS * ClientViews.DOWNLOAD_BYTES));
+        PauseRules listing = new PauseRules(chunks, rows, views, max / 2, STALL_NANOS, STALL_NANOS);
+        PauseRules getting = new PauseRules(chunks, rows, views, max / 4, STALL_NANOS, STALL_NANOS);
+        PauseRules sorting = new PauseRules(chunks, rows, views, 0, SORT_GRACE_NANOS, LONG_STALL_NANOS);
+        PauseRules downloading = new PauseRules(chunks, files, views, 0, DOWNLOAD_GRACE_NANOS, LONG_STALL_NANOS);
+        trials = new ReadQueue(readers, permits.apply(() -> TRIALS), listing);
+        large = new ReadQueue(readers, permits.apply(() -> Math.min(max, views.capacity())), listing);
+        gets = new ReadQueue(readers, permits.apply(() -> max / 2), getting);
+        smallSorts = new ReadQueue(readers, permits.apply(() -> max / 2), sorting);
+        sorts = new ReadQueue(readers, permits.apply(() -> max / 2), sorting);
+        hugeSorts = new ReadQueue(readers, permits.apply(() -> max * 3 / 4), sorting);
+        downloads = new ReadQueue(readers, permits.apply(() -> ClientViews.MAX_DOWNLOADS), downloading);
     }
 
     /** Returns the queue of the snapshot downloads. */
@@ -74,6 +96,28 @@ public final class ReadQueues {
     /** Returns true if a large read would probably have to wait. */
     boolean isBusy() {
         return large.permits().hasWaiters() || large.permits().used() >= slots;
+    }
+
+    /** Returns true if long lists have to wait, and these ranges are short enough to pass them. For trials only. */
+    boolean mayPass(StoreView view, List<RangeQuery> queries) {
+        return isBusy() && fit(view, queries, SHORT_BYTES);
+    }
+
+    /** Returns true if a brief scan shows that the ranges have at most this size together. For trials only. */
+    boolean fit(StoreView view, List<RangeQuery> queries, long bytes) {
+        long left = bytes;
+        for (RangeQuery query : queries) {
+            try (RangeRead read = new RangeRead(view, query, new WireBuffer(0), ByteBuffer::allocate, heap)) {
+                read.measureRest();
+                if (query.needsSort()
+                        || !read.step(RangeRead.SLICE_KEYS, left + SMALL_BYTES, true)
+                        || read.size() > left) {
+                    return false;
+                }
+                left -= read.size();
+            }
+        }
+        return true;
     }
 
     /** The queue of a read, and the number of slots that the read takes there. */
@@ -96,10 +140,13 @@ public final class ReadQueues {
     }
 
     /** Returns the turn of a read that sorts in {@code sortBytes} of heap, which is 0 if it does not sort. */
-    Turn turnOf(boolean readsSingleKeys, long sortBytes) {
+    Turn turnOf(boolean isShort, long sortBytes) {
         long needed = Math.ceilDiv(sortBytes, SLOT_BYTES);
         if (needed == 0) {
-            return new Turn(readsSingleKeys ? gets : large, 1);
+            return new Turn(isShort ? gets : large, 1);
+        }
+        if (sortBytes <= SMALL_BYTES) {
+            return new Turn(smallSorts, 1);
         }
         return new Turn(needed <= slots / 4 ? sorts : hugeSorts, needed);
     }

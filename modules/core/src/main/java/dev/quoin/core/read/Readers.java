@@ -1,6 +1,7 @@
 package dev.quoin.core.read;
 
 import dev.quoin.api.host.Agent;
+import dev.quoin.api.host.Clock;
 import dev.quoin.api.host.Host;
 import java.util.ArrayList;
 import java.util.List;
@@ -13,6 +14,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 public final class Readers implements AutoCloseable {
     private static final int INBOX = 1024;
 
+    private final Clock clock;
     private final List<Agent> agents = new ArrayList<>();
     private final AtomicInteger next = new AtomicInteger();
     /** The number of accepted reads that have not started. */
@@ -27,6 +29,7 @@ public final class Readers implements AutoCloseable {
 
     /** Starts separate threads for a kind of read that must not delay the others. */
     public Readers(Host host, String name, int threads) {
+        clock = host.clock();
         for (int i = 0; i < threads; i++) {
             agents.add(host.startAgent(name + "-" + i, INBOX, () -> {}));
         }
@@ -51,6 +54,10 @@ public final class Readers implements AutoCloseable {
         }
         waiting.decrementAndGet();
         return false;
+    }
+
+    long nanoTime() {
+        return clock.nanoTime();
     }
 
     /** Runs a short task after a delay. */

@@ -24,6 +24,7 @@ final class SortedRangeChunks implements PacedStream.ChunkSource {
     private final Runnable check;
     private @Nullable StoreView view;
     private @Nullable RangeRead read;
+    private long lastChunkBytes;
     private boolean isSorted;
 
     SortedRangeChunks(
@@ -37,7 +38,7 @@ final class SortedRangeChunks implements PacedStream.ChunkSource {
     }
 
     @Override
-    public boolean send() {
+    public boolean send(int chunkBytes) {
         if (view == null || read == null) {
             view = store.openView();
             check.run();
@@ -54,9 +55,10 @@ final class SortedRangeChunks implements PacedStream.ChunkSource {
         ResponseChunks out = new ResponseChunks(call::allocate, 64);
         boolean ended = read.readMeasured(
                 RangeRead.SLICE_KEYS,
-                ResponseChunks.LARGEST,
+                Math.min(chunkBytes, ResponseChunks.LARGEST),
                 record -> query.append(out, RangeResponse.KVS_FIELD_NUMBER, record, fields.read(record)));
         read.pause();
+        lastChunkBytes = out.size();
         if (ended) {
             RangeChunks.emit(
                     call, read.tail().message(RangeResponse.HEADER_FIELD_NUMBER, headers.encode(view.revision())), out);
@@ -64,6 +66,35 @@ final class SortedRangeChunks implements PacedStream.ChunkSource {
             RangeChunks.emit(call, new WireBuffer(0), out);
         }
         return ended;
+    }
+
+    @Override
+    public long lastChunkBytes() {
+        return lastChunkBytes;
+    }
+
+    @Override
+    public boolean isCostlyToPause() {
+        return read != null && read.hasSurplus();
+    }
+
+    @Override
+    public long trimmedBytes() {
+        return read == null ? 0 : read.trimmedBytes();
+    }
+
+    @Override
+    public void trim() {
+        if (read != null) {
+            read.trim();
+        }
+    }
+
+    @Override
+    public void setQueued(boolean queued) {
+        if (view != null) {
+            view.setQueued(queued);
+        }
     }
 
     @Override

@@ -76,7 +76,12 @@ public final class TxnReads {
                 return;
             }
             turn = queues.turnOf(
-                    TxnExecution.readsSingleKeys(txn),
+                    TxnExecution.readsSingleKeys(txn)
+                            || (queues.isBusy()
+                                    && queues.mayPass(
+                                            view,
+                                            TxnExecution.reads(view, txn, headers::encode)
+                                                    .ranges())),
                     Stream.concat(txn.getSuccessList().stream(), txn.getFailureList().stream())
                             .mapToLong(op -> RangeRead.sortBytes(view, RangeQuery.of(op.getRequestRange())))
                             .max()

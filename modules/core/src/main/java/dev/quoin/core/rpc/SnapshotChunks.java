@@ -3,6 +3,7 @@ package dev.quoin.core.rpc;
 import dev.quoin.api.transport.Call;
 import dev.quoin.core.etcdformat.Backup;
 import dev.quoin.core.read.PacedStream;
+import dev.quoin.core.store.ClientViews;
 import dev.quoin.core.store.Store;
 import dev.quoin.core.wire.Wire;
 import dev.quoin.protocol.rpc.SnapshotResponse;
@@ -26,6 +27,7 @@ final class SnapshotChunks implements PacedStream.ChunkSource {
     private final Runnable sentAll;
     private byte[] version = {};
     private @Nullable Backup backup;
+    private boolean hasPaused;
     private long sentBytes;
 
     /**
@@ -42,7 +44,7 @@ final class SnapshotChunks implements PacedStream.ChunkSource {
     }
 
     @Override
-    public boolean send() {
+    public boolean send(int chunkBytes) {
         Backup source = begun();
         if (!source.prepare()) {
             return false;
@@ -90,6 +92,29 @@ final class SnapshotChunks implements PacedStream.ChunkSource {
             tail.put(version);
         }
         call.send(version.length == 0 ? List.of(head.flip(), chunk) : List.of(head.flip(), chunk, tail.flip()));
+    }
+
+    /** Returns true until the first pause, because every further open download gets less memory for its sort. */
+    @Override
+    public boolean isCostlyToPause() {
+        return !hasPaused;
+    }
+
+    @Override
+    public long trimmedBytes() {
+        return ClientViews.DOWNLOAD_BYTES;
+    }
+
+    @Override
+    public void trim() {
+        hasPaused = true;
+    }
+
+    @Override
+    public void setQueued(boolean queued) {
+        if (backup != null) {
+            backup.setQueued(queued);
+        }
     }
 
     @Override

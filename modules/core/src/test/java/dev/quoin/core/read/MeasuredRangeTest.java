@@ -177,7 +177,7 @@ class MeasuredRangeTest {
         Client client = new Client(true);
         try (MeasuredTxn txn =
                 new MeasuredTxn(client, store.openView(), new WireBuffer(2).bool(2, true), List.of(), queues.heap)) {
-            assertThat(txn.measure() && txn.send()).isTrue();
+            assertThat(txn.measure() && txn.send(PausedMemory.FULL_CHUNK)).isTrue();
             assertThat(client.bytes.size()).isEqualTo(txn.size());
         }
     }
