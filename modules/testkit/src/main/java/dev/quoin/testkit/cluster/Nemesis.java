@@ -194,9 +194,17 @@ final class Nemesis {
             case LAGGING_APPLY -> threads.lagApply(random.nextBoolean() ? member : world.leaderOr(member), 3000);
             case LAGGING_THREADS -> threads.lagAny(member);
             case LAGGING_SUCCESSOR -> threads.electLaggingFollower();
-            case OVERTAKING_SNAPSHOT -> threads.overtakeApply(member);
+            case OVERTAKING_SNAPSHOT -> overtakeApply(member);
             case INSTALLING_LEADER -> threads.electInstallingMember(member);
             case FULL_VOLUME -> fillVolume(random.nextBoolean() ? member : world.leaderOr(member));
+        }
+    }
+
+    private void overtakeApply(ClusterMember member) {
+        if (world.scenario == Scenario.LARGE_REQUESTS && random.nextBoolean()) {
+            threads.interruptInstallation(member, () -> end(member, random.nextBoolean()));
+        } else {
+            threads.overtakeApply(member);
         }
     }
 

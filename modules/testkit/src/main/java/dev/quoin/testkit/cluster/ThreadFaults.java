@@ -73,6 +73,16 @@ final class ThreadFaults {
         });
     }
 
+    /** Ends a member's process after it has had time to receive a snapshot, but before it can install it. */
+    void interruptInstallation(ClusterMember member, Runnable endProcess) {
+        world.isolate(member);
+        after(700, 1200, () -> {
+            healLinks();
+            suspendApply(member);
+            after(200, 500, endProcess);
+        });
+    }
+
     /** Transfers leadership to a member that has received a snapshot and has not installed it yet. */
     void electInstallingMember(ClusterMember member) {
         world.isolate(member);

@@ -149,7 +149,7 @@ class PlantedBugsTest {
         find(
                 PlantedBug.of("the log is truncated before the store has switched to a staged snapshot")
                         .inConsensus("runtime/RaftWork", "toLog.hold(true);", ""),
-                from(283, seed -> Scenario.of(seed) == Scenario.LARGE_REQUESTS),
+                from(513, seed -> Scenario.of(seed) == Scenario.LARGE_REQUESTS),
                 "the store has applied entries only up to");
     }
 
