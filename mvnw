@@ -8,7 +8,6 @@
 #
 #   MVNW_REPOURL     the repository to download Maven from; by default, the mvn on PATH downloads it
 #   MAVEN_USER_HOME  the directory to install Maven in; also holds the local repository if the default is not writable
-#   MVNW_VERBOSE     if true, "verify" also prints the heading of each goal
 set -eu
 
 root=$(cd "$(dirname "$0")" && pwd)
@@ -88,35 +87,6 @@ install() {
   trap - EXIT INT TERM
 }
 
-# loader: prints the class directory of .mvn/loader, which loads the linters once for all modules. Compiles it on first
-# use. Fails if the directory is not writable, or if MAVEN_OPTS cannot hold its path. The build is then slower, but has
-# the same result.
-loader() {
-  source=$root/.mvn/loader/src/main/java/dev/quoin/build/SharedLoader.java
-  classes=$dists/quoin-loader-$(cksum <"$source" | cut -d ' ' -f 1)
-  case $classes in *[!A-Za-z0-9_./@+-]*) return 1 ;; esac
-  if [ ! -d "$classes/dev" ]; then
-    mkdir -p "$classes" 2>/dev/null && work=$(mktemp -d "$classes/.new.XXXXXX" 2>/dev/null) || return 1
-    # If another build has compiled it in the meantime, the move fails and that copy is used.
-    "$JAVA_HOME/bin/javac" --release 25 -d "$work" "$source" >&2 && mv "$work/dev" "$classes/" 2>/dev/null
-    rm -rf "$work"
-  fi
-  [ -d "$classes/dev" ] && printf '%s\n' "$classes"
-}
-
-# Copies Maven's output without the headings and separators of its goals. Maven has no log level that omits only these.
-without_headings() {
-  while IFS= read -r line || [ -n "$line" ]; do
-    case $line in
-      '[INFO] ' | '[INFO] ---'* | '[INFO]   from '*pom.xml | '[INFO] Reactor Build Order:' | '[INFO] '*' [jar]' | '[INFO] '*' [pom]') ;;
-      '[INFO]  T E S T S' | '[INFO] Results:' | '[INFO] No tests to run.' | '[INFO] Using auto detected provider '*) ;;
-      # Failsafe prints this for each module without smoke tests. Without its heading, it would seem to mean all tests.
-      '[INFO] Tests are skipped.') ;;
-      *) printf '%s\n' "$line" ;;
-    esac
-  done
-}
-
 JAVA_HOME=$(sh "$root/.mvn/find-jdk.sh") || exit 1
 export JAVA_HOME
 maven=$(installed) || {
@@ -133,29 +103,5 @@ if ! can_write "${HOME:-}/.m2/repository"; then
       ;;
   esac
 fi
-if classes=$(loader); then
-  export MAVEN_OPTS="-Xbootclasspath/a:$classes ${MAVEN_OPTS:-}"
-fi
-# Huge pages make the compiler and the tests faster. The JVM warns about this option unless the kernel offers them.
-if grep -qs '\[madvise\]' /sys/kernel/mm/transparent_hugepage/enabled; then
-  export MAVEN_OPTS="-XX:+UseTransparentHugePages ${MAVEN_OPTS:-}"
-  set -- -Dquoin.test.pages=-XX:+UseTransparentHugePages "$@"
-fi
-# C2 pays off only if the linters have to check every module. .mvn/jvm.config disables it, and limits its effort.
-case " $* " in
-  *' -pl '*) ;;
-  *' verify '*) [ -d "$root/modules/core/target/test-classes" ] || export MAVEN_OPTS="-XX:TieredStopAtLevel=4 ${MAVEN_OPTS:-}" ;;
-esac
-# A named pipe lets Maven replace this shell, so signals and the exit code need no forwarding.
-case " $* " in
-  *' -q '* | *' -X '*) ;;
-  *' verify '*)
-    if [ "${MVNW_VERBOSE:-}" != true ] && work=$(mktemp -d) && mkfifo "$work/output"; then
-      without_headings <"$work/output" &
-      exec >"$work/output"
-      rm -r "$work"
-    fi
-    ;;
-esac
 unset M2_HOME MAVEN_HOME
 exec sh "$maven/bin/mvn" "$@"

@@ -91,7 +91,6 @@
     <module>tests/fuzz</module>
     <module>benchmarks</module>
     <module>tools</module>
-    <module>.mvn/loader</module>
   </modules>
 
   <properties>
@@ -161,32 +160,28 @@
 
     <!-- JVM options that our code needs; the launcher passes the same ones -->
     <quoin.jvm.args>--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow</quoin.jvm.args>
-    <!-- C2 costs most tests more time than it saves. A module overrides this property if it needs C2. -->
+    <!-- C2 costs most tests more time than it saves. A module clears this property if it needs C2. -->
     <quoin.test.compiler>-XX:TieredStopAtLevel=1</quoin.test.compiler>
-    <!-- The value for tests that use much cryptography, which is only fast with C2. C2 starts later and inlines less
-         than by default, so that it uses less CPU itself. -->
-    <quoin.test.compiler.light>-XX:FreqInlineSize=60 -XX:MaxInlineLevel=5 -XX:InlineSmallCode=600 -XX:-DoEscapeAnalysis -XX:LoopOptsCount=5 -XX:Tier4InvocationThreshold=30000 -XX:Tier4MinInvocationThreshold=4000 -XX:Tier4CompileThreshold=90000</quoin.test.compiler.light>
-    <!-- The value for a module that has such tests only in the full tier. -->
-    <quoin.test.compiler.by-tier>-XX:TieredStopAtLevel=1</quoin.test.compiler.by-tier>
-    <!-- The value for tests that look for races in optimized code. The full tier runs them with C2's defaults. -->
-    <quoin.test.compiler.races>${quoin.test.compiler.light}</quoin.test.compiler.races>
-    <!-- When a test is selected by name, most of the modules that it depends on have no such test. -->
-    <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
-    <failsafe.failIfNoSpecifiedTests>false</failsafe.failIfNoSpecifiedTests>
     <!-- The timeout of a module's tests, in seconds. Set it to 0 for a long run. -->
     <failsafe.timeout>3600</failsafe.timeout>
-    <!-- The tiers of tests, as JUnit tag expressions: see the profiles "full" and "rest", and tests/README.md. -->
+    <!-- JUnit tag expressions for the *Test and *IT classes. The profiles "gate" and "full" select more tests. -->
     <quoin.unit.tags>!full</quoin.unit.tags>
     <quoin.process.tags>smoke</quoin.process.tags>
-    <!-- Failsafe starts a JVM even if no test has the tag. A module with smoke tests sets this to false. -->
-    <skipITs>true</skipITs>
+    <!-- Code and settings for the tests of every module. -->
+    <quoin.test.common>${maven.multiModuleProjectDirectory}/tests/common</quoin.test.common>
+    <!-- Keeps the files of a failed test, and records the CPU time of each class. -->
+    <quoin.test.junit>
+      junit.jupiter.tempdir.cleanup.mode.default=on_success
+      junit.jupiter.extensions.autodetection.enabled=true
+      junit.jupiter.extensions.autodetection.include=dev.quoin.tests.common.*
+    </quoin.test.junit>
     <!-- Test output goes to target/*-reports/*-output.txt; failures are printed in any case. -->
     <maven.test.redirectTestOutputToFile>true</maven.test.redirectTestOutputToFile>
-    <!-- Only the short tier of tests leaves out the AOT cache and the packages. -->
+    <!-- The AOT cache and the packages take minutes to build, and the default tests need neither. -->
     <quoin.cache.skip>true</quoin.cache.skip>
     <quoin.packages.skip>true</quoin.packages.skip>
 
-    <!-- Every other warning of javac fails the build. Switched off:
+    <!-- Every other warning of javac fails the profile "lint". Switched off:
          classfile, path, requires-*   caused by libraries without annotations or module descriptors
          exports                       signatures use types of modules that every caller requires anyway
          missing-explicit-ctor         plugins and tests rely on default constructors
@@ -194,7 +189,7 @@
          serial                        our exceptions are never serialized
          try                           tests hold servers in try-with-resources without using them, and close them early -->
     <quoin.lint>-Xlint:all,-classfile,-exports,-missing-explicit-ctor,-options,-path,-processing,-requires-automatic,-requires-transitive-automatic,-serial,-try</quoin.lint>
-    <!-- Every other warning of Error Prone fails the build. Switched off:
+    <!-- Every other warning of Error Prone fails the profile "lint". Switched off:
          AddressSelection          a name is resolved to one address only for literals and loopback
          ArrayRecordComponent      keys and values are byte arrays, and copying them would cost on every request
          EnumOrdinal               ordinals index arrays; stored and sent values have explicit codes
@@ -206,33 +201,13 @@
          ReferenceEquality         threads, sentinels and connections are compared by identity
          StringSplitter            its replacement needs Guava
          ThreadPriorityCheck       idle strategies call Thread.yield on purpose -->
-    <quoin.error-prone>-XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/target/generated-(test-)?sources/.* -XepOpt:NullAway:AnnotatedPackages=dev.quoin -Xep:AddressSelection:OFF -Xep:ArrayRecordComponent:OFF -Xep:EnumOrdinal:OFF -Xep:FutureReturnValueIgnored:OFF -Xep:InlineFormatString:OFF -Xep:JavaUtilDate:OFF -Xep:NonApiType:OFF -Xep:OperatorPrecedence:OFF -Xep:ReferenceEquality:OFF -Xep:StringSplitter:OFF -Xep:ThreadPriorityCheck:OFF ${quoin.error-prone.unused}</quoin.error-prone>
-    <!-- These checks take time, but apply only to APIs that our code does not use: AutoValue, Flogger, @ForOverride,
-         Guava, @Inject, javac's trees, Joda-Time, JUnit 3, Mockito, RxJava, safe HTML, @TestParameter and Truth. -->
-    <quoin.error-prone.unused>
-      -Xep:ASTHelpersSuggestions:OFF -Xep:AutoValueSubclassLeaked:OFF -Xep:ChainedAssertionLosesContext:OFF
-      -Xep:CheckNotNullMultipleTimes:OFF -Xep:DirectInvocationOnMock:OFF -Xep:ExpensiveLenientFormatString:OFF
-      -Xep:FloggerArgumentToString:OFF -Xep:FloggerLogString:OFF -Xep:FloggerLogVarargs:OFF
-      -Xep:FloggerSplitLogStatement:OFF -Xep:FloggerStringConcatenation:OFF -Xep:ForOverride:OFF
-      -Xep:FutureTransformAsync:OFF -Xep:JUnit3TestNotRun:OFF -Xep:JUnit4ClassUsedInJUnit3:OFF -Xep:JodaNewPeriod:OFF
-      -Xep:JodaPlusMinusLong:OFF -Xep:JodaToSelf:OFF -Xep:JodaWithDurationAddedLong:OFF
-      -Xep:LenientFormatStringValidation:OFF -Xep:MemoizeConstantVisitorStateLookups:OFF -Xep:MisformattedTestData:OFF
-      -Xep:MockNotUsedInProduction:OFF -Xep:PreconditionsCheckNotNullRepeated:OFF -Xep:PreferTestParameter:OFF
-      -Xep:PrivateSecurityContractProtoAccess:OFF -Xep:QualifierOrScopeOnInjectMethod:OFF -Xep:RxReturnValueIgnored:OFF
-      -Xep:ShouldHaveEvenArgs:OFF -Xep:ThrowIfUncheckedKnownChecked:OFF -Xep:ThrowIfUncheckedKnownUnchecked:OFF
-      -Xep:TreeToString:OFF -Xep:TruthAssertExpected:OFF -Xep:TruthConstantAsserts:OFF -Xep:TruthIncompatibleType:OFF
-      -Xep:TypeEquals:OFF
-    </quoin.error-prone.unused>
-    <quoin.empty.jars.skip>true</quoin.empty.jars.skip>
+    <quoin.error-prone>-XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/target/generated-(test-)?sources/.* -XepOpt:NullAway:AnnotatedPackages=dev.quoin -Xep:AddressSelection:OFF -Xep:ArrayRecordComponent:OFF -Xep:EnumOrdinal:OFF -Xep:FutureReturnValueIgnored:OFF -Xep:InlineFormatString:OFF -Xep:JavaUtilDate:OFF -Xep:NonApiType:OFF -Xep:OperatorPrecedence:OFF -Xep:ReferenceEquality:OFF -Xep:StringSplitter:OFF -Xep:ThreadPriorityCheck:OFF</quoin.error-prone>
     <quoin.warnings.fail>true</quoin.warnings.fail>
-    <!-- mvnw sets this to the JVM option for huge pages if the kernel offers them. -->
-    <quoin.test.pages/>
     <!-- Cryptography is slow without C2. Generating an RSA key of the default size takes up to 15 s, and each TLS context
-         derives a key for its in-memory key store with 10,000 iterations by default. -->
+         derives a key for its in-memory key store with 10,000 iterations by default. Members that tests start as
+         processes keep the JDK's defaults. -->
     <quoin.test.crypto>-Djdk.security.defaultKeySize=RSA:2048 -Dkeystore.pkcs12.keyPbeIterationCount=1</quoin.test.crypto>
-    <!-- Bytecode verification slows every start. The members in tests/distribution and distribution/packages still run
-         with it. -->
-    <argLine>-Xmx1g -XX:+UseSerialGC ${quoin.test.pages} ${quoin.test.crypto} -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote ${quoin.test.compiler} ${quoin.jvm.args}</argLine>
+    <argLine>-Xmx1g -XX:+UseSerialGC ${quoin.test.crypto} ${quoin.test.compiler} ${quoin.jvm.args}</argLine>
   </properties>
 
   <dependencyManagement>
@@ -736,7 +711,7 @@
           <artifactId>maven-jar-plugin</artifactId>
           <version>3.5.0</version>
           <configuration>
-            <skipIfEmpty>${quoin.empty.jars.skip}</skipIfEmpty>
+            <skipIfEmpty>true</skipIfEmpty>
             <archive>
               <manifestEntries>
                 <!-- Shown by "quoin plugins". -->
@@ -752,7 +727,6 @@
           <executions>
             <execution>
               <id>sources</id>
-              <phase>install</phase>
               <goals>
                 <goal>jar-no-fork</goal>
               </goals>
@@ -781,7 +755,6 @@
           <executions>
             <execution>
               <id>javadoc</id>
-              <phase>install</phase>
               <goals>
                 <goal>jar</goal>
               </goals>
@@ -792,20 +765,6 @@
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-install-plugin</artifactId>
           <version>3.1.4</version>
-          <executions>
-            <!-- Maven runs its own execution before all others of the phase, when sources and Javadoc are not there yet. -->
-            <execution>
-              <id>default-install</id>
-              <phase>none</phase>
-            </execution>
-            <execution>
-              <id>with-sources-and-javadoc</id>
-              <phase>install</phase>
-              <goals>
-                <goal>install</goal>
-              </goals>
-            </execution>
-          </executions>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
@@ -842,35 +801,7 @@
           <artifactId>maven-compiler-plugin</artifactId>
           <version>3.15.0</version>
           <configuration>
-            <!-- Loading the linters once (see .mvn/loader) requires javac's command-line entry point. -->
-            <forceLegacyJavacApi>true</forceLegacyJavacApi>
             <parameters>true</parameters>
-            <showWarnings>true</showWarnings>
-            <failOnWarning>${quoin.warnings.fail}</failOnWarning>
-            <compilerArgs>
-              <arg>${quoin.lint}</arg>
-              <arg>-XDcompilePolicy=simple</arg>
-              <arg>--should-stop=ifError=FLOW</arg>
-              <arg>-XDprocloader=dev.quoin.build.SharedLoader</arg>
-              <!-- Keeps javac's default table of names, which Error Prone reads fastest. Maven selects another table
-                   unless it sees the second argument, but javac takes "false" for "true". As the value of -Xmaxwarns,
-                   the argument has no effect on javac. -->
-              <arg>-Xmaxwarns</arg>
-              <arg>-XDuseUnsharedTable=false</arg>
-              <arg>-Xplugin:ErrorProne ${quoin.error-prone} -Xep:NullAway:ERROR</arg>
-            </compilerArgs>
-            <annotationProcessorPaths>
-              <path>
-                <groupId>com.google.errorprone</groupId>
-                <artifactId>error_prone_core</artifactId>
-                <version>${error-prone.version}</version>
-              </path>
-              <path>
-                <groupId>com.uber.nullaway</groupId>
-                <artifactId>nullaway</artifactId>
-                <version>${nullaway.version}</version>
-              </path>
-            </annotationProcessorPaths>
           </configuration>
           <executions>
             <execution>
@@ -878,16 +809,11 @@
               <configuration>
                 <!-- Tests are compiled and run on the class path: they sit in the package they test. -->
                 <useModulePath>false</useModulePath>
-                <!-- The same arguments, without NullAway. -->
-                <compilerArgs>
-                  <arg>${quoin.lint}</arg>
-                  <arg>-XDcompilePolicy=simple</arg>
-                  <arg>--should-stop=ifError=FLOW</arg>
-                  <arg>-XDprocloader=dev.quoin.build.SharedLoader</arg>
-                  <arg>-Xmaxwarns</arg>
-                  <arg>-XDuseUnsharedTable=false</arg>
-                  <arg>-Xplugin:ErrorProne ${quoin.error-prone} -Xep:NullAway:OFF</arg>
-                </compilerArgs>
+                <!-- A module for the common code would be a dependency of every published POM. -->
+                <compileSourceRoots>
+                  <root>${project.build.testSourceDirectory}</root>
+                  <root>${quoin.test.common}/java</root>
+                </compileSourceRoots>
               </configuration>
             </execution>
           </executions>
@@ -899,10 +825,12 @@
           <configuration>
             <useModulePath>false</useModulePath>
             <trimStackTrace>false</trimStackTrace>
-            <!-- Prints the totals and the failures of each module, instead of two lines for each class. -->
-            <statelessTestsetInfoReporter>
-              <disable>true</disable>
-            </statelessTestsetInfoReporter>
+            <additionalClasspathElements>
+              <element>${quoin.test.common}/resources</element>
+            </additionalClasspathElements>
+            <properties>
+              <configurationParameters>${quoin.test.junit}</configurationParameters>
+            </properties>
             <systemPropertyVariables>
               <logback.configurationFile>${maven.multiModuleProjectDirectory}/.mvn/logback-test.xml</logback.configurationFile>
             </systemPropertyVariables>
@@ -918,12 +846,15 @@
           <configuration>
             <useModulePath>false</useModulePath>
             <trimStackTrace>false</trimStackTrace>
-            <!-- Prints the totals and the failures of each module, instead of two lines for each class. -->
-            <statelessTestsetInfoReporter>
-              <disable>true</disable>
-            </statelessTestsetInfoReporter>
+            <additionalClasspathElements>
+              <element>${quoin.test.common}/resources</element>
+            </additionalClasspathElements>
+            <properties>
+              <configurationParameters>${quoin.test.junit}</configurationParameters>
+            </properties>
             <systemPropertyVariables>
               <logback.configurationFile>${maven.multiModuleProjectDirectory}/.mvn/logback-test.xml</logback.configurationFile>
+              <quoin.tests.logs>${project.build.directory}/failsafe-reports/members</quoin.tests.logs>
             </systemPropertyVariables>
             <groups>${quoin.process.tags}</groups>
             <forkedProcessTimeoutInSeconds>${failsafe.timeout}</forkedProcessTimeoutInSeconds>
@@ -946,6 +877,7 @@
             <java>
               <includes>
                 <include>src/*/java/**/*.java</include>
+                <include>tests/common/java/**/*.java</include>
               </includes>
               <palantirJavaFormat>
                 <version>${palantir-java-format.version}</version>
@@ -1010,54 +942,118 @@
         <artifactId>maven-enforcer-plugin</artifactId>
       </plugin>
       <plugin>
-        <groupId>com.diffplug.spotless</groupId>
-        <artifactId>spotless-maven-plugin</artifactId>
-      </plugin>
-      <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-failsafe-plugin</artifactId>
-      </plugin>
-      <!-- These three run in this order in the install phase, which follows verify. -->
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-source-plugin</artifactId>
-      </plugin>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-javadoc-plugin</artifactId>
-      </plugin>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-install-plugin</artifactId>
       </plugin>
     </plugins>
   </build>
 
   <profiles>
     <profile>
+      <!-- javac's warnings, Error Prone, NullAway and the format check. Use it with "clean", because Maven does not
+           compile unchanged classes again. -->
+      <id>lint</id>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-compiler-plugin</artifactId>
+            <configuration>
+              <failOnWarning>${quoin.warnings.fail}</failOnWarning>
+              <compilerArgs>
+                <arg>${quoin.lint}</arg>
+                <arg>-XDcompilePolicy=simple</arg>
+                <arg>--should-stop=ifError=FLOW</arg>
+                <arg>-Xplugin:ErrorProne ${quoin.error-prone} -Xep:NullAway:WARN</arg>
+              </compilerArgs>
+              <annotationProcessorPaths>
+                <path>
+                  <groupId>com.google.errorprone</groupId>
+                  <artifactId>error_prone_core</artifactId>
+                  <version>${error-prone.version}</version>
+                </path>
+                <path>
+                  <groupId>com.uber.nullaway</groupId>
+                  <artifactId>nullaway</artifactId>
+                  <version>${nullaway.version}</version>
+                </path>
+              </annotationProcessorPaths>
+            </configuration>
+            <executions>
+              <execution>
+                <id>default-testCompile</id>
+                <configuration>
+                  <!-- The same arguments, without NullAway. -->
+                  <compilerArgs>
+                    <arg>${quoin.lint}</arg>
+                    <arg>-XDcompilePolicy=simple</arg>
+                    <arg>--should-stop=ifError=FLOW</arg>
+                    <arg>-Xplugin:ErrorProne ${quoin.error-prone} -Xep:NullAway:OFF</arg>
+                  </compilerArgs>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <groupId>com.diffplug.spotless</groupId>
+            <artifactId>spotless-maven-plugin</artifactId>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <profile>
       <!-- All tests, the AOT cache and the packages. -->
       <id>full</id>
       <properties>
         <quoin.unit.tags>any() | none()</quoin.unit.tags>
         <quoin.process.tags>any() | none()</quoin.process.tags>
-        <skipITs>false</skipITs>
-        <quoin.test.compiler.by-tier>${quoin.test.compiler.light}</quoin.test.compiler.by-tier>
-        <quoin.test.compiler.races/>
+        <failsafe.timeout>10800</failsafe.timeout>
         <quoin.cache.skip>false</quoin.cache.skip>
         <quoin.packages.skip>false</quoin.packages.skip>
       </properties>
     </profile>
     <profile>
-      <!-- With "full", after a plain verify: leaves out the tests and the format check that have already run. -->
-      <id>rest</id>
+      <!-- The tests of .ci/run: the default tests and those tagged "gate", with fewer rounds than in the suites. -->
+      <id>gate</id>
       <properties>
-        <quoin.unit.tags>full</quoin.unit.tags>
-        <quoin.process.tags>!smoke</quoin.process.tags>
-        <spotless.check.skip>true</spotless.check.skip>
+        <quoin.unit.tags>!full | gate</quoin.unit.tags>
+        <quoin.process.tags>smoke | gate</quoin.process.tags>
+        <quoin.cache.skip>false</quoin.cache.skip>
       </properties>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-surefire-plugin</artifactId>
+            <configuration>
+              <systemPropertyVariables>
+                <quoin.kit.flips>6</quoin.kit.flips>
+                <quoin.kit.kills>3</quoin.kit.kills>
+                <quoin.seeds>5</quoin.seeds>
+                <quoin.sim.seeds>40</quoin.sim.seeds>
+              </systemPropertyVariables>
+            </configuration>
+          </plugin>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-failsafe-plugin</artifactId>
+            <configuration>
+              <systemPropertyVariables>
+                <!-- Interrupts a test that hangs, so that the others still run. -->
+                <junit.jupiter.execution.timeout.default>15m</junit.jupiter.execution.timeout.default>
+                <quoin.cluster.idle>50</quoin.cluster.idle>
+                <quoin.differential.seeds>4</quoin.differential.seeds>
+                <quoin.kill.rounds>2</quoin.kill.rounds>
+                <quoin.snapshot.kill.megabytes>32</quoin.snapshot.kill.megabytes>
+                <quoin.torn.rounds>2</quoin.torn.rounds>
+              </systemPropertyVariables>
+            </configuration>
+          </plugin>
+        </plugins>
+      </build>
     </profile>
     <profile>
-      <!-- -DskipTests builds all artifacts. -->
+      <!-- "-DskipTests package" is the usual command for a server that will be used, so it builds all artifacts. -->
       <id>without-tests</id>
       <activation>
         <property>
@@ -1070,65 +1066,30 @@
       </properties>
     </profile>
     <profile>
-      <!-- The build of ./quoin: plain javac, no test sources, no AOT cache. -->
+      <!-- The build of ./quoin, which compiles no tests. -->
       <id>quick</id>
       <properties>
         <maven.test.skip>true</maven.test.skip>
-        <!-- Test fixtures are not compiled, but Maven still needs their jars to resolve dependencies. -->
-        <quoin.empty.jars.skip>false</quoin.empty.jars.skip>
       </properties>
+    </profile>
+    <profile>
+      <!-- Attaches sources and Javadoc to the published modules. -->
+      <id>release</id>
       <build>
         <plugins>
           <plugin>
             <groupId>org.apache.maven.plugins</groupId>
-            <artifactId>maven-clean-plugin</artifactId>
-            <executions>
-              <execution>
-                <!-- Without its state, the regular compilation runs again, so the linters see every class later. -->
-                <id>forget-linted-classes</id>
-                <phase>process-sources</phase>
-                <goals>
-                  <goal>clean</goal>
-                </goals>
-                <configuration>
-                  <excludeDefaultDirectories>true</excludeDefaultDirectories>
-                  <filesets>
-                    <fileset>
-                      <directory>${project.build.directory}/maven-status/maven-compiler-plugin/compile/default-compile</directory>
-                    </fileset>
-                  </filesets>
-                </configuration>
-              </execution>
-            </executions>
+            <artifactId>maven-source-plugin</artifactId>
           </plugin>
           <plugin>
             <groupId>org.apache.maven.plugins</groupId>
-            <artifactId>maven-compiler-plugin</artifactId>
-            <executions>
-              <execution>
-                <id>default-compile</id>
-                <phase>none</phase>
-              </execution>
-              <execution>
-                <id>quick-compile</id>
-                <phase>compile</phase>
-                <goals>
-                  <goal>compile</goal>
-                </goals>
-                <configuration>
-                  <proc>none</proc>
-                  <showWarnings>false</showWarnings>
-                  <failOnWarning>false</failOnWarning>
-                  <compilerArgs combine.self="override"/>
-                  <annotationProcessorPaths combine.self="override"/>
-                </configuration>
-              </execution>
-            </executions>
+            <artifactId>maven-javadoc-plugin</artifactId>
           </plugin>
         </plugins>
       </build>
     </profile>
     <profile>
+      <!-- RocksDB's jar for all platforms would add the other systems' native libraries to every distribution. -->
       <id>mac</id>
       <activation>
         <os>

@@ -154,38 +154,4 @@
       </plugin>
     </plugins>
   </build>
-
-  <profiles>
-    <profile>
-      <!-- The build without linters still needs JMH's generator and the exports. -->
-      <id>quick</id>
-      <build>
-        <plugins>
-          <plugin>
-            <groupId>org.apache.maven.plugins</groupId>
-            <artifactId>maven-compiler-plugin</artifactId>
-            <executions>
-              <execution>
-                <id>quick-compile</id>
-                <configuration>
-                  <proc>full</proc>
-                  <compilerArgs combine.self="override">
-                    <arg>--add-exports=dev.quoin.core/dev.quoin.core.store=dev.quoin.benchmarks</arg>
-                    <arg>--add-exports=dev.quoin.core/dev.quoin.core.wire=dev.quoin.benchmarks</arg>
-                  </compilerArgs>
-                  <annotationProcessorPaths combine.self="override">
-                    <path>
-                      <groupId>org.openjdk.jmh</groupId>
-                      <artifactId>jmh-generator-annprocess</artifactId>
-                      <version>${jmh.version}</version>
-                    </path>
-                  </annotationProcessorPaths>
-                </configuration>
-              </execution>
-            </executions>
-          </plugin>
-        </plugins>
-      </build>
-    </profile>
-  </profiles>
 </project>

@@ -257,6 +257,12 @@
               <excludeDefaultDirectories>true</excludeDefaultDirectories>
               <filesets>
                 <fileset>
+                  <directory>${project.build.directory}</directory>
+                  <includes>
+                    <include>built</include>
+                  </includes>
+                </fileset>
+                <fileset>
                   <directory>${project.build.directory}/quoin-${project.version}</directory>
                 </fileset>
                 <fileset>
@@ -400,22 +406,6 @@
         <artifactId>exec-maven-plugin</artifactId>
         <executions>
           <execution>
-            <!-- This marker exists while the tree is incomplete. After an interrupted build, it makes ./quoin rebuild.
-                 -->
-            <id>unfinished</id>
-            <phase>prepare-package</phase>
-            <goals>
-              <goal>exec</goal>
-            </goals>
-            <configuration>
-              <executable>mkdir</executable>
-              <arguments>
-                <argument>-p</argument>
-                <argument>${project.build.directory}/unfinished</argument>
-              </arguments>
-            </configuration>
-          </execution>
-          <execution>
             <id>signatures</id>
             <phase>package</phase>
             <goals>
@@ -440,27 +430,16 @@
               <skip>${quoin.cache.skip}</skip>
               <successCodes>
                 <successCode>0</successCode>
-                <!-- A failure is reported on standard error. The distribution works without the cache. -->
+                <!-- Training starts a cluster, which a build sandbox may forbid. The distribution works without the
+                     cache, and StartCacheIT fails if it is missing. -->
                 <successCode>1</successCode>
               </successCodes>
               <executable>${project.build.directory}/quoin-${project.version}/bin/make-cache</executable>
             </configuration>
           </execution>
           <execution>
-            <id>finished</id>
-            <phase>package</phase>
-            <goals>
-              <goal>exec</goal>
-            </goals>
-            <configuration>
-              <executable>rmdir</executable>
-              <arguments>
-                <argument>${project.build.directory}/unfinished</argument>
-              </arguments>
-            </configuration>
-          </execution>
-          <execution>
-            <!-- ./quoin rebuilds if a source is newer than this file. -->
+            <!-- Marks the tree as complete, so that ./quoin uses the result of any Maven command. It rebuilds if this
+                 file is missing or older than a source. -->
             <id>built</id>
             <phase>package</phase>
             <goals>

@@ -9,13 +9,32 @@ permissions:
   contents: read
 
 jobs:
-  test:
+  list:
     runs-on: ubuntu-24.04
-    # .ci/run takes etcd 3.5 from Debian. Fault tests mount volumes and create network namespaces.
+    timeout-minutes: 5
+    outputs:
+      commands: ${{ steps.list.outputs.commands }}
+    steps:
+      - uses: actions/checkout@v4
+      - id: list
+        shell: bash
+        run: |
+          commands=$(.ci/suite --list | jq --raw-input --null-input --compact-output '[".ci/run", ".ci/suite " + inputs]')
+          echo "commands=$commands" >>"$GITHUB_OUTPUT"
+
+  test:
+    name: ${{ matrix.command }}
+    needs: list
+    strategy:
+      fail-fast: false
+      matrix:
+        command: ${{ fromJSON(needs.list.outputs.commands) }}
+    runs-on: ubuntu-24.04
+    # .ci/tools takes etcd 3.5 from Debian. Fault tests mount volumes and create network namespaces.
     container:
       image: buildpack-deps:trixie
       options: --privileged --init
-    timeout-minutes: 90
+    timeout-minutes: 200
     steps:
       - uses: actions/checkout@v4
         with:
@@ -28,4 +47,26 @@ jobs:
           cache: maven
       - uses: mamba-org/setup-micromamba@v2
       - run: git config --global --add safe.directory "$PWD"
-      - run: bash .ci/run
+      - uses: actions/cache@v4
+        with:
+          path: |
+            ~/.cache/quoin-ci/former
+            ~/.cache/go-build
+          key: ${{ matrix.command }}-${{ hashFiles('.ci/releases', 'tests/validator/go.sum') }}
+      - run: ${{ matrix.command }}
+        # Shorter than the job's limit, so that a run that hangs still uploads its files.
+        timeout-minutes: 180
+      - if: always()
+        uses: actions/upload-artifact@v4
+        with:
+          name: reports-${{ strategy.job-index }}
+          path: |
+            target/ci
+            **/target/*-reports
+      - if: failure()
+        uses: actions/upload-artifact@v4
+        with:
+          name: data-${{ strategy.job-index }}
+          path: |
+            /tmp/junit*
+            !/tmp/junit*/**/*.img

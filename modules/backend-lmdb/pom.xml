@@ -16,8 +16,8 @@
   <description>The storage backend on LMDB.</description>
 
   <properties>
-    <!-- Enable both JIT compilers in the full tier, whose tests are encryption-heavy. -->
-    <quoin.test.compiler>${quoin.test.compiler.by-tier}</quoin.test.compiler>
+    <!-- Enable both JIT compilers, because these tests are encryption-heavy. -->
+    <quoin.test.compiler/>
   </properties>
 
   <dependencies>
@@ -50,17 +50,6 @@
         <exclusion>
           <groupId>org.lmdbjava</groupId>
           <artifactId>native</artifactId>
-        </exclusion>
-      </exclusions>
-    </dependency>
-    <dependency>
-      <groupId>dev.quoin</groupId>
-      <artifactId>quoin-tests-harness</artifactId>
-      <scope>test</scope>
-      <exclusions>
-        <exclusion>
-          <groupId>*</groupId>
-          <artifactId>*</artifactId>
         </exclusion>
       </exclusions>
     </dependency>

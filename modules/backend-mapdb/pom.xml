@@ -16,8 +16,8 @@
   <description>The storage backend on MapDB, in pure Java.</description>
 
   <properties>
-    <!-- Enable both JIT compilers in the full tier, whose tests are encryption-heavy. -->
-    <quoin.test.compiler>${quoin.test.compiler.by-tier}</quoin.test.compiler>
+    <!-- Enable both JIT compilers, because these tests are encryption-heavy. -->
+    <quoin.test.compiler/>
   </properties>
 
   <dependencies>
@@ -97,17 +97,6 @@
       <groupId>dev.quoin</groupId>
       <artifactId>quoin-seal</artifactId>
       <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>dev.quoin</groupId>
-      <artifactId>quoin-tests-harness</artifactId>
-      <scope>test</scope>
-      <exclusions>
-        <exclusion>
-          <groupId>*</groupId>
-          <artifactId>*</artifactId>
-        </exclusion>
-      </exclusions>
     </dependency>
   </dependencies>
 </project>

@@ -17,7 +17,7 @@
 
   <properties>
     <!-- Enable both JIT compilers (C1 and C2), because these tests look for races between threads. -->
-    <quoin.test.compiler>${quoin.test.compiler.races}</quoin.test.compiler>
+    <quoin.test.compiler/>
   </properties>
 
   <dependencies>

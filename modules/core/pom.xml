@@ -17,7 +17,7 @@
 
   <properties>
     <!-- Enable both JIT compilers (C1 and C2), because these tests look for races between threads. -->
-    <quoin.test.compiler>${quoin.test.compiler.races}</quoin.test.compiler>
+    <quoin.test.compiler/>
   </properties>
 
   <dependencies>
@@ -84,6 +84,7 @@
             <configuration>
               <!-- Maven resolves the test dependencies of modules/node even in a build without tests. -->
               <skip>false</skip>
+              <skipIfEmpty>false</skipIfEmpty>
               <includes>
                 <include>dev/quoin/core/fixture/**</include>
               </includes>

@@ -17,7 +17,7 @@
 
   <properties>
     <!-- Enable both JIT compilers (C1 and C2), because these tests run whole members. -->
-    <quoin.test.compiler>${quoin.test.compiler.light}</quoin.test.compiler>
+    <quoin.test.compiler/>
   </properties>
 
   <dependencies>

@@ -17,7 +17,7 @@
 
   <properties>
     <!-- Enable both JIT compilers, because these tests are encryption-heavy. -->
-    <quoin.test.compiler>${quoin.test.compiler.light}</quoin.test.compiler>
+    <quoin.test.compiler/>
   </properties>
 
   <dependencies>

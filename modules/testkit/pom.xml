@@ -49,14 +49,4 @@
       <artifactId>slf4j-api</artifactId>
     </dependency>
   </dependencies>
-
-  <profiles>
-    <profile>
-      <!-- Test dependencies bring this module into the build of ./quoin, which compiles no tests. -->
-      <id>quick</id>
-      <properties>
-        <maven.main.skip>true</maven.main.skip>
-      </properties>
-    </profile>
-  </profiles>
 </project>

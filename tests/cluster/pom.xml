@@ -47,9 +47,6 @@
   </dependencies>
 
   <properties>
-    <!-- Run 2 test classes in parallel, because this module would otherwise finish long after all others. -->
-    <forkCount>2</forkCount>
-    <skipITs>false</skipITs>
     <maven.install.skip>true</maven.install.skip>
     <maven.deploy.skip>true</maven.deploy.skip>
   </properties>

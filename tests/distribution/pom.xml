@@ -75,7 +75,6 @@
   </dependencies>
 
   <properties>
-    <skipITs>false</skipITs>
     <maven.install.skip>true</maven.install.skip>
     <maven.deploy.skip>true</maven.deploy.skip>
   </properties>

@@ -36,11 +36,6 @@
       <groupId>com.google.code.gson</groupId>
       <artifactId>gson</artifactId>
     </dependency>
-    <dependency>
-      <groupId>ch.qos.logback</groupId>
-      <artifactId>logback-classic</artifactId>
-      <scope>test</scope>
-    </dependency>
     <!-- Only some fixtures use these; the modules that use those fixtures have them already. -->
     <dependency>
       <groupId>dev.quoin</groupId>
@@ -57,25 +52,10 @@
       <artifactId>junit-jupiter-api</artifactId>
       <scope>provided</scope>
     </dependency>
-    <dependency>
-      <groupId>org.junit.platform</groupId>
-      <artifactId>junit-platform-launcher</artifactId>
-      <scope>test</scope>
-    </dependency>
   </dependencies>
 
   <properties>
     <maven.install.skip>true</maven.install.skip>
     <maven.deploy.skip>true</maven.deploy.skip>
   </properties>
-
-  <profiles>
-    <profile>
-      <!-- Test dependencies bring this module into the build of ./quoin, which compiles no tests. -->
-      <id>quick</id>
-      <properties>
-        <maven.main.skip>true</maven.main.skip>
-      </properties>
-    </profile>
-  </profiles>
 </project>

@@ -71,20 +71,6 @@
       <scope>test</scope>
     </dependency>
     <dependency>
-      <groupId>dev.quoin</groupId>
-      <!-- Only for build order: most remaining modules wait for the server, and a core is idle after it. -->
-      <artifactId>quoin-server</artifactId>
-      <version>${project.version}</version>
-      <type>pom</type>
-      <scope>test</scope>
-      <exclusions>
-        <exclusion>
-          <groupId>*</groupId>
-          <artifactId>*</artifactId>
-        </exclusion>
-      </exclusions>
-    </dependency>
-    <dependency>
       <groupId>ch.qos.logback</groupId>
       <artifactId>logback-classic</artifactId>
       <scope>test</scope>

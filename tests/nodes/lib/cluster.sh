@@ -1,3 +1,4 @@
+# shellcheck shell=bash
 # Builds Quoin's image, and creates a kubeadm cluster on the nodes.
 
 archive() (

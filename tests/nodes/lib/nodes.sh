@@ -1,3 +1,4 @@
+# shellcheck shell=bash
 # Starts, enters and stops nodes. A node has its own namespaces, root directory and cgroup subtree. The nodes share a
 # bridge in one more network namespace, the switch, which has no link to the host.
 

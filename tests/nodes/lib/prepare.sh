@@ -1,3 +1,4 @@
+# shellcheck shell=bash
 # Creates the files that all runs of a lab share. Each file gets its name only when it is complete, and is never
 # changed afterwards. Labs can therefore share these files through hard links.
 
@@ -10,7 +11,7 @@ crictl=sigs.k8s.io/cri-tools/cmd/crictl@v1.34.0
 prepare() {
   check
   mkdir -p "$share"
-  cd "$LAB_DIR"
+  cd "$LAB_DIR" || exit
   [ -x k8s/bin/kubeadm ] || install_programs
   [ -x k8s/bin/crictl ] || build_crictl
   [ -f base.tar ] || debian base.tar --variant=minbase
@@ -63,7 +64,7 @@ pack() (
   trap 'rm -rf "$work"' EXIT
   tar -chf "$work/layer.tar" -C "$directory" $files
   [ -z "$base" ] || ln "$base" "$work"
-  cd "$work"
+  cd "$work" || exit
   digests=$(sha256sum $base layer.tar | sed 's/ .*//; s/^/sha256:/')
   cat >config.json <<END
 {"architecture": "$(dpkg --print-architecture)", "os": "linux",

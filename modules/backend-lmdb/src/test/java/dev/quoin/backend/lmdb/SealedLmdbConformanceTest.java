@@ -12,12 +12,10 @@ import dev.quoin.testkit.storage.InProcessStorageConformance;
 import dev.quoin.testkit.storage.LockTests;
 import dev.quoin.testkit.storage.NodeTests;
 import dev.quoin.testkit.storage.PowerLossTests;
-import dev.quoin.tests.harness.Sampled;
 import org.junit.jupiter.api.Tag;
 
 /** Runs the conformance tests on an encrypted LMDB store. */
 @Tag("full")
-@Sampled
 class SealedLmdbConformanceTest extends InProcessStorageConformance
         implements CrashTests, PowerLossTests, DamageTests, LockTests, NodeTests, FullVolumeTests, HeapTests {
     /** A provider with the no-argument constructor that the conformance kit requires. */

@@ -3,13 +3,11 @@ package dev.quoin.backend.mapdb;
 import dev.quoin.api.storage.StorageBackendProvider;
 import dev.quoin.testkit.storage.CrashTests;
 import dev.quoin.testkit.storage.InProcessStorageConformance;
-import dev.quoin.tests.harness.Sampled;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
 
 /** Uses tiny buffers to trigger engine behavior that normally takes hours. */
 @Tag("full")
-@Sampled
 class MapdbSmallBuffersTest extends InProcessStorageConformance implements CrashTests {
     @Override
     public StorageBackendProvider provider() {

@@ -13,14 +13,12 @@ import dev.quoin.testkit.storage.InProcessStorageConformance;
 import dev.quoin.testkit.storage.LockTests;
 import dev.quoin.testkit.storage.NodeTests;
 import dev.quoin.testkit.storage.PowerLossTests;
-import dev.quoin.tests.harness.Sampled;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Runs the conformance tests on an encrypted MapDB store. */
 @Tag("full")
-@Sampled
 class SealedMapdbConformanceTest extends InProcessStorageConformance
         implements CrashTests, PowerLossTests, DamageTests, LockTests, NodeTests, FullVolumeTests, HeapTests {
 

@@ -4,7 +4,6 @@ import dev.quoin.api.storage.StorageBackendProvider;
 import dev.quoin.testkit.storage.CrashTests;
 import dev.quoin.testkit.storage.DamageTests;
 import dev.quoin.testkit.storage.InProcessStorageConformance;
-import dev.quoin.tests.harness.Sampled;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
 
@@ -13,7 +12,6 @@ import org.junit.jupiter.api.Tag;
  * values are stored in blob files.
  */
 @Tag("full")
-@Sampled
 class RocksdbSmallBuffersTest extends InProcessStorageConformance implements CrashTests, DamageTests {
     @Override
     public StorageBackendProvider provider() {

@@ -8,7 +8,6 @@ import dev.quoin.testkit.storage.CrashTests;
 import dev.quoin.testkit.storage.DamageTests;
 import dev.quoin.testkit.storage.InProcessStorageConformance;
 import dev.quoin.testkit.storage.LockTests;
-import dev.quoin.tests.harness.Sampled;
 import org.junit.jupiter.api.Tag;
 
 /**
@@ -17,7 +16,6 @@ import org.junit.jupiter.api.Tag;
  * replaces pages, and replacing pages triggers a compaction.
  */
 @Tag("full")
-@Sampled
 class SealedRocksdbConformanceTest extends InProcessStorageConformance implements CrashTests, DamageTests, LockTests {
     /** A provider with the no-argument constructor that the conformance kit requires. */
     public static final class Provider extends SealedBackendProvider {

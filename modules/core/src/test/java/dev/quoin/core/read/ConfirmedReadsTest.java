@@ -12,6 +12,7 @@ import org.junit.jupiter.api.Test;
 
 /** A read starts once the store has applied its read index, and never waits forever. */
 @Tag("full")
+@Tag("gate")
 class ConfirmedReadsTest {
     private final List<String> events = new ArrayList<>();
 

@@ -18,6 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Runs the conformance kit against a real PostgreSQL server, located by {@link PostgresPrograms}. */
 @Tag("full")
+@Tag("gate")
 class PostgresConformanceTest extends SharedLogConformance {
     @TempDir
     static Path folder;

@@ -10,7 +10,6 @@ import dev.quoin.protocol.rpc.MoveLeaderResponse;
 import dev.quoin.tests.harness.Command;
 import dev.quoin.tests.harness.Node;
 import dev.quoin.tests.harness.NodeSpec;
-import dev.quoin.tests.harness.Sampled;
 import dev.quoin.tests.harness.ServerProgram;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -32,7 +31,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests that a point can be restored whenever a member or a tool says so. */
-@Sampled
 class BackupHealingIT {
     @TempDir
     Path directory;

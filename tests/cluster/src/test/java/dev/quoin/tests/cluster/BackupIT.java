@@ -19,6 +19,7 @@ import dev.quoin.protocol.rpc.LeaseStatus;
 import dev.quoin.protocol.rpc.PutRequest;
 import dev.quoin.tests.harness.ApiClient;
 import dev.quoin.tests.harness.Node;
+import dev.quoin.tests.harness.Seeds;
 import dev.quoin.tests.harness.ServerProgram;
 import dev.quoin.tests.harness.s3.S3Server;
 import io.grpc.StatusRuntimeException;
@@ -51,7 +52,7 @@ class BackupIT {
     private static final int KILLS = Integer.getInteger("quoin.backup.kills", 1);
     private static final int POINTS = Integer.getInteger("quoin.backup.points", 1);
     private static final long BAR_SECONDS = Long.getLong("quoin.backup.bar", KILLS > 1 ? 2 : 0);
-    private static final long SEED = Long.getLong("quoin.backup.seed", System.nanoTime());
+    private static final long SEED = Seeds.of("quoin.backup.seed");
 
     @TempDir
     Path directory;

@@ -18,7 +18,6 @@ import dev.quoin.tests.harness.Command;
 import dev.quoin.tests.harness.CommandResult;
 import dev.quoin.tests.harness.Node;
 import dev.quoin.tests.harness.NodeSpec;
-import dev.quoin.tests.harness.Sampled;
 import dev.quoin.tests.harness.ServerProgram;
 import dev.quoin.tests.harness.s3.S3Server;
 import java.io.IOException;
@@ -45,7 +44,6 @@ import org.junit.jupiter.api.io.TempDir;
  *
  * <p>{@code -Dquoin.backup.megabytes=2048 -Dquoin.backup.entries=1000000} set the size of the timed restore.
  */
-@Sampled
 class BackupToolsIT {
     private static final int MEGABYTES = Integer.getInteger("quoin.backup.megabytes", 2);
     private static final int ENTRIES = Integer.getInteger("quoin.backup.entries", 1000);

@@ -2,7 +2,6 @@ package dev.quoin.tests.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quoin.tests.harness.Sampled;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -14,7 +13,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests {@code --force-new-cluster} on members that are not voters, and if it is left set. */
-@Sampled
 class ForcedMemberIT {
     private static final int SIZE = 3;
 

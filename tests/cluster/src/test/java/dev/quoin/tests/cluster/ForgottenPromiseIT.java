@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -11,6 +12,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Tests that an acknowledged put survives the loss of a disk. Two of three members store the put, and one of those two
  * then loses its data. The wiped member must not form a majority with the third member, which never received the put.
  */
+@Tag("gate")
 class ForgottenPromiseIT {
     @TempDir
     Path directory;

@@ -17,6 +17,7 @@ import java.nio.file.Path;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Assumptions;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -27,6 +28,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  *
  * <p>{@code -Dquoin.frozen.backends=rocksdb,lmdb,mapdb} runs the test on each backend.
  */
+@Tag("gate")
 class FrozenVolumeIT {
     private static final String VALUE = "x".repeat(16 << 10);
     private static final String REASON = "writes to the log make no progress";

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -12,6 +13,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Grows a cluster from three to five members through learners and shrinks it again, under load. Requests may fail only
  * while the leader is being removed.
  */
+@Tag("gate")
 class GrowAndShrinkIT {
     private static final int PUTS = 100;
     private static final String NOT_READY =

@@ -21,7 +21,6 @@ import dev.quoin.protocol.rpc.WatchRequest;
 import dev.quoin.protocol.rpc.WatchResponse;
 import dev.quoin.tests.harness.ApiStream;
 import dev.quoin.tests.harness.ProcessMemory;
-import dev.quoin.tests.harness.Sampled;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -50,7 +49,6 @@ import org.junit.jupiter.params.provider.MethodSource;
  * {@code quoin.large.keys} and {@code quoin.large.clusters} (such as {@code lmdb:1,lmdb:3}). The test prints the time
  * and the peak memory of each request.
  */
-@Sampled
 class LargeRequestIT {
     private static final String MEMORY = System.getProperty("quoin.large.memory", "192MiB");
     private static final int MEGABYTES = Integer.getInteger("quoin.large.megabytes", 80);

@@ -16,6 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
  * <p>{@code -Dquoin.leaderloss.rounds=20} sets the number of rounds. With more than one round, puts must resume within
  * 3 s. {@code -Dquoin.leaderloss.bar} sets another bound in seconds, and 0 disables it.
  */
+@Tag("gate")
 class LeaderLossIT {
     private static final int ROUNDS = Integer.getInteger("quoin.leaderloss.rounds", 1);
     private static final long BAR_SECONDS = Long.getLong("quoin.leaderloss.bar", ROUNDS > 1 ? 3 : 0);

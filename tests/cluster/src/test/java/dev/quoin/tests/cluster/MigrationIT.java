@@ -3,14 +3,15 @@ package dev.quoin.tests.cluster;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.quoin.tests.harness.Peer;
+import dev.quoin.tests.harness.Seeds;
 import dev.quoin.tests.harness.ServerProgram;
 import java.io.File;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
-import java.util.Random;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -23,10 +24,11 @@ import org.junit.jupiter.api.io.TempDir;
  * an etcd leader and once under a Quoin leader. {@code -Dquoin.migration.requests=10000} sets the number of requests in
  * each run.
  */
+@Tag("gate")
 class MigrationIT {
     private static final int EXCHANGED = Integer.getInteger("quoin.migration.members", 1);
     private static final int REQUESTS = Integer.getInteger("quoin.migration.requests", 200);
-    private static final long SEED = Long.getLong("quoin.migration.seed", new Random().nextLong());
+    private static final long SEED = Seeds.of("quoin.migration.seed");
     private static final String FOLDERS = System.getProperty("quoin.migration.etcds", "");
 
     @TempDir

@@ -7,12 +7,12 @@ import com.google.protobuf.Message;
 import dev.quoin.protocol.method.EtcdMethods;
 import dev.quoin.protocol.rpc.PutRequest;
 import dev.quoin.protocol.rpc.RangeRequest;
-import dev.quoin.tests.harness.Sampled;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -20,7 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Tests members that cannot reach a majority. Such members must still serve serializable reads. They must reject other
  * requests with etcd's error before the client times out. After the partition heals, they must catch up.
  */
-@Sampled
+@Tag("gate")
 class MinorityIT {
     /**
      * The client's timeout. It is longer than the member's 7 s request timeout, so that the error comes from the

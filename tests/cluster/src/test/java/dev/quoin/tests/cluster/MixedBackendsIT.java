@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.quoin.protocol.method.EtcdMethods;
 import dev.quoin.protocol.rpc.CompactionRequest;
 import dev.quoin.protocol.rpc.CompactionResponse;
+import dev.quoin.tests.harness.Seeds;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -23,7 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 class MixedBackendsIT {
     private static final int SECONDS = Integer.getInteger("quoin.mixed.seconds", 8);
-    private static final long SEED = Long.getLong("quoin.mixed.seed", new Random().nextLong());
+    private static final long SEED = Seeds.of("quoin.mixed.seed");
     private static final List<String> BACKENDS = List.of("rocksdb", "lmdb", "mapdb");
     private static final int WORKERS = 4;
     private static final int ROUND_SECONDS = 5;

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.quoin.tests.harness.Peer;
+import dev.quoin.tests.harness.Seeds;
 import dev.quoin.tests.harness.ServerProgram;
 import java.nio.file.Path;
 import java.util.List;
@@ -24,7 +25,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  */
 class MixedMembersIT {
     private static final int SECONDS = Integer.getInteger("quoin.mixedmembers.seconds", 8);
-    private static final long SEED = Long.getLong("quoin.mixedmembers.seed", new Random().nextLong());
+    private static final long SEED = Seeds.of("quoin.mixedmembers.seed");
 
     /** The corruption check reads the whole history, so longer runs need a longer interval. */
     private static final int CHECK_SECONDS = Math.clamp(SECONDS / 60, 5, 30);

@@ -7,7 +7,6 @@ import dev.quoin.tests.harness.Command;
 import dev.quoin.tests.harness.Node;
 import dev.quoin.tests.harness.NodeSpec;
 import dev.quoin.tests.harness.Peer;
-import dev.quoin.tests.harness.Sampled;
 import dev.quoin.tests.harness.ServerProgram;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -23,7 +22,6 @@ import org.junit.jupiter.params.provider.MethodSource;
  * Restores each member from one snapshot with its own program's tool. The other program is etcd, or the last release
  * without history IDs if {@code -Dquoin.former} lists it, as in {@link UpgradeIT}.
  */
-@Sampled
 class MixedRestoreIT {
     private static final ServerProgram CURRENT = new ServerProgram(
             ServerProgram.Kind.QUOIN, ServerProgram.underTest().executable(), false);

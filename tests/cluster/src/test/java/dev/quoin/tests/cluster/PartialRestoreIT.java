@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.quoin.tests.harness.Command;
 import dev.quoin.tests.harness.Node;
 import dev.quoin.tests.harness.NodeSpec;
-import dev.quoin.tests.harness.Sampled;
 import dev.quoin.tests.harness.ServerProgram;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -17,7 +16,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Restores a snapshot on only some members, and starts the others with empty data directories. */
-@Sampled
 class PartialRestoreIT {
     @TempDir
     static Path snapshots;

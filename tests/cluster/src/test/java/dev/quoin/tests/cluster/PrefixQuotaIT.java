@@ -13,7 +13,6 @@ import dev.quoin.tests.harness.CommandResult;
 import dev.quoin.tests.harness.Node;
 import dev.quoin.tests.harness.NodeSpec;
 import dev.quoin.tests.harness.Peer;
-import dev.quoin.tests.harness.Sampled;
 import dev.quoin.tests.harness.ServerProgram;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -23,7 +22,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests that prefix quotas survive every way in which a member gets its state. */
-@Sampled
 class PrefixQuotaIT {
     private static final String NO_SPACE = "RESOURCE_EXHAUSTED: etcdserver: mvcc: database space exceeded";
     private static final String USED_KEYS = "quoin_prefix_quota_used_keys{prefix=\"/events/\"}";

@@ -15,6 +15,7 @@ import java.util.Base64;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -28,6 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
  *       kinds of damage are given, and 0 disables the check.
  * </ul>
  */
+@Tag("gate")
 class RepairIT {
     private static final String DAMAGE = System.getProperty("quoin.repair.damage", "log,value");
     private static final boolean LONG_FORM = System.getProperty("quoin.repair.damage") != null;

@@ -7,6 +7,7 @@ import dev.quoin.tests.harness.Peer;
 import java.nio.file.Path;
 import java.util.Map;
 import org.junit.jupiter.api.Assumptions;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -14,6 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Starts three members with the flags from etcd's guides. Checks that a write through one member can be read from the
  * other members, and that etcdctl reports the members correctly.
  */
+@Tag("gate")
 class ServingIT {
     private static final int SIZE = 3;
 

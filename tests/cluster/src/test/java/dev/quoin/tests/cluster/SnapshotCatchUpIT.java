@@ -12,6 +12,7 @@ import java.time.Duration;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -24,6 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
  * completes. The test waits only a limited time for puts to resume, so the data must be small enough to transfer in
  * that time.
  */
+@Tag("gate")
 class SnapshotCatchUpIT {
     private static final int SLICE_MEGABYTES = 64;
     private static final int MEGABYTES = Integer.getInteger("quoin.snapshot.megabytes", SLICE_MEGABYTES);

@@ -16,7 +16,7 @@ import dev.quoin.protocol.rpc.RangeRequest;
 import dev.quoin.protocol.rpc.RangeResponse;
 import dev.quoin.tests.harness.ApiClient;
 import dev.quoin.tests.harness.Peer;
-import dev.quoin.tests.harness.Sampled;
+import dev.quoin.tests.harness.Seeds;
 import dev.quoin.tests.harness.ServerProgram;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
@@ -38,10 +38,9 @@ import org.junit.jupiter.params.provider.MethodSource;
  * <p>{@code -Dquoin.encodings.requests} sets the number of requests for each etcd version, and
  * {@code -Dquoin.encodings.seed} repeats a run.
  */
-@Sampled
 class UnusualEncodingsIT {
     private static final int REQUESTS = Integer.getInteger("quoin.encodings.requests", 1000);
-    private static final long SEED = Long.getLong("quoin.encodings.seed", new Random().nextLong());
+    private static final long SEED = Seeds.of("quoin.encodings.seed");
     private static final int REQUESTS_PER_HASH = 500;
     private static final ByteString ZERO = ByteString.copyFrom(new byte[1]);
 

@@ -18,6 +18,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Assumptions;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -30,6 +31,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * <p>{@code -Dquoin.former=…} lists distributions built by {@code tests/cluster/former}, separated like {@code PATH}
  * entries. {@code -Dquoin.former.backends=…} selects the backends.
  */
+@Tag("gate")
 class UpgradeIT {
     static final List<Path> PREVIOUS = Arrays.stream(
                     System.getProperty("quoin.former", "").split(File.pathSeparator))

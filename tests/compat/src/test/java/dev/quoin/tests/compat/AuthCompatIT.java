@@ -14,10 +14,12 @@ import dev.quoin.tests.harness.ServerProgram;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Compares users, roles, permissions and denials on etcd and the server under test, using an unmodified etcdctl. */
+@Tag("gate")
 class AuthCompatIT {
     @TempDir
     Path folder;

@@ -6,6 +6,7 @@ import dev.quoin.tests.harness.Peer;
 import dev.quoin.tests.harness.ServerProgram;
 import java.io.IOException;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -13,6 +14,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Runs the same etcdctl commands against etcd and then against the server under test, on the same ports. Output and
  * exit codes must match, including cluster and member IDs.
  */
+@Tag("gate")
 class EtcdctlCompatIT {
 
     @TempDir

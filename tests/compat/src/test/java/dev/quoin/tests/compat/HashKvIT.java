@@ -24,6 +24,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -31,6 +32,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Checks that the same history has the same hash on etcd and Quoin. Before and after each compaction, the test compares
  * the hashes at 10 revisions.
  */
+@Tag("gate")
 class HashKvIT {
     private static final long SEED = 20_26;
     private static final int REQUESTS = 400;

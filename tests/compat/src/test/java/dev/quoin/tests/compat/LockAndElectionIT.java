@@ -36,12 +36,14 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Runs the same assertions against the lock and election services of Quoin and etcd. */
+@Tag("gate")
 class LockAndElectionIT {
     private static final int MAX_POLLS = 200;
     private static final long POLL_MILLIS = 50;

@@ -11,7 +11,6 @@ import dev.quoin.tests.harness.Etcdctl;
 import dev.quoin.tests.harness.Node;
 import dev.quoin.tests.harness.Peer;
 import dev.quoin.tests.harness.Ports;
-import dev.quoin.tests.harness.Sampled;
 import dev.quoin.tests.harness.ServerProgram;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -36,7 +35,6 @@ import org.junit.jupiter.api.io.TempDir;
  *
  * <p>Most commands of quoinctl run in this JVM. {@code -Dquoin.ctl.processes=true} starts a process for each.
  */
-@Sampled
 class QuoinctlCompatIT {
     private static final boolean PROCESSES = Boolean.getBoolean("quoin.ctl.processes");
 

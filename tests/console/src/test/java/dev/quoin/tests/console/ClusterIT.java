@@ -20,7 +20,6 @@ import dev.quoin.protocol.rpc.WatchRequest;
 import dev.quoin.protocol.rpc.WatchResponse;
 import dev.quoin.tests.harness.ApiClient;
 import dev.quoin.tests.harness.ApiStream;
-import dev.quoin.tests.harness.Sampled;
 import java.io.IOException;
 import java.nio.file.Files;
 import org.assertj.core.api.Assertions;
@@ -37,7 +36,6 @@ import org.junit.jupiter.params.provider.EnumSource;
 @ParameterizedClass
 @EnumSource(Access.class)
 @ExtendWith(Fixtures.class)
-@Sampled
 class ClusterIT {
     @Parameter
     Access access;

@@ -12,7 +12,6 @@ import com.microsoft.playwright.options.AriaRole;
 import dev.quoin.protocol.method.EtcdMethods;
 import dev.quoin.protocol.rpc.RangeRequest;
 import dev.quoin.protocol.rpc.RangeResponse;
-import dev.quoin.tests.harness.Sampled;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.ArrayList;
@@ -33,7 +32,6 @@ import org.junit.jupiter.params.provider.EnumSource;
 @ParameterizedClass
 @EnumSource(Access.class)
 @ExtendWith(Fixtures.class)
-@Sampled
 class KeysIT {
     private static final int EVENTS = 250;
     /** Matches the test password as text and in base64. */

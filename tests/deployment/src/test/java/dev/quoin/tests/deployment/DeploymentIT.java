@@ -3,7 +3,6 @@ package dev.quoin.tests.deployment;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quoin.tests.harness.CommandResult;
-import dev.quoin.tests.harness.Sampled;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -12,6 +11,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -19,7 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Starts three members with the arguments from the files in {@code deploy/}, using the container image's file layout.
  * Only addresses, ports and directories are adapted to this machine.
  */
-@Sampled
+@Tag("aot-cache")
 class DeploymentIT {
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
     private static final int METRICS = 2381;

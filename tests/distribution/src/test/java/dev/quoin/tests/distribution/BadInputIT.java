@@ -2,7 +2,6 @@ package dev.quoin.tests.distribution;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quoin.tests.harness.Sampled;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -18,7 +17,6 @@ import org.junit.jupiter.api.io.TempDir;
  * Tests that each common operator mistake produces a one-line error that names the problem. Prints a table of the
  * errors.
  */
-@Sampled
 class BadInputIT {
     private static final int USAGE = 2;
     private static final int FAILED = 1;

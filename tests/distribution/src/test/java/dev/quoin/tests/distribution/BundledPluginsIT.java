@@ -2,7 +2,6 @@ package dev.quoin.tests.distribution;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quoin.tests.harness.Sampled;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -16,7 +15,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests that a flag is enough to use a bundled plugin, and that the plugins that are not selected have no effect. */
-@Sampled
 class BundledPluginsIT {
     @TempDir
     private Path directory;

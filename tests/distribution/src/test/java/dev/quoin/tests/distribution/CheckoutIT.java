@@ -9,13 +9,24 @@ import java.nio.file.attribute.FileTime;
 import java.time.Instant;
 import java.util.List;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests the {@code quoin} script in the repository root, using a stub build. */
+@Tag("gate")
 class CheckoutIT {
     @TempDir
     private Path root;
+
+    @BeforeEach
+    void createCheckout() throws IOException {
+        script("quoin", Files.readString(Path.of("../../quoin")));
+        Files.writeString(root.resolve("pom.xml"), "  <version>1</version>\n");
+        Files.createDirectory(root.resolve(".mvn"));
+        Files.copy(Path.of("../../.mvn/rebuild.sh"), root.resolve(".mvn/rebuild.sh"));
+    }
 
     /**
      * The build creates the launcher long before it finishes. The presence of the launcher therefore does not prove
@@ -23,17 +34,14 @@ class CheckoutIT {
      */
     @Test
     void anInterruptedBuildIsRepeated() throws Exception {
-        script("quoin", Files.readString(Path.of("../../quoin")));
-        Files.writeString(root.resolve("pom.xml"), "  <version>1</version>\n");
         script("mvnw", """
                 #!/bin/sh
                 home=distribution/target/quoin-1
-                mkdir -p distribution/target/unfinished $home/bin $home/runtime/bin
+                mkdir -p $home/bin $home/runtime/bin
                 cp entry $home/bin/quoin
                 cp entry $home/runtime/bin/java
                 [ -e before ] || { : >before; exit 130; }
                 : >$home/complete
-                rmdir distribution/target/unfinished
                 """);
         script("entry", """
                 #!/bin/sh
@@ -48,8 +56,6 @@ class CheckoutIT {
 
     @Test
     void buildsAgainAfterASourceChangesExceptForCtl() throws Exception {
-        script("quoin", Files.readString(Path.of("../../quoin")));
-        Files.writeString(root.resolve("pom.xml"), "  <version>1</version>\n");
         Path source =
                 Files.createDirectories(root.resolve("modules/core/src/main")).resolve("Source.java");
         Files.writeString(source, "first");
@@ -77,10 +83,7 @@ class CheckoutIT {
 
     @Test
     void testCommandPrintsTheTotalsOfNewReportsOnly() throws Exception {
-        script("quoin", Files.readString(Path.of("../../quoin")));
-        Files.writeString(root.resolve("pom.xml"), "  <version>1</version>\n");
-        for (String directory :
-                List.of("tests", "distribution", "benchmarks", "tools", ".mvn", "modules/a/src/test/java")) {
+        for (String directory : List.of("tests", "distribution", "benchmarks", "tools", "modules/a/src/test/java")) {
             Files.createDirectories(root.resolve(directory));
         }
         script("tests/run", Files.readString(Path.of("../run")));
@@ -120,8 +123,6 @@ class CheckoutIT {
             Files.createFile(Files.createDirectories(root.resolve(module + "/src/test/java"))
                     .resolve("SomeTest.java"));
         }
-        script("quoin", Files.readString(Path.of("../../quoin")));
-        Files.writeString(root.resolve("pom.xml"), "  <version>1</version>\n");
         script("tests/run", Files.readString(Path.of("../run")));
         script("mvnw", "#!/bin/sh\necho \"$@\"\n");
         assertThat(start("test", "SomeTest").output().split("[ ,]")).containsAll(modules);

@@ -3,7 +3,6 @@ package dev.quoin.tests.distribution;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quoin.protocol.internal.InternalRaftRequest;
-import dev.quoin.tests.harness.Sampled;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.file.Files;
@@ -23,7 +22,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests {@code quoinutl log dump} on a member's log. */
-@Sampled
 class LogDumpIT {
     private static final Pattern COMMIT = Pattern.compile("\\{\"commit\":(\\d+)}");
     private static final Pattern ENTRY =

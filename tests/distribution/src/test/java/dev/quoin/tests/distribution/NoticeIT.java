@@ -8,9 +8,11 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Checks the notices for native code, whose licences no POM states. */
+@Tag("gate")
 class NoticeIT {
     private static final Pattern TEXT = Pattern.compile("licences/\\S+\\.txt|LICENSE");
 

@@ -2,7 +2,6 @@ package dev.quoin.tests.distribution;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quoin.tests.harness.Sampled;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -16,7 +15,6 @@ import org.junit.jupiter.api.io.TempDir;
 /**
  * Tests that a broken plugin produces a one-line error with the jar name and a remedy. Prints a table of the errors.
  */
-@Sampled
 class PluginFaultsIT {
     private static final List<String> TABLE = new ArrayList<>();
     private static final String SERVICE = "META-INF/services/dev.quoin.api.storage.StorageBackendProvider";

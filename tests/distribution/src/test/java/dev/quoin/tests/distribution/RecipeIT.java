@@ -2,7 +2,6 @@ package dev.quoin.tests.distribution;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quoin.tests.harness.Sampled;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.MessageDigest;
@@ -19,7 +18,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Assembles distributions from a recipe, with Maven's resolver and a repository in a directory. */
-@Sampled
 class RecipeIT {
     private static final String RECIPE = """
             parts: [consensus-raft, transport-grpc, backend-lmdb]

@@ -10,19 +10,20 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Runs the example plugins of a release, compiled from its sources against its jars. */
+@Tag("gate")
 class ReleasedExamplesIT {
 
     @TempDir
     private Path directory;
 
     @ParameterizedTest
-    @ValueSource(strings = {"92917464", "82365850"})
+    @ValueSource(strings = {"92917464", "82365850", "bc773870"})
     void loadAndServe(String commit) throws Exception {
         Tree release = release(commit);
         Outcome unpacked = Outcome.of(new ProcessBuilder(
@@ -48,9 +49,10 @@ class ReleasedExamplesIT {
         }
     }
 
-    @Test
-    void copiesOfReleasedBundledPluginsServe() throws Exception {
-        Tree release = release("82365850");
+    @ParameterizedTest
+    @ValueSource(strings = {"82365850", "bc773870"})
+    void copiesOfReleasedBundledPluginsServe(String commit) throws Exception {
+        Tree release = release(commit);
         for (String name : List.of("rocksdb", "raft", "grpc", "http", "tls", "v2", "console")) {
             Path copy = Files.createDirectories(directory.resolve("plugins"));
             Outcome copied = Outcome.of(

@@ -15,11 +15,13 @@ import java.nio.file.Path;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs a member in which every extension point is served by a plugin that was built against the released API. */
+@Tag("gate")
 class ReleasedPluginIT {
     private static final Pattern SHARED = Pattern.compile("\"traffic\":\"grpc\\+http\".*\"address\":\"([^\"]+)\"");
 

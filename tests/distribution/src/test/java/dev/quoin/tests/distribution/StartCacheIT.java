@@ -6,10 +6,12 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests that the AOT caches contain the startup classes, and that training them does not touch a member's data. */
+@Tag("aot-cache")
 class StartCacheIT {
     /**
      * The maximum number of classes that may be loaded from jars instead of the AOT cache. Startup loads thousands of

@@ -2,7 +2,6 @@ package dev.quoin.tests.distribution;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quoin.tests.harness.Sampled;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -18,7 +17,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests that third-party plugins are found, listed and used, and that installation mistakes are reported. */
-@Sampled
 class ThirdPartyIT {
     private static final String SERVICE = "META-INF/services/dev.quoin.api.storage.StorageBackendProvider";
     static final String MODULE = """

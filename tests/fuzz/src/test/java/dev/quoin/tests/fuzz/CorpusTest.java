@@ -14,6 +14,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /** Replays the seeds and the past findings of each fuzzer, without Jazzer. */
 @Tag("full")
+@Tag("gate")
 final class CorpusTest {
     private static final Duration HANG = Duration.ofSeconds(60);
 

@@ -20,14 +20,12 @@ public final class Command {
 
     /**
      * The JVM options for started commands. The default disables C2, because most test members run for only a few
-     * seconds. In that time, C2 would use 1/6 of their CPU time for no gain. It also skips bytecode verification, which
-     * takes 1/5 of a start without an AOT cache, and the early compilation of the cache's methods, which takes 1/5 of a
-     * start with one. {@code ./quoin test} clears the system property, so that long runs use production settings.
+     * seconds. In that time, C2 would use 1/6 of their CPU time for no gain. It also skips the early compilation of the
+     * AOT cache's methods, which takes 1/5 of a start. {@code ./quoin test} clears the system property, so that long
+     * runs use production settings.
      */
     private static final String JAVA_OPTIONS = System.getProperty(
-            "quoin.tests.java",
-            "-XX:TieredStopAtLevel=1 -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote"
-                    + " -XX:-AOTReplayTraining");
+            "quoin.tests.java", "-XX:TieredStopAtLevel=1 -XX:+UnlockDiagnosticVMOptions -XX:-AOTReplayTraining");
 
     private final List<String> words;
     private final Map<String, String> environment = new LinkedHashMap<>();

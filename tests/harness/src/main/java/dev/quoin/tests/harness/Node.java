@@ -18,7 +18,7 @@ public final class Node implements AutoCloseable {
         this.spec = spec;
         this.process = process;
         String name = spec.program().kind() + " " + process.pid();
-        this.log = new OutputLines("log of " + name, process.getErrorStream());
+        this.log = new OutputLines("log of " + name, process.getErrorStream(), MemberLogs.create(process.pid()));
         new OutputLines("output of " + name, process.getInputStream());
     }
 

@@ -4,6 +4,8 @@ import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.InputStreamReader;
+import java.io.PrintWriter;
+import java.io.Writer;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -23,8 +25,13 @@ public final class OutputLines {
     private boolean ended;
 
     OutputLines(String name, InputStream stream) {
+        this(name, stream, new PrintWriter(Writer.nullWriter()));
+    }
+
+    /** Also writes each line to {@code copy}, and closes it at the end of the stream. */
+    OutputLines(String name, InputStream stream, PrintWriter copy) {
         this.name = name;
-        Thread.ofPlatform().daemon().name("read " + name).start(() -> read(stream));
+        Thread.ofPlatform().daemon().name("read " + name).start(() -> read(stream, copy));
     }
 
     /** Returns the lines received so far. */
@@ -80,10 +87,12 @@ public final class OutputLines {
         }
     }
 
-    private void read(InputStream stream) {
-        try (BufferedReader reader = new BufferedReader(new InputStreamReader(stream, StandardCharsets.UTF_8))) {
+    private void read(InputStream stream, PrintWriter copy) {
+        try (copy;
+                BufferedReader reader = new BufferedReader(new InputStreamReader(stream, StandardCharsets.UTF_8))) {
             for (String line = reader.readLine(); line != null; line = reader.readLine()) {
                 add(line);
+                copy.println(line);
             }
         } catch (IOException e) {
             add("(unreadable: " + e.getMessage() + ")");

@@ -30,6 +30,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the decisions of automatic repair in virtual time. */
 @Tag("full")
+@Tag("gate")
 class RepairTest {
     private static final int ATTEMPTS = 2;
     private static final ClusterOptions REPAIR = repairWithLearners(2);

@@ -17,10 +17,12 @@ import dev.quoin.tests.harness.NodeSpec;
 import dev.quoin.tests.harness.ProcessCluster;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests that the last member continues alone with all its data after two of three members are permanently lost. */
+@Tag("gate")
 class ForceNewClusterIT {
     private static final int MEMBERS = 3;
     private static final int PUTS = 100;

@@ -6,10 +6,12 @@ import dev.quoin.tests.harness.ApiClient;
 import dev.quoin.tests.harness.History;
 import dev.quoin.tests.harness.Node;
 import dev.quoin.tests.harness.NodeSpec;
+import dev.quoin.tests.harness.Seeds;
 import dev.quoin.tests.harness.ServerProgram;
 import java.nio.file.Path;
 import java.util.Random;
 import java.util.concurrent.locks.LockSupport;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -20,12 +22,13 @@ import org.junit.jupiter.api.io.TempDir;
  * <p>{@code -Dquoin.kill.rounds=50} sets the number of rounds. {@code -Dquoin.kill.seed=…} repeats a run's random
  * choices.
  */
+@Tag("gate")
 class KillIT {
 
     private static final int PUTS = 1000;
     private static final long LONGEST_DELAY_NANOS = 5_000_000;
     private static final int ROUNDS = Integer.getInteger("quoin.kill.rounds", 5);
-    private static final long SEED = Long.getLong("quoin.kill.seed", new Random().nextLong());
+    private static final long SEED = Seeds.of("quoin.kill.seed");
 
     @TempDir
     Path directory;

@@ -20,11 +20,13 @@ import dev.quoin.tests.harness.ServerProgram;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests that data directories written by earlier commits open with all their data. */
+@Tag("gate")
 class OldDataIT {
     private static final int KEYS = 21;
     private static final long REVISION = 44;

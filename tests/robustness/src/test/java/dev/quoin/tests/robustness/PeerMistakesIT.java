@@ -14,7 +14,6 @@ import dev.quoin.tests.harness.CommandResult;
 import dev.quoin.tests.harness.Node;
 import dev.quoin.tests.harness.NodeSpec;
 import dev.quoin.tests.harness.Ports;
-import dev.quoin.tests.harness.Sampled;
 import dev.quoin.tests.harness.ServerProgram;
 import dev.quoin.tests.harness.Table;
 import java.io.IOException;
@@ -35,7 +34,6 @@ import org.junit.jupiter.api.io.TempDir;
  * Tests that misconfigured peers are rejected while the cluster keeps running. Each problem must be logged once per
  * state change, not once per packet.
  */
-@Sampled
 class PeerMistakesIT {
     private static final int ATTEMPTS = 40;
     private static final Duration TIMEOUT = Duration.ofSeconds(60);

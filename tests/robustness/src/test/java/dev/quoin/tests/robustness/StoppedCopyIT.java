@@ -8,6 +8,7 @@ import dev.quoin.tests.harness.Command;
 import dev.quoin.tests.harness.History;
 import dev.quoin.tests.harness.Node;
 import dev.quoin.tests.harness.NodeSpec;
+import dev.quoin.tests.harness.Seeds;
 import dev.quoin.tests.harness.ServerProgram;
 import dev.quoin.tests.harness.StoppedProcess;
 import java.nio.file.Files;
@@ -31,7 +32,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class StoppedCopyIT {
 
     private static final int ROUNDS = Integer.getInteger("quoin.copies.rounds", 2);
-    private static final long SEED = Long.getLong("quoin.copies.seed", new Random().nextLong());
+    private static final long SEED = Seeds.of("quoin.copies.seed");
     private static final int PUTS = 600;
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
 

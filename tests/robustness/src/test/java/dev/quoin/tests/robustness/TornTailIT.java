@@ -6,10 +6,12 @@ import dev.quoin.tests.harness.ApiClient;
 import dev.quoin.tests.harness.History;
 import dev.quoin.tests.harness.Node;
 import dev.quoin.tests.harness.NodeSpec;
+import dev.quoin.tests.harness.Seeds;
 import dev.quoin.tests.harness.ServerProgram;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -20,10 +22,11 @@ import org.junit.jupiter.api.io.TempDir;
  *
  * <p>The options are {@code -Dquoin.torn.rounds=…} and {@code -Dquoin.torn.seed=…}.
  */
+@Tag("gate")
 class TornTailIT {
 
     private static final int ROUNDS = Integer.getInteger("quoin.torn.rounds", 4);
-    private static final long SEED = Long.getLong("quoin.torn.seed", new Random().nextLong());
+    private static final long SEED = Seeds.of("quoin.torn.seed");
 
     @TempDir
     Path directory;

@@ -12,6 +12,7 @@ import org.junit.jupiter.api.Test;
 
 /** Tests that a seed produces the same trace every time, in this process and in any other. */
 @Tag("full")
+@Tag("gate")
 class SameSeedTest {
     private static final int ALL_LINES = 1_000_000;
 

@@ -20,6 +20,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests {@code quoin sim} with seeds that find no violation. */
+@Tag("gate")
 class SeedsTest {
     private static final long SEEDS = Long.getLong("quoin.sim.seeds", 100);
     private static final long FIRST_SEED = Long.getLong("quoin.sim.first-seed", 1);

@@ -14,6 +14,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -31,6 +32,7 @@ class IncidentsBenchmarkIT {
     }
 
     @Test
+    @Tag("gate")
     void passesGoLinters() {
         String gofmt = run("go", "env", "GOROOT").strip() + "/bin/gofmt";
 

@@ -3,6 +3,7 @@ package dev.quoin.tests.torture;
 import dev.quoin.tests.harness.Command;
 import dev.quoin.tests.harness.CommandResult;
 import dev.quoin.tests.harness.Peer;
+import dev.quoin.tests.harness.Seeds;
 import dev.quoin.tests.harness.ServerProgram;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -29,6 +30,9 @@ final class TortureCommand {
                 "--distribution=" + home,
                 "--directory=" + directory));
         words.addAll(List.of(arguments.split(" ")));
+        if (!arguments.contains("--seed")) {
+            words.add("--seed=" + Seeds.of("quoin.torture.seed"));
+        }
         Command command = new Command(words);
         Peer.findNewest()
                 .ifPresent(

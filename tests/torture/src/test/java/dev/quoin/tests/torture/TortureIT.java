@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.quoin.tests.harness.CommandResult;
 import dev.quoin.tests.harness.Peer;
-import dev.quoin.tests.harness.Sampled;
 import dev.quoin.tests.harness.postgres.PostgresPrograms;
 import dev.quoin.tests.torture.machine.Network;
 import dev.quoin.tests.torture.machine.Sandbox;
@@ -13,16 +12,17 @@ import dev.quoin.tests.torture.machine.SkippedFsync;
 import dev.quoin.tests.torture.machine.Volume;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs short forms of {@code quoin torture}. */
-@Sampled
 class TortureIT {
     @TempDir
     Path directory;
 
     @Test
+    @Tag("gate")
     void threeBackendsSurviveRandomFaults() {
         CommandResult result = torture("--backend rocksdb,lmdb,mapdb --auth --replicas 1 --duration 15s"
                 + " --pause 0s --rate 100 --large-megabytes 4 --leases 200");
@@ -46,6 +46,7 @@ class TortureIT {
     }
 
     @Test
+    @Tag("gate")
     void powerLossExposesLogWithoutFsync() {
         assumeTrue(Sandbox.isSupported() && Volume.isSupported() && Network.isSupported(), "requires root");
         assumeTrue(SkippedFsync.isSupported(), "requires a C compiler");
@@ -61,6 +62,7 @@ class TortureIT {
     }
 
     @Test
+    @Tag("gate")
     void backupHealsAndRestoresInDrills() {
         CommandResult result = torture("--drills lost-segment,restore --members 1 --tls --encrypted --duration 0s"
                 + " --traffic keys --rate 100 --flag backup-interval=100ms");

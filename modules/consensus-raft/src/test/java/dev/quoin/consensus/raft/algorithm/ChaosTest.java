@@ -7,6 +7,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests that a group keeps its safety properties under random faults, and converges once the faults stop. */
+@Tag("gate")
 class ChaosTest {
     private static final int SEEDS = 200;
 

@@ -23,6 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
  * log lines and errors is not compared. Skipped only if {@link Corpora#LOCATION} is not set.
  */
 @Tag("full")
+@Tag("gate")
 class RaftCorporaTest {
     private static final AtomicInteger PASSED = new AtomicInteger();
     private static final int FILES = 41;

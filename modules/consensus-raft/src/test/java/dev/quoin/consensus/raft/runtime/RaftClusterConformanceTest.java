@@ -4,7 +4,9 @@ import dev.quoin.api.consensus.ConsensusProvider;
 import dev.quoin.testkit.consensus.ClusterConformance;
 import dev.quoin.testkit.consensus.EtcdLanguageCases;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 
+@Tag("gate")
 class RaftClusterConformanceTest extends ClusterConformance implements EtcdLanguageCases {
     @Override
     protected ConsensusProvider provider() {

@@ -19,6 +19,7 @@ import org.junit.jupiter.api.Test;
  * Tests repeated process crashes and power failures at any disk operation. Recovery must find all synced data, may find
  * unsynced data, and must find nothing else.
  */
+@Tag("gate")
 class LogCrashTest {
     private static final ConfState MEMBERS = ConfState.ofVoters(1, 2, 3);
 

@@ -26,6 +26,7 @@ import org.junit.jupiter.api.Test;
  * Tests that after any file corruption the log either recovers all synced data or fails with the file and offset. It
  * must never shrink silently.
  */
+@Tag("gate")
 class LogDamageTest {
     final SimDisk disk = Logs.disk(3);
     private final List<Entry> written = new ArrayList<>();

@@ -13,7 +13,6 @@ import dev.quoin.tests.harness.Node;
 import dev.quoin.tests.harness.NodeSpec;
 import dev.quoin.tests.harness.Peer;
 import dev.quoin.tests.harness.Ports;
-import dev.quoin.tests.harness.Sampled;
 import dev.quoin.tests.harness.ServerProgram;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -25,7 +24,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests bootstrapping through another cluster with {@code --discovery-token} and {@code --discovery-endpoints}. */
-@Sampled
 class DiscoveryIT {
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
 

@@ -19,6 +19,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -26,6 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Sends the same requests in the same order to the newest available etcd and to the server under test. Every response
  * field must match, except versions, sizes, log indexes and remaining lease TTLs.
  */
+@Tag("gate")
 class ApiCompatIT {
 
     private static final List<Scenario> SCENARIOS = Stream.of(

@@ -4,12 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.quoin.tests.harness.Peer;
+import dev.quoin.tests.harness.Seeds;
 import dev.quoin.tests.harness.ServerProgram;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -18,10 +20,11 @@ import org.junit.jupiter.api.io.TempDir;
  * response, error and event must match. {@code -Dquoin.differential.seeds=100} sets the number of seeds, and
  * {@code -Dquoin.differential.first=…} sets the first seed.
  */
+@Tag("gate")
 class DifferentialIT {
 
     private static final int SEEDS = Integer.getInteger("quoin.differential.seeds", 10);
-    private static final long FIRST = Long.getLong("quoin.differential.first", 1);
+    private static final long FIRST = Seeds.of("quoin.differential.first");
     private static final int STEPS = Integer.getInteger("quoin.differential.steps", 400);
     private static final int TRIES = Integer.getInteger("quoin.differential.tries", 60);
 

@@ -9,7 +9,6 @@ import dev.quoin.tests.harness.CommandResult;
 import dev.quoin.tests.harness.Node;
 import dev.quoin.tests.harness.NodeSpec;
 import dev.quoin.tests.harness.Ports;
-import dev.quoin.tests.harness.Sampled;
 import dev.quoin.tests.harness.ServerProgram;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -23,7 +22,6 @@ import org.junit.jupiter.params.provider.CsvSource;
  * Tests the JSON gateway and the HTTP endpoints with curl on the gRPC port, over HTTP/1.1 and HTTP/2, with and without
  * TLS.
  */
-@Sampled
 class CurlIT {
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
     private static final String KEY = "{\"key\":\"YQ==\"}";

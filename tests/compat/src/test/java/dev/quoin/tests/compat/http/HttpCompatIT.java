@@ -19,6 +19,7 @@ import dev.quoin.tests.harness.ServerProgram;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -26,6 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Sends the same HTTP requests in the same order to the newest available etcd and to the server under test. Status,
  * headers and body must match exactly, except for IDs, terms, log indexes, sizes, times and patch levels.
  */
+@Tag("gate")
 class HttpCompatIT {
     @TempDir
     Path folder;

@@ -28,6 +28,7 @@ import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -35,6 +36,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Simulates a kube-apiserver that creates, lists, watches, updates, deletes and compacts 10,000 objects of 2 KiB. The
  * same assertions run against etcd.
  */
+@Tag("gate")
 class KubernetesIT {
 
     private static final int OBJECTS = 10_000;

@@ -33,6 +33,7 @@ import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -40,6 +41,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Runs the same workload on an etcd cluster and on a Quoin cluster, and checks that both expose the same metrics. The
  * metrics that docs/compatibility.md lists are exempt.
  */
+@Tag("gate")
 class MetricsIT {
     private static final String DOCUMENT = "../../docs/compatibility.md";
     private static final Pattern MISSING =

@@ -16,16 +16,16 @@ import dev.quoin.protocol.rpc.StatusResponse;
 import dev.quoin.tests.harness.ApiClient;
 import dev.quoin.tests.harness.BackgroundCommand;
 import dev.quoin.tests.harness.Peer;
-import dev.quoin.tests.harness.Sampled;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Checks that etcd and Quoin members work together in one cluster, with either as the leader. */
-@Sampled
+@Tag("gate")
 class MixedClusterIT {
     private static final int MORE_THAN_LOGS_KEEP = 7000;
     private static final long ETCD_QUOTA = 2L << 30;

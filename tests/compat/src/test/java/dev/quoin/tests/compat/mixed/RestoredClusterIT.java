@@ -11,7 +11,6 @@ import dev.quoin.tests.harness.NodeSpec;
 import dev.quoin.tests.harness.Peer;
 import dev.quoin.tests.harness.Ports;
 import dev.quoin.tests.harness.ProcessCluster;
-import dev.quoin.tests.harness.Sampled;
 import dev.quoin.tests.harness.ServerProgram;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -28,7 +27,6 @@ import org.junit.jupiter.api.io.TempDir;
  * Checks that Quoin can import the members of a recovered etcd cluster. The cluster was either restored with etcdutl or
  * forcibly reduced to one member.
  */
-@Sampled
 class RestoredClusterIT {
     private static final List<String> ALL = List.of("m1", "m2", "m3");
     private static final String TOKEN = "tests";

@@ -18,7 +18,6 @@ import dev.quoin.tests.harness.Node;
 import dev.quoin.tests.harness.NodeSpec;
 import dev.quoin.tests.harness.Peer;
 import dev.quoin.tests.harness.ProcessCluster;
-import dev.quoin.tests.harness.Sampled;
 import dev.quoin.tests.harness.ServerProgram;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -37,7 +36,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Migrates etcd members by starting Quoin with their flags and {@code --import-etcd-data}. */
-@Sampled
 class StartupImportIT {
     private static final String IMPORTED = "imported etcd's data";
 

@@ -16,7 +16,6 @@ import dev.quoin.tests.harness.Node;
 import dev.quoin.tests.harness.NodeSpec;
 import dev.quoin.tests.harness.Peer;
 import dev.quoin.tests.harness.Ports;
-import dev.quoin.tests.harness.Sampled;
 import dev.quoin.tests.harness.ServerProgram;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -40,7 +39,6 @@ import org.junit.jupiter.params.provider.ValueSource;
  * <p>{@code -Dquoin.move.backends=rocksdb,lmdb,mapdb} tests every backend. Requires etcdutl in the same directory as
  * etcd.
  */
-@Sampled
 class EtcdMoveIT {
     private static final List<String> BACKENDS =
             List.of(System.getProperty("quoin.move.backends", "rocksdb").split(","));

@@ -17,6 +17,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -24,6 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Runs the same commands on an etcd snapshot with two tools: etcd's etcdutl, and quoinutl under the name etcdutl.
  * Standard output and exit codes must match. Standard error is ignored.
  */
+@Tag("gate")
 class QuoinutlCompatIT {
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
 

@@ -27,10 +27,12 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Checks that members rejoin their cluster after their data is exported to etcd's format and then imported again. */
+@Tag("gate")
 class RoundTripIT {
     private static final Duration TIMEOUT = Duration.ofMinutes(2);
     private static final int MEMBERS = 3;

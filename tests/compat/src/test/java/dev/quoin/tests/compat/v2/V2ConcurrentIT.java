@@ -7,6 +7,7 @@ import dev.quoin.tests.harness.Node;
 import dev.quoin.tests.harness.NodeSpec;
 import dev.quoin.tests.harness.Peer;
 import dev.quoin.tests.harness.ProcessCluster;
+import dev.quoin.tests.harness.Seeds;
 import dev.quoin.tests.harness.ServerProgram;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -29,7 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
  * determines the clients' choices, but not how their requests interleave.
  */
 class V2ConcurrentIT {
-    private static final long FIRST_SEED = Long.getLong("quoin.v2.seed", 1);
+    private static final long FIRST_SEED = Seeds.of("quoin.v2.seed");
     private static final int SEEDS = Integer.getInteger("quoin.v2.seeds", 1);
     private static final int MEMBERS = 3;
     private static final int CLIENTS = 6;

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.quoin.tests.harness.Peer;
-import dev.quoin.tests.harness.Sampled;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -22,7 +21,6 @@ import org.junit.jupiter.api.io.TempDir;
  * Runs the commands on the manual's pages in order, on simulated machines that have the Debian package. Most pages
  * start from the three-member cluster that {@code docs/cluster.md} bootstraps.
  */
-@Sampled
 class ManualIT {
     private static final String BOOTSTRAP_SECTION = "Bootstrap a cluster";
     private static final List<String> MEMBERS = List.of("m1", "m2", "m3");

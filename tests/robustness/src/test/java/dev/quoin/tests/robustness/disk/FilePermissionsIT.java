@@ -7,7 +7,6 @@ import dev.quoin.tests.harness.Command;
 import dev.quoin.tests.harness.CommandResult;
 import dev.quoin.tests.harness.Node;
 import dev.quoin.tests.harness.NodeSpec;
-import dev.quoin.tests.harness.Sampled;
 import dev.quoin.tests.harness.ServerProgram;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -28,7 +27,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests that offline tools leave a data directory usable, and that a permission error is not taken for damage. */
-@Sampled
 class FilePermissionsIT {
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
     private static final int OTHER_USER = 65_534;

@@ -20,10 +20,12 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Assumptions;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests that trouble with one member's directories or volume leaves the other members writable. */
+@Tag("gate")
 class LocalTroubleIT {
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
 

@@ -12,6 +12,7 @@ import dev.quoin.tests.harness.Node;
 import dev.quoin.tests.harness.NodeSpec;
 import dev.quoin.tests.harness.Poll;
 import dev.quoin.tests.harness.Ports;
+import dev.quoin.tests.harness.Seeds;
 import dev.quoin.tests.harness.ServerProgram;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -37,7 +38,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * regular expression), and {@code distribution} (the directory of another build).
  */
 class CancellationIT {
-    private static final long SEED = Long.getLong("quoin.cancel.seed", new Random().nextLong());
+    private static final long SEED = Seeds.of("quoin.cancel.seed");
     private static final int ROUNDS = Integer.getInteger("quoin.cancel.rounds", 1);
     private static final String METHODS = System.getProperty("quoin.cancel.methods", ".*");
     private static final int CLIENTS = 10;

@@ -4,11 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.quoin.tests.harness.Poll;
+import dev.quoin.tests.harness.Seeds;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.time.LocalDate;
-import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -24,7 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Crosses every {@linkplain Rows large request} with the stores, the shapes of data, the transports and the behaviors
  * of a client. In each cell, the member must keep running, serve other clients, and release its memory afterwards.
  *
- * <p>By default, a sample runs that changes every day. {@code -Dquoin.matrix.day=N} repeats the sample of a day.
+ * <p>By default, the seed selects a sample. {@code -Dquoin.matrix.day=N} overrides the seed.
  * {@code -Dquoin.matrix.cells=REGEX} runs all cells whose name contains a match, so {@code .} runs the whole matrix.
  */
 class RequestMatrixIT {
@@ -38,8 +37,7 @@ class RequestMatrixIT {
     /** The time within which a member must take its memory back from stalled clients. */
     private static final Duration EVICTION = Duration.ofSeconds(30);
 
-    private final long day =
-            Long.getLong("quoin.matrix.day", LocalDate.now(ZoneOffset.UTC).toEpochDay());
+    private final long seed = Seeds.of("quoin.matrix.day");
 
     @TempDir
     Path directory;
@@ -63,7 +61,7 @@ class RequestMatrixIT {
     @TestFactory
     Stream<DynamicTest> memberSurvives() {
         assumeTrue(Files.isReadable(Path.of("/proc/self/status")), "resident memory is read from /proc");
-        System.out.println(CELLS.isEmpty() ? "-Dquoin.matrix.day=" + day : "-Dquoin.matrix.cells=" + CELLS);
+        System.out.println(CELLS.isEmpty() ? "-Dquoin.matrix.day=" + seed : "-Dquoin.matrix.cells=" + CELLS);
         return STORES.stream()
                 .flatMap(store -> Stream.of(Shape.values()).flatMap(shape -> cells(store, shape).stream()))
                 .map(cell -> DynamicTest.dynamicTest(cell.toString(), () -> run(cell)));
@@ -96,7 +94,7 @@ class RequestMatrixIT {
                     .toList();
         }
         // The stride and the number of shapes have no common factor, so every cell has its turn.
-        long turn = day + 7L * STORES.indexOf(store);
+        long turn = seed + 7L * STORES.indexOf(store);
         List<Cell> sample = new ArrayList<>();
         for (int i = (int) (turn % STRIDE);
                 i < all.size() && turn % Shape.values().length == shape.ordinal();

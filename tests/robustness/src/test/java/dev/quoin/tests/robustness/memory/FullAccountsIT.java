@@ -25,7 +25,6 @@ import dev.quoin.tests.harness.Node;
 import dev.quoin.tests.harness.NodeSpec;
 import dev.quoin.tests.harness.Poll;
 import dev.quoin.tests.harness.ProcessCluster;
-import dev.quoin.tests.harness.Sampled;
 import dev.quoin.tests.harness.ServerProgram;
 import dev.quoin.tests.harness.StoppedProcess;
 import java.io.IOException;
@@ -48,7 +47,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Fills every account that clients can hold, all at once, on a member whose heap cannot grow. */
-@Sampled
 class FullAccountsIT {
     private static final Duration TIMEOUT = Duration.ofMinutes(1);
     private static final int KEYS = 40;

@@ -21,7 +21,6 @@ import dev.quoin.tests.harness.Metrics;
 import dev.quoin.tests.harness.Node;
 import dev.quoin.tests.harness.NodeSpec;
 import dev.quoin.tests.harness.Poll;
-import dev.quoin.tests.harness.Sampled;
 import dev.quoin.tests.harness.ServerProgram;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -38,7 +37,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests members whose heap is close to its budget, or beyond it. */
-@Sampled
 class HeapIT {
     private static final long MEBI = 1 << 20;
     private static final Duration TIMEOUT = Duration.ofMinutes(1);

@@ -23,11 +23,13 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Leaves calls open until a member with a fixed heap refuses one. */
+@Tag("gate")
 class OpenCallsIT {
     private static final Duration TIMEOUT = Duration.ofMinutes(1);
     private static final int MAX_CONNECTIONS = 5000;

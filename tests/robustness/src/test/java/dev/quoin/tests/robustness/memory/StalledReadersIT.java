@@ -21,10 +21,12 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests that clients that hold views and stop reading neither end a member nor lock other clients out. */
+@Tag("gate")
 class StalledReadersIT {
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
 

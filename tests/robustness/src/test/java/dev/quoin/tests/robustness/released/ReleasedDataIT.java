@@ -6,7 +6,6 @@ import dev.quoin.tests.harness.ApiClient;
 import dev.quoin.tests.harness.Command;
 import dev.quoin.tests.harness.Node;
 import dev.quoin.tests.harness.NodeSpec;
-import dev.quoin.tests.harness.Sampled;
 import dev.quoin.tests.harness.ServerProgram;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -15,6 +14,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -25,7 +25,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * <p>{@code -Dquoin.released.keep=NAME} first creates fixtures under that name, using the distribution in
  * {@code -Dquoin.former=FOLDER}.
  */
-@Sampled
+@Tag("gate")
 class ReleasedDataIT {
     private static final Path RELEASES = Path.of("src/test/resources/released").toAbsolutePath();
     private static final Duration TIMEOUT = Duration.ofMinutes(1);

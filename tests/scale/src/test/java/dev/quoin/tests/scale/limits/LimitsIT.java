@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quoin.protocol.method.EtcdMethods;
 import dev.quoin.tests.harness.NodeSpec;
-import dev.quoin.tests.harness.Sampled;
 import dev.quoin.tests.harness.ServerProgram;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -28,7 +27,6 @@ import org.junit.jupiter.api.io.TempDir;
  *       always run, and write only the data that is missing.
  * </ul>
  */
-@Sampled
 class LimitsIT {
     private static final Scale SCALE = new Scale(Integer.getInteger("quoin.limits.keys", 10_000));
     private static final String MEMORY = System.getProperty("quoin.limits.memory", "");

@@ -37,6 +37,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -44,6 +45,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Tests that every API method writes an audit record. The record must identify the caller and the request, and must
  * contain no secrets.
  */
+@Tag("gate")
 class AuditLogIT {
     /** The deadline for each call. It also ends streams that would otherwise run forever. */
     private static final Duration TIMEOUT = Duration.ofSeconds(5);

@@ -16,6 +16,7 @@ import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -23,6 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Tests every combination of authentication method and client type against the built distribution, and prints a table
  * of the results. The user {@code alice} has a role, {@code bob} has none, and {@code mallory} does not exist.
  */
+@Tag("gate")
 class AuthProvidersIT {
     private static final String SERVED = Putters.SERVED;
     private static final String DENIED = "permission denied";

@@ -8,7 +8,6 @@ import dev.quoin.tests.harness.Command;
 import dev.quoin.tests.harness.CommandResult;
 import dev.quoin.tests.harness.Node;
 import dev.quoin.tests.harness.NodeSpec;
-import dev.quoin.tests.harness.Sampled;
 import dev.quoin.tests.harness.ServerProgram;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -30,7 +29,6 @@ import org.junit.jupiter.params.provider.ValueSource;
  * <p>{@code -Dquoin.encryption.puts=20000 -Dquoin.encryption.backends=rocksdb,lmdb,mapdb} uses more data and every
  * backend.
  */
-@Sampled
 class EncryptionIT {
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
     private static final List<String> BACKENDS =

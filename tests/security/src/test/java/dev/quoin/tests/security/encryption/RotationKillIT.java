@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import dev.quoin.tests.harness.ApiClient;
 import dev.quoin.tests.harness.Node;
 import dev.quoin.tests.harness.NodeSpec;
+import dev.quoin.tests.harness.Seeds;
 import dev.quoin.tests.harness.ServerProgram;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -23,7 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 class RotationKillIT {
     private static final int ROUNDS = Integer.getInteger("quoin.rotation.rounds", 3);
-    private static final long SEED = Long.getLong("quoin.rotation.seed", new Random().nextLong());
+    private static final long SEED = Seeds.of("quoin.rotation.seed");
     private static final int PUTS = 1000;
     private static final String[] BACKENDS = {"rocksdb", "lmdb", "mapdb"};
 

@@ -25,6 +25,7 @@ import java.util.Map;
 import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -34,6 +35,7 @@ import org.junit.jupiter.api.io.TempDir;
  *
  * <p>{@code -Dquoin.tls.writers=100} sets the number of writers during the rotation.
  */
+@Tag("gate")
 class SecureClusterIT {
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
 

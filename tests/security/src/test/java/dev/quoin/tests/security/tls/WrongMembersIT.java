@@ -20,10 +20,12 @@ import java.util.Map;
 import javax.net.ssl.SSLServerSocket;
 import javax.net.ssl.SSLSocket;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests that a member logs the URL and the reason when it connects to a peer with an invalid certificate. */
+@Tag("gate")
 class WrongMembersIT {
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
