@@ -13,6 +13,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -20,6 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Runs short forms of {@code benchmarks/bench applications} and {@code streams}. The property
  * {@code quoin.applications.seed} chooses the applications' authentication; the default gives simple tokens.
  */
+@Tag("gate")
 class ApplicationsIT {
     private static final int SEED = Integer.getInteger("quoin.applications.seed", 2);
 
