@@ -274,6 +274,7 @@ class ExternalUsersTest {
         long revision = lastEntry().getHeader().getAuthRevision();
         assertThat(put(root)).isEmpty();
         assertThat(lastEntry().getHeader().getAuthRevision()).isEqualTo(revision);
+        member.run("the watch gets both puts", () -> stream.messages().size() == 3);
         addWatch(stream, 0);
         assertThat(lastResponse(stream).getWatchId()).isOne();
 
