@@ -9,7 +9,6 @@ import (
 	"google.golang.org/grpc"
 )
 
-// The programs in the directory drivers use the same times.
 const (
 	callTimeout    = 5 * time.Second
 	retryInterval  = time.Second

@@ -3,6 +3,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.etcd.jetcd.ByteSequence;
 import io.etcd.jetcd.Client;
 import io.etcd.jetcd.Watch;
+import io.etcd.jetcd.common.exception.ErrorCode;
+import io.etcd.jetcd.common.exception.EtcdException;
 import io.etcd.jetcd.lease.LeaseKeepAliveResponse;
 import io.etcd.jetcd.options.WatchOption;
 import io.etcd.jetcd.support.Observers;
@@ -65,7 +67,12 @@ record JetcdApplications(String layout, Client client) {
         long lease = await(client.getLeaseClient().grant(10)).getID();
         var lost = new CompletableFuture<Void>();
         var renewals = Observers.<LeaseKeepAliveResponse>builder()
-                .onError(lost::completeExceptionally)
+                // After any other error, jetcd opens a new stream, and completes the observer if the lease expires.
+                .onError(error -> {
+                    if (error instanceof EtcdException e && e.getErrorCode() == ErrorCode.NOT_FOUND) {
+                        lost.completeExceptionally(error);
+                    }
+                })
                 .onCompleted(() -> lost.completeExceptionally(new IllegalStateException("the lease was lost")))
                 .build();
         try (var _ = client.getLeaseClient().keepAlive(lease, renewals)) {

@@ -5,35 +5,34 @@ const { connect } = require('./etcd3-client');
 
 const feed = '/feed/key';
 
-// Each attempt has its own client, because a client creates no more watches after a member has rejected one.
-async function cache(newClient, print) {
-  const client = newClient();
-  try {
-    const list = await client.get(feed).exec();
-    print('listed', list.kvs[0].version);
-    const watcher = client.watch().key(feed).startRevision(String(Number(list.header.revision) + 1)).watcher();
-    watcher.on('put', (kv) => print('updated', kv.version));
-    print('error', await new Promise((end) => watcher.on('error', end).on('disconnected', end)));
-    watcher.removeAllListeners('put').cancel().catch(console.error);
-  } finally {
-    client.close();
-  }
+async function cache(client, print) {
+  const list = await client.get(feed).exec();
+  print('listed', list.kvs[0].version);
+  const watcher = client.watch().key(feed).startRevision(String(Number(list.header.revision) + 1)).watcher();
+  watcher.on('put', (kv) => print('updated', kv.version));
+  const error = await new Promise((end) => watcher.on('error', end).on('disconnected', end));
+  watcher.removeAllListeners('put').cancel().catch(console.error);
+  throw error;
 }
 
-// The library's lock has no queue. A short hold and a random pause give every contender its turn.
+// The library's lock fails at once if it is taken, so an attempt has a deadline like any request. A short hold and a
+// random pause give every contender its turn.
 async function lock(client, print) {
-  await sleep(Math.random() * 1000);
-  try {
-    await client.lock('/etcd3-lock').ttl(10).do(() => sleep(50).then(() => print('locked', '-')));
-  } catch (error) {
-    if (!(error instanceof EtcdLockFailedError)) throw error;
+  for (;;) {
+    const attempt = client.lock('/etcd3-lock').ttl(10).do(() => sleep(50).then(() => print('locked', '-')));
+    const error = await Promise.race([attempt.catch((failure) => failure), sleep(10_000, 'deadline exceeded')]);
+    if (error && !(error instanceof EtcdLockFailedError)) throw error;
+    await sleep(1000 + Math.random() * 1000);
   }
 }
 
-async function repeat(attempt, layout, argument) {
-  const print = (event, detail) => console.log(attempt.name, layout, event, String(detail).replaceAll('\n', ' '));
+// An error replaces the client, because it creates no more watches after a member has rejected one.
+async function repeat(application, layout, newClient) {
+  const print = (event, detail) => console.log(application.name, layout, event, String(detail).replaceAll('\n', ' '));
   for (;;) {
-    await attempt(argument, print).catch((error) => print('error', error));
+    const client = newClient();
+    await application(client, print).catch((error) => print('error', error));
+    client.close();
     await sleep(1000);
   }
 }
@@ -43,12 +42,13 @@ process.on('unhandledRejection', (error) => console.error(error));
 
 for (const argument of process.argv.slice(2)) {
   const [layout, hosts] = argument.split('=');
-  const newClient = () => connect(hosts.split(','), 5000, {
+  // The library picks a host at random, even an unresponsive one, and tries the next one only after the deadline.
+  const newClient = () => connect(hosts.split(','), 2000, {
     'grpc.keepalive_time_ms': 10_000,
     'grpc.keepalive_timeout_ms': 3000,
     'grpc.max_reconnect_backoff_ms': 3000,
     'grpc.use_local_subchannel_pool': 1,
   });
   repeat(cache, layout, newClient);
-  repeat(lock, layout, newClient());
+  repeat(lock, layout, newClient);
 }
