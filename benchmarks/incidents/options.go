@@ -80,7 +80,7 @@ func (o *options) incidentsFlags(flags *flag.FlagSet) func() error {
 }
 
 func (o *options) applicationsFlags(flags *flag.FlagSet) func() error {
-	o.tls, o.tokenTTL = true, 20*time.Second
+	o.tls, o.tokenTTL, o.timeLimit = true, 20*time.Second, 4*time.Hour
 	selected := flags.String("incident", joinNames(incidentsAndNone), "`list` of incidents")
 	names := flags.String("application", "go",
 		"`list` of "+joinNames(otherApplications)+", and go or some of "+joinNames(goApplications))
@@ -128,7 +128,7 @@ func parseOptions(command string, arguments []string) (*options, error) {
 	if _, err := exec.LookPath("etcd"); err == nil {
 		defaultStores = "etcd,quoin"
 	}
-	o := &options{rounds: 1, tokenTTL: 5 * time.Minute}
+	o := &options{rounds: 1, tokenTTL: 5 * time.Minute, timeLimit: 90 * time.Minute}
 	flags := flag.NewFlagSet(command, flag.ContinueOnError)
 	flags.SetOutput(io.Discard)
 	check := map[string]func(*flag.FlagSet) func() error{
@@ -139,7 +139,7 @@ func parseOptions(command string, arguments []string) (*options, error) {
 	methods := authNone + ", " + strings.Join(authMethods, ", ")
 	flags.StringVar(&o.auth, "auth", "", "`method` that identifies users: "+methods)
 	flags.DurationVar(&o.tokenTTL, "token-ttl", o.tokenTTL, "time after which a token expires")
-	flags.DurationVar(&o.timeLimit, "time-limit", 90*time.Minute, "time after which the benchmark stops")
+	flags.DurationVar(&o.timeLimit, "time-limit", o.timeLimit, "time after which the benchmark stops")
 	flags.StringVar(&o.jsonFile, "json", "", "`file` for the results, saved after each run")
 	flags.StringVar(&o.logDir, "logs", "", "`directory` in which to keep the logs of members and clients")
 	flags.StringVar(&o.workDir, "work-dir", os.TempDir(), "`directory` for the temporary volumes")
