@@ -72,9 +72,9 @@ final class LargeResponsesTest extends HttpTest {
         }
     }
 
-    @Test
-    void eachMessageOfStreamIsOneChunk() throws Exception {
-        List<byte[]> messages = Stream.of(1, 8_189, 8_190, 24_567, 24_570, 25_000, 200_000, 200_001, 2)
+    /** Serves a stream that sends each of the returned messages twice: whole, and then in pieces. */
+    private List<byte[]> serveMessagesOfManySizes() throws Exception {
+        List<byte[]> messages = Stream.of(1, 8_189, 8_190, 24_567, 24_570, 25_000, 49_134, 49_137, 200_000, 200_001, 2)
                 .map(LargeResponsesTest::blob)
                 .toList();
         api.streaming("/etcdserverpb.Maintenance/Snapshot", MethodKind.SERVER_STREAM, call -> {
@@ -94,8 +94,13 @@ final class LargeResponsesTest extends HttpTest {
             return message -> {};
         });
         start();
+        return messages;
+    }
+
+    @Test
+    void eachMessageOfStreamIsOneChunk() throws Exception {
         StringBuilder chunks = new StringBuilder();
-        for (byte[] wire : messages) {
+        for (byte[] wire : serveMessagesOfManySizes()) {
             String line = "{\"result\":" + ReferenceJson.write(SnapshotResponse.parseFrom(wire)) + "}\n";
             chunks.repeat(Integer.toHexString(line.length()) + "\r\n" + line + "\r\n", 2);
         }
@@ -106,6 +111,52 @@ final class LargeResponsesTest extends HttpTest {
                             .getBytes(StandardCharsets.US_ASCII));
             assertThat(new String(socket.getInputStream().readAllBytes(), StandardCharsets.US_ASCII))
                     .endsWith("\r\n\r\n" + chunks + "0\r\n\r\n");
+        }
+    }
+
+    @Test
+    void eachMessageOfWebSocketIsOneFrame() throws Exception {
+        List<byte[]> messages = serveMessagesOfManySizes();
+        try (RawWebSocket socket = new RawWebSocket(connect(), "/v3/maintenance/snapshot")) {
+            for (byte[] wire : messages) {
+                assertThat(socket.read(RawWebSocket.TEXT)).isEqualTo(result(wire));
+                assertThat(socket.read(RawWebSocket.TEXT)).isEqualTo(result(wire));
+            }
+            socket.read(RawWebSocket.CLOSE);
+        }
+    }
+
+    @Test
+    void controlFramesFollowTheFrameThatIsBeingWritten() throws Exception {
+        byte[] wire = blob(200_000);
+        int half = wire.length / 2;
+        api.streaming("/etcdserverpb.Maintenance/Snapshot", MethodKind.SERVER_STREAM, call -> {
+            if (call.previewLargeMessage(wire.length)) {
+                call.send(ByteBuffer.wrap(wire));
+            }
+            call.beginLargeMessage(wire.length);
+            call.send(ByteBuffer.wrap(wire, 0, half));
+            return new CallListener() {
+                @Override
+                public void onMessage(ByteBuffer message) {}
+
+                @Override
+                public void onHalfClose() {
+                    call.send(ByteBuffer.wrap(wire, half, wire.length - half));
+                }
+            };
+        });
+        start();
+
+        try (RawWebSocket socket = new RawWebSocket(connect(), "/v3/maintenance/snapshot")) {
+            int length = socket.readHeader(RawWebSocket.TEXT);
+            socket.write(RawWebSocket.PING, "older");
+            socket.write(RawWebSocket.PING, "newer");
+            socket.write(RawWebSocket.CLOSE, "");
+
+            assertThat(socket.readPayload(length)).isEqualTo(result(wire));
+            assertThat(socket.read(RawWebSocket.PONG)).isEqualTo("newer");
+            assertThat(socket.read(RawWebSocket.CLOSE)).isEmpty();
         }
     }
 
@@ -204,6 +255,10 @@ final class LargeResponsesTest extends HttpTest {
             assertThat(post("/v3/maintenance/snapshot", "{}").body().length()).isGreaterThan(16 << 20);
             assertThat(cancelled.await(60, TimeUnit.SECONDS)).isTrue();
         }
+    }
+
+    private static String result(byte[] wire) throws IOException {
+        return "{\"result\":" + ReferenceJson.write(SnapshotResponse.parseFrom(wire)) + "}";
     }
 
     private static byte[] blob(int size) {

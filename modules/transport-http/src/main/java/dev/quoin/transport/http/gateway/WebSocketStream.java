@@ -10,7 +10,6 @@ import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
-import io.netty.channel.ChannelFutureListener;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.SimpleChannelInboundHandler;
@@ -19,7 +18,6 @@ import io.netty.handler.codec.http.FullHttpRequest;
 import io.netty.handler.codec.http.HttpMethod;
 import io.netty.handler.codec.http.HttpRequest;
 import io.netty.handler.codec.http.websocketx.CloseWebSocketFrame;
-import io.netty.handler.codec.http.websocketx.ContinuationWebSocketFrame;
 import io.netty.handler.codec.http.websocketx.PingWebSocketFrame;
 import io.netty.handler.codec.http.websocketx.PongWebSocketFrame;
 import io.netty.handler.codec.http.websocketx.TextWebSocketFrame;
@@ -27,28 +25,35 @@ import io.netty.handler.codec.http.websocketx.WebSocketCloseStatus;
 import io.netty.handler.codec.http.websocketx.WebSocketFrame;
 import io.netty.handler.codec.http.websocketx.WebSocketServerHandshaker;
 import io.netty.handler.codec.http.websocketx.WebSocketServerHandshakerFactory;
+import io.netty.handler.codec.http.websocketx.WebSocketVersion;
 import java.io.StringReader;
 import org.jspecify.annotations.Nullable;
 
 /**
  * A stream over WebSocket: requests are JSON objects within messages, and each response is one message. Event loop
  * only.
+ *
+ * <p>Each response is also one frame, as in etcd, because some clients parse each frame by itself.
  */
 final class WebSocketStream extends SimpleChannelInboundHandler<WebSocketFrame> implements StreamSink {
     private static final String PROTOCOL = "Bearer";
 
     private final Channel channel;
+    private final WebSocketWriter writer;
+    /** False for the oldest draft of the protocol, whose text frames have no length. */
+    private final boolean hasLengths;
+
     private final CallHead head;
     private final ValueSplitter splitter;
     private final StreamCall call;
     /** The bytes received since the last complete frame, except for the rest of the read that completed it. */
     private int undecoded;
 
-    private boolean ended;
-
-    private WebSocketStream(Channel channel, CallHead head, int maxBytes) {
+    private WebSocketStream(Channel channel, WebSocketVersion version, CallHead head, int maxBytes) {
         this.channel = channel;
         this.head = head;
+        writer = new WebSocketWriter(channel);
+        hasLengths = version != WebSocketVersion.V00;
         splitter = new ValueSplitter(maxBytes);
         call = new StreamCall(head, this);
     }
@@ -82,7 +87,7 @@ final class WebSocketStream extends SimpleChannelInboundHandler<WebSocketFrame> 
             return;
         }
         Channel channel = exchange.connection().channel();
-        WebSocketStream stream = new WebSocketStream(channel, head, maxBytes);
+        WebSocketStream stream = new WebSocketStream(channel, handshaker.version(), head, maxBytes);
         try {
             handshaker.handshake(channel, whole);
         } catch (RuntimeException e) {
@@ -113,15 +118,10 @@ final class WebSocketStream extends SimpleChannelInboundHandler<WebSocketFrame> 
     protected void channelRead0(ChannelHandlerContext context, WebSocketFrame frame) {
         undecoded = 0;
         switch (frame) {
-            case PingWebSocketFrame ping -> {
-                // Pongs for a client that does not read would pile up without bound.
-                if (channel.isWritable()) {
-                    context.writeAndFlush(new PongWebSocketFrame(ping.content().retain()));
-                }
-            }
+            case PingWebSocketFrame ping -> writer.pong(ping.content());
             case CloseWebSocketFrame close -> {
                 call.halfClosed();
-                close(close.retain());
+                writer.close(close.retain());
             }
             case PongWebSocketFrame pong -> {}
             case WebSocketFrame data -> requests(data);
@@ -152,9 +152,18 @@ final class WebSocketStream extends SimpleChannelInboundHandler<WebSocketFrame> 
     // ---- responses
 
     @Override
+    public boolean needsLength() {
+        return hasLengths;
+    }
+
+    @Override
+    public void announce(long length) {
+        writer.beginFrame(length);
+    }
+
+    @Override
     public ChannelFuture send(ByteBuf json, boolean first, boolean last) {
-        return channel.writeAndFlush(
-                first ? new TextWebSocketFrame(last, 0, json) : new ContinuationWebSocketFrame(last, 0, json));
+        return writer.text(json, first, last);
     }
 
     @Override
@@ -162,16 +171,7 @@ final class WebSocketStream extends SimpleChannelInboundHandler<WebSocketFrame> 
         if (code != StatusCode.OK) {
             channel.writeAndFlush(new TextWebSocketFrame("{\"error\":" + ErrorJson.of(code, message) + "}"));
         }
-        close(new CloseWebSocketFrame(WebSocketCloseStatus.NORMAL_CLOSURE));
-    }
-
-    private void close(CloseWebSocketFrame frame) {
-        if (ended) {
-            frame.release();
-            return;
-        }
-        ended = true;
-        channel.writeAndFlush(frame).addListener(ChannelFutureListener.CLOSE);
+        writer.close(new CloseWebSocketFrame(WebSocketCloseStatus.NORMAL_CLOSURE));
     }
 
     @Override
