@@ -93,9 +93,7 @@ final class LeaderRoute {
         return behind || role.isStuck();
     }
 
-    /**
-     * Returns true if this member has been stuck for long enough that clients of other members have moved. Thread-safe.
-     */
+    /** Returns true if this member has been stuck for longer than a short stall lasts. Thread-safe. */
     boolean staysStuck() {
         return staysStuck;
     }

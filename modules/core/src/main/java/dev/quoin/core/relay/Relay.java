@@ -156,7 +156,7 @@ public final class Relay {
         boolean wanted = switch (kind) {
             case LOCAL, UNRELAYED -> false;
             case SERIALIZABLE -> mustCatchUp();
-            case READ, WRITE, SECRET -> route.isActive() && route.mayExist() && !mustRefuse(call);
+            case READ, WRITE, SECRET -> route.isActive() && route.mayExist();
         };
         if (!wanted || call.header(LOCAL_ONLY) != null) {
             return false;
@@ -170,11 +170,6 @@ public final class Relay {
         }
         exchange.release();
         return false;
-    }
-
-    /** A library that would give up soon is still served during a short stall. */
-    private boolean mustRefuse(Call call) {
-        return isStuck() && (staysStuck() || Referrals.isPersistent(call));
     }
 
     private void routeChanged() {

@@ -1,9 +1,9 @@
 package dev.quoin.core.rpc;
 
-import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.quoin.api.consensus.ConsensusNode;
 import dev.quoin.api.consensus.ConsensusStatus;
 import dev.quoin.api.transport.Call;
+import dev.quoin.api.transport.CallListener;
 import dev.quoin.api.transport.StatusCode;
 import dev.quoin.api.transport.StreamHandler;
 import dev.quoin.api.transport.UnaryHandler;
@@ -20,6 +20,7 @@ import dev.quoin.core.membership.MemberRole;
 import dev.quoin.core.memory.HeapLimit;
 import dev.quoin.core.relay.Referrals;
 import dev.quoin.core.relay.Relay;
+import dev.quoin.core.response.CallResponses;
 import dev.quoin.core.response.Decoding;
 import dev.quoin.core.response.EndedStream;
 import dev.quoin.core.response.RequestException;
@@ -30,8 +31,8 @@ import dev.quoin.protocol.rpc.AlarmRequest;
 import dev.quoin.protocol.rpc.MemberListRequest;
 import dev.quoin.protocol.rpc.TxnRequest;
 import java.nio.ByteBuffer;
+import java.util.Objects;
 import java.util.function.Consumer;
-import java.util.random.RandomGenerator;
 
 /**
  * The admission check that runs before every handler. On a learner that is not a read replica, the check admits only
@@ -42,9 +43,7 @@ import java.util.random.RandomGenerator;
 public final class CallAdmission {
     private static final String HAS_LEADER = "hasleader";
     private static final String YES = "true";
-
-    /** A refused login moves its client once in this many attempts, on average. */
-    private static final int LOGINS_PER_MOVE = 16;
+    private static final String TOKEN = "token";
 
     private final ConsensusNode consensus;
     private final MemberRole role;
@@ -54,9 +53,7 @@ public final class CallAdmission {
     private final RequestOptions limits;
     private final Authorizer authorizer;
     private final PendingLogins logins;
-
-    @GuardedBy("this")
-    private final RandomGenerator random;
+    private final RepeatedRefusals refusals = new RepeatedRefusals();
 
     /**
      * Creates the check.
@@ -72,13 +69,11 @@ public final class CallAdmission {
             Relay relay,
             RequestOptions limits,
             Authorizer authorizer,
-            PendingLogins logins,
-            RandomGenerator random) {
+            PendingLogins logins) {
         this.relay = relay;
         this.limits = limits;
         this.authorizer = authorizer;
         this.logins = logins;
-        this.random = random;
         this.role = role;
         this.open = new OpenStreams(heap);
         this.consensus = consensus;
@@ -98,8 +93,9 @@ public final class CallAdmission {
         }
         boolean lacksLeader = !role.hasLeader(status) && needsLeader(call);
         if (consensus.isIsolated() && kind(method, request).needsCluster()) {
-            if (lacksLeader && method == EtcdMethods.AUTHENTICATE) {
-                refuseLogin(call, EtcdError.NO_LEADER.text());
+            // These clients repeat the call until its deadline, so they wait just as well if they have no other member.
+            if (Referrals.isPersistent(call) && (!lacksLeader || isRepeatedLogin(method, call))) {
+                refuse(method, call, lacksLeader);
                 return;
             }
             call.preferOtherMembers();
@@ -114,15 +110,16 @@ public final class CallAdmission {
         CallKind kind = kind(method, request);
         authorizer.authentication().renewToken(call);
         Consumer<ByteBuffer> here = message -> {
-            if (relay.isStuck() && (kind.needsCluster() || hasUnknownToken(rules, call))) {
-                refuse(method, kind, call);
-            } else if (kind == CallKind.LOCAL && mustFailHealthCheck(rules)) {
+            boolean isUnable = relay.isStuck() && (kind.needsCluster() || hasUnknownToken(rules, call));
+            if (kind == CallKind.LOCAL && (isUnable || mustFailHealthCheck(rules))) {
                 call.fail(StatusCode.UNAVAILABLE, Referrals.STUCK);
+            } else if (isUnable) {
+                refuse(method, call, relay.staysStuck() && needsLeader(call));
             } else {
                 local.handle(call, message);
             }
         };
-        if (!relay.take(kind, call, request, here)) {
+        if (!mayRelay(method, kind, call) || !relay.take(kind, call, request, here)) {
             here.accept(request);
         }
     }
@@ -133,30 +130,46 @@ public final class CallAdmission {
                 && (logins.isLoginPending(call) || authorizer.authentication().isTokenAhead(call));
     }
 
-    private void refuse(EtcdMethods method, CallKind kind, Call call) {
-        if (kind == CallKind.LOCAL) {
-            call.fail(StatusCode.UNAVAILABLE, Referrals.STUCK);
-        } else if (method == EtcdMethods.AUTHENTICATE && relay.staysStuck() && Referrals.isPersistent(call)) {
-            refuseLogin(call, needsLeader(call) ? EtcdError.NO_LEADER.text() : Referrals.STUCK);
+    /**
+     * A stuck member relays nothing that could renew a client's leadership, except during a short stall for a library
+     * that would give up soon. A first login passes, so that an operator's next call can report the fault.
+     */
+    private boolean mayRelay(EtcdMethods method, CallKind kind, Call call) {
+        return !relay.isStuck()
+                || !kind.needsCluster()
+                || method == EtcdMethods.AUTHENTICATE && !isRepeatedLogin(method, call)
+                || !relay.staysStuck() && !Referrals.isPersistent(call);
+    }
+
+    /** etcd's Go client logs in before each stream, and sends its last token along. */
+    private static boolean isRepeatedLogin(EtcdMethods method, Call call) {
+        return method == EtcdMethods.AUTHENTICATE && call.header(TOKEN) != null;
+    }
+
+    private void refuse(EtcdMethods method, Call call, boolean mayBeFinal) {
+        // A login on any other member would have replaced the token.
+        if (mayBeFinal
+                && isRepeatedLogin(method, call)
+                && refusals.isLast(call.remoteAddress(), Objects.hashCode(call.header(TOKEN)))) {
+            call.preferOtherMembers();
+            CallResponses.fail(call, EtcdError.NO_LEADER);
         } else {
             Referrals.unary(call);
         }
     }
 
-    /**
-     * etcd's Go client logs in before each stream, and reports an error only after 100 attempts. If each of them waited
-     * for a new connection, a watch would be silent for over a minute. But only a new connection gets a client of a
-     * load balancer to another member.
-     */
-    private void refuseLogin(Call call, String reason) {
-        if (drawMove()) {
+    /** Refuses a watch that requires a leader. "no leader" is the only retryable error that reaches its application. */
+    private CallListener refuseWatch(Call call) {
+        call.request(1);
+        return request -> {
+            int fingerprint = Objects.hash(request, call.header(TOKEN));
+            boolean isFinal = refusals.isLast(call.remoteAddress(), fingerprint);
+            if (isFinal) {
+                refusals.forget(call.remoteAddress(), fingerprint);
+            }
             call.preferOtherMembers();
-        }
-        call.fail(StatusCode.UNAVAILABLE, reason);
-    }
-
-    private synchronized boolean drawMove() {
-        return random.nextInt(LOGINS_PER_MOVE) == 0;
+            call.fail(StatusCode.UNAVAILABLE, isFinal ? EtcdError.NO_LEADER.text() : Referrals.STUCK);
+        };
     }
 
     /** Classifies a request, which may need less than its method does. Throws if it cannot be decoded. */
@@ -206,15 +219,15 @@ public final class CallAdmission {
                 call.preferOtherMembers();
             }
             if (needsLeader && !role.hasLeader(status)) {
-                return EndedStream.with(call, EtcdError.NO_LEADER);
+                return kind == StreamKind.WATCH && consensus.isIsolated() && Referrals.isPersistent(call)
+                        ? open.open(call, this::refuseWatch, false)
+                        : EndedStream.with(call, EtcdError.NO_LEADER);
             }
             if (!relay.isStuck() || kind == StreamKind.BACKUP && !relay.mayBeStale()) {
                 return streams.open(call, counted, kind, needsLeader);
             }
-            // The open watches of clients with other members have moved by now. Libraries hide every other error.
             if (kind == StreamKind.WATCH && needsLeader && relay.staysStuck()) {
-                call.preferOtherMembers();
-                return EndedStream.with(call, EtcdError.NO_LEADER);
+                return open.open(call, this::refuseWatch, false);
             }
             LeaderStreams.refuse(kind, call);
             return request -> {};

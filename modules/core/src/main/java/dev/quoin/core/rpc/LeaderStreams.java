@@ -24,8 +24,8 @@ import java.util.function.Consumer;
  * <ul>
  *   <li>A stream that requires a leader ends after three consecutive election timeouts without one. This delay gives an
  *       election time to finish, because reopening a stream costs more than retrying a request.
- *   <li>An isolated member ends its renewals at once, and its other watches after the same delay. Their clients may
- *       renew their leases through other members, and must not be left without events.
+ *   <li>An isolated member ends its renewals and waiting ranges at once, and its other watches after the same delay.
+ *       Their clients may renew their leases through other members, and must not be left without events.
  *   <li>A stuck member ends all streams, except those that are already sending its data.
  * </ul>
  */
@@ -124,6 +124,8 @@ public final class LeaderStreams {
     private void check(Stream stream) {
         if (stream.needsLeader && leaderlessChecks >= MAX_LEADERLESS_CHECKS) {
             stream.call.abort(call -> CallResponses.fail(call, EtcdError.NO_LEADER));
+        } else if (isolatedChecks > 0 && stream.kind == StreamKind.READ) {
+            stream.call.abortIfWaiting(Referrals::stream);
         } else if (isolatedChecks > 0 && mustLeaveIsolation(stream)) {
             stream.call.abort(call -> sendAway(call, StatusCode.UNAVAILABLE, EtcdError.TIMEOUT.text()));
         }
@@ -131,7 +133,7 @@ public final class LeaderStreams {
 
     private boolean mustLeaveIsolation(Stream stream) {
         // The pause between two rounds lets a client without another member read the history.
-        boolean isDue = isolatedChecks % MAX_LEADERLESS_CHECKS == 0;
+        boolean isDue = isolatedChecks >= MAX_LEADERLESS_CHECKS && isolatedChecks % CHECKS_PER_TIMEOUT == 0;
         return switch (stream.kind) {
             case RENEWALS -> !stream.late || isDue;
             case WATCH, EVENTS -> !stream.needsLeader && isDue;

@@ -3,6 +3,7 @@ package dev.quoin.core.rpc;
 import dev.quoin.api.transport.Call;
 import dev.quoin.core.auth.identity.Authentication;
 import dev.quoin.core.auth.rules.Access;
+import dev.quoin.core.relay.Referrals;
 import dev.quoin.core.response.RequestException;
 import dev.quoin.core.watch.StreamTokens;
 
@@ -13,9 +14,6 @@ import dev.quoin.core.watch.StreamTokens;
  * are busy, and they could never add a watch again. Thread-safe.
  */
 public record WatchTokens(Authentication authentication) implements StreamTokens {
-    /** Sent by etcd's Go client and quoinctl. */
-    private static final String GO_CLIENT_HEADER = "client-api-version";
-
     @Override
     public State stateOf(Call call) {
         if (!authentication.isOn() || !authentication.hasToken(call)) {
@@ -30,6 +28,6 @@ public record WatchTokens(Authentication authentication) implements StreamTokens
         if (access.hasOldRevision()) {
             return State.STALE;
         }
-        return access.isExternal() || call.header(GO_CLIENT_HEADER) != null ? State.REPLACEABLE : State.FIXED;
+        return access.isExternal() || Referrals.isPersistent(call) ? State.REPLACEABLE : State.FIXED;
     }
 }

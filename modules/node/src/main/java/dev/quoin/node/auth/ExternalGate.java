@@ -18,11 +18,13 @@ import dev.quoin.core.auth.rules.CallKind;
 import dev.quoin.core.auth.rules.MethodRules;
 import dev.quoin.core.membership.MemberRole;
 import dev.quoin.core.read.LinearizableReads;
+import dev.quoin.core.relay.Referrals;
 import dev.quoin.core.relay.Relay;
 import dev.quoin.core.response.CallResponses;
 import dev.quoin.core.response.HeapBudget;
 import dev.quoin.core.response.RequestException;
 import dev.quoin.protocol.error.EtcdError;
+import dev.quoin.protocol.method.EtcdMethods;
 import java.nio.ByteBuffer;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -185,6 +187,10 @@ public final class ExternalGate implements ApiHandler {
         if (arrival.tryIdentify()) {
             return handler.open(arrival.identified);
         }
+        if (relay.isStuck()) {
+            // The core refuses each kind of stream in its own way, before it checks the token.
+            return handler.open(call);
+        }
         DeferredStream stream = new DeferredStream(call, _ -> handler.open(arrival.identified));
         arrival.await(0, stream::open);
         return stream;
@@ -309,9 +315,12 @@ public final class ExternalGate implements ApiHandler {
 
         /** Catches up with the sessions and roles of the cluster, and then prepares the account. */
         private void awaitCluster(int bytes, Runnable proceed) {
-            if (cannotCatchUp()) {
-                call.preferOtherMembers();
-                call.fail(StatusCode.UNAVAILABLE, Relay.TRY_ELSEWHERE);
+            if (cannotCatchUp() || consensus.isIsolated() && Referrals.isPersistent(call) && !isSnapshot()) {
+                if (api.method(call.method()) instanceof ApiMethod.Streaming) {
+                    Referrals.stream(call);
+                } else {
+                    Referrals.unary(call);
+                }
                 return;
             }
             // CallAdmission has the same two rules, but sees the call only after the barrier.
@@ -332,6 +341,10 @@ public final class ExternalGate implements ApiHandler {
                     proceed.run();
                 });
             });
+        }
+
+        private boolean isSnapshot() {
+            return call.method().equals(EtcdMethods.MAINTENANCE_SNAPSHOT.path());
         }
 
         private CompletableFuture<Boolean> barrier() {

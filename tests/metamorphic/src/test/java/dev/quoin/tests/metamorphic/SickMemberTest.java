@@ -5,11 +5,13 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
+import com.google.protobuf.Message;
 import dev.quoin.api.transport.StatusCode;
 import dev.quoin.core.fixture.RecordedCall;
 import dev.quoin.core.maintenance.StoreOptions;
 import dev.quoin.core.membership.ClusterOptions;
 import dev.quoin.core.relay.Referrals;
+import dev.quoin.core.relay.Relay;
 import dev.quoin.protocol.lock.LockRequest;
 import dev.quoin.protocol.method.EtcdMethods;
 import dev.quoin.protocol.rpc.AlarmRequest;
@@ -289,18 +291,40 @@ class SickMemberTest {
     }
 
     @Test
-    void newWatchGetsNoLeaderOnlyAfterOpenWatchesHadTimeToMove() {
-        RecordedCall open = follower.streamRequiringLeader(EtcdMethods.WATCH, WATCH);
-        stopApplying();
-        cluster.runUntil("the end of the watch", open::isEnded);
+    void watchOrLoginThatKeepsReturningToStuckMemberEnds() {
+        makeStuck();
+        List<String> watches = new ArrayList<>();
+        List<String> logins = new ArrayList<>();
+        for (int i = 0; i < 64; i++) {
+            watches.add(refusal(EtcdMethods.WATCH, WATCH, "same"));
+            logins.add(refusal(EtcdMethods.AUTHENTICATE, AuthenticateRequest.getDefaultInstance(), "same"));
+            assertThat(refusal(EtcdMethods.WATCH, WATCH, "new" + i)).isEqualTo(Referrals.STUCK);
+            assertThat(refusal(EtcdMethods.AUTHENTICATE, AuthenticateRequest.getDefaultInstance(), "new" + i))
+                    .isEqualTo(Relay.TRY_ELSEWHERE);
+            cluster.run(Duration.ofMillis(400));
+        }
 
-        RecordedCall resumed = follower.streamRequiringLeader(EtcdMethods.WATCH, WATCH);
-        cluster.run(Duration.ofSeconds(4));
-        RecordedCall late = follower.streamRequiringLeader(EtcdMethods.WATCH, WATCH);
-        cluster.runUntil("the refusal", late::isEnded);
+        assertThat(watches).startsWith(Referrals.STUCK).endsWith("etcdserver: no leader");
+        assertThat(logins).startsWith(Relay.TRY_ELSEWHERE).endsWith("etcdserver: no leader");
+    }
 
-        assertThat(resumed.text()).endsWith("use another member");
-        assertThat(late.text()).isEqualTo("etcdserver: no leader");
+    private String refusal(EtcdMethods method, Message request, String token) {
+        RecordedCall call = follower.begin(
+                method, request, Map.of("client-api-version", "3.7", "hasleader", "true", "token", token));
+        cluster.runUntil("the refusal", call::isEnded);
+        return call.text();
+    }
+
+    @Test
+    void isolatedMemberRefusesCallsThatTheirLibraryRepeats() {
+        isolate(follower);
+        cluster.run(Duration.ofSeconds(2));
+
+        RecordedCall put = follower.begin(EtcdMethods.KV_PUT, PUT, Map.of("client-api-version", "3.7"));
+        assertThat(follower.call(EtcdMethods.KV_RANGE_STREAM, GET).wasUnprocessed())
+                .isTrue();
+        assertThat(follower.call(EtcdMethods.KV_RANGE_STREAM, STALE_GET).isOk()).isTrue();
+        assertThat(put.text()).isEqualTo(Relay.TRY_ELSEWHERE);
     }
 
     @Test
