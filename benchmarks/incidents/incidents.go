@@ -65,8 +65,8 @@ type fault struct {
 	cluster *cluster
 	sick    *member
 	end     time.Time
-	// staysDown keeps a killed member down until the end.
-	staysDown bool
+	// lasting keeps a killed member down until the end, and sends the ballast one put at a time.
+	lasting bool
 	// stopped is set if the member's process did not run.
 	stopped bool
 	// warning is set if the fault may have had no effect.
@@ -87,7 +87,7 @@ func (f *fault) transfer() error {
 func (f *fault) restart() error { return f.stopFor(syscall.SIGTERM, 3*time.Second) }
 
 func (f *fault) kill() error {
-	if f.staysDown {
+	if f.lasting {
 		return f.stopFor(syscall.SIGKILL, time.Until(f.end))
 	}
 	return f.stopFor(syscall.SIGKILL, min(4*time.Second, time.Until(f.end)))
@@ -173,6 +173,9 @@ func (f *fault) fillDisk() error {
 			rand.Read(value)
 			_, _ = healthy.Put(ctx, "/ballast", string(value))
 		})
+		if f.lasting {
+			writes.Wait()
+		}
 		time.Sleep(ballastInterval)
 	}
 	writes.Wait()

@@ -119,7 +119,7 @@ func (t *trial) setUp(round int) (err error) {
 func (t *trial) run(result *trialResult) error {
 	c, meter, term := t.cluster, startCPUMeter(), t.cluster.term
 	times := timeline{start: time.Now(), timeout: c.opts.progressTimeout, faulty: t.incident.name != noIncident}
-	f := &fault{cluster: c, sick: t.sick, end: times.start.Add(c.opts.incidentDuration), staysDown: true}
+	f := &fault{cluster: c, sick: t.sick, end: times.start.Add(c.opts.incidentDuration), lasting: true}
 	go t.feed.burst(t.ctx, c.opts.burst)
 	if err := t.incident.inject(f); err != nil {
 		return err
