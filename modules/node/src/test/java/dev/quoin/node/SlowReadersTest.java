@@ -13,7 +13,6 @@ import dev.quoin.protocol.rpc.PutRequest;
 import dev.quoin.protocol.rpc.RangeRequest;
 import dev.quoin.protocol.rpc.RangeRequest.SortTarget;
 import dev.quoin.protocol.rpc.RequestOp;
-import dev.quoin.protocol.rpc.SnapshotRequest;
 import dev.quoin.protocol.rpc.TxnRequest;
 import dev.quoin.testkit.transport.MemoryCall;
 import java.nio.ByteBuffer;
@@ -24,6 +23,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests in virtual time that clients that read slowly do not delay other reads, for each shape of a long read. */
 class SlowReadersTest {
@@ -38,8 +38,7 @@ class SlowReadersTest {
         TXN(EtcdMethods.KV_TXN, SortTarget.KEY, 100),
         SORTED_LIST(EtcdMethods.KV_RANGE, SortTarget.CREATE, 20),
         SORTED_STREAM(EtcdMethods.KV_RANGE_STREAM, SortTarget.MOD, 20),
-        SORTED_TXN(EtcdMethods.KV_TXN, SortTarget.VALUE, 20),
-        SNAPSHOT(EtcdMethods.MAINTENANCE_SNAPSHOT, SortTarget.KEY, 8);
+        SORTED_TXN(EtcdMethods.KV_TXN, SortTarget.VALUE, 20);
 
         final EtcdMethods method;
         final SortTarget order;
@@ -64,7 +63,6 @@ class SlowReadersTest {
                     TxnRequest.newBuilder()
                             .addSuccess(RequestOp.newBuilder().setRequestRange(range))
                             .build();
-                case MAINTENANCE_SNAPSHOT -> SnapshotRequest.getDefaultInstance();
                 default -> range;
             };
         }
@@ -111,6 +109,23 @@ class SlowReadersTest {
                 .isLessThan((16 << 20) + 32 * 610_000);
     }
 
+    /** Transports bound only chunks of at least 64 KiB. */
+    @ParameterizedTest
+    @ValueSource(ints = {55_000, 60_000, 63_000})
+    void smallChunksOfStalledClientsDoNotAddUp(int valueBytes) {
+        fill(20, valueBytes);
+        List<Client> stalled = Stream.generate(() -> new Client(Shape.STREAM, 0, true, Duration.ofHours(1)))
+                .limit(450)
+                .toList();
+        member.host.simulation().runFor(Duration.ofSeconds(20));
+        assertThat(stalled).noneMatch(client -> client.bytes.isEmpty());
+        assertThat(stalled.stream()
+                        .mapToLong(client -> client.bytes.size())
+                        .filter(size -> size < 64 << 10)
+                        .sum())
+                .isLessThan(16 << 20);
+    }
+
     @Test
     void canceledClientsReturnTheirShareOfTheBudget() {
         fill(300, 4000);
@@ -152,6 +167,7 @@ class SlowReadersTest {
     private final class Client extends MemoryCall {
         private final Shape shape;
         private final boolean isSlow;
+        private final Duration pace;
         private ByteString bytes = ByteString.EMPTY;
         private CallListener listener;
         private StatusCode status;
@@ -159,9 +175,14 @@ class SlowReadersTest {
         private boolean isCancelled;
 
         Client(Shape shape, int limit, boolean isSlow) {
+            this(shape, limit, isSlow, PACE);
+        }
+
+        Client(Shape shape, int limit, boolean isSlow, Duration pace) {
             super(shape.method.path(), member::onLoop);
             this.shape = shape;
             this.isSlow = isSlow;
+            this.pace = pace;
             member.onLoop(() -> begin(ByteBuffer.wrap(shape.request(limit).toByteArray())));
         }
 
@@ -175,7 +196,7 @@ class SlowReadersTest {
             }
         }
 
-        /** Returns the merged messages. Of a snapshot, that leaves the checksum. */
+        /** Returns the merged messages. */
         Message response() throws InvalidProtocolBufferException {
             return shape.method.response().getParserForType().parseFrom(bytes.toByteArray());
         }
@@ -190,7 +211,7 @@ class SlowReadersTest {
             bytes = bytes.concat(ByteString.copyFrom(message));
             if (isSlow && message.length > 1000) {
                 isReading = true;
-                member.loop().schedule(PACE.toNanos(), () -> {
+                member.loop().schedule(pace.toNanos(), () -> {
                     isReading = false;
                     listener.onReady();
                 });

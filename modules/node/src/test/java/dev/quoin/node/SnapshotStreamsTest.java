@@ -13,8 +13,7 @@ import org.junit.jupiter.api.Test;
 
 /** Tests that a client that stops reading its snapshot blocks nothing except other snapshot requests. */
 class SnapshotStreamsTest {
-    /** The running downloads and the paused ones. */
-    private static final int MAX = 4 + 8;
+    private static final int MAX = 4;
 
     @Test
     void limitsConcurrentSnapshots() throws Exception {
@@ -29,7 +28,7 @@ class SnapshotStreamsTest {
             assertThat(unread).allMatch(call -> call.status() == null);
             RecordedCall next = open(fixture);
             fixture.host.simulation().runFor(Duration.ofMillis(500));
-            assertThat(next.status()).as("the next download waits").isNull();
+            assertThat(next.status()).as("the fifth download waits").isNull();
             unread.getFirst().ready(true);
             fixture.run("the end of the first", () -> unread.getFirst().status() == StatusCode.OK);
             fixture.run("a snapshot", () -> next.status() == StatusCode.OK);

@@ -125,13 +125,6 @@ public final class Backup implements AutoCloseable {
         }
     }
 
-    /** Says whether a download waits for its turn, during which it never counts as stalled. */
-    public void setQueued(boolean queued) {
-        if (hold != null) {
-            hold.setQueued(queued);
-        }
-    }
-
     /** Returns the revision of the backup. */
     public long revision() {
         return view.revision();

@@ -46,6 +46,12 @@ final class SortedRecords implements RangeRecords {
     /** The size of the rows that {@link #trim} keeps. It grows with the range, which bounds the repeated passes. */
     private long windowBytes = MIN_WINDOW_BYTES;
 
+    /**
+     * The size of the rows that a pass may keep even if the budget is full, or 0 before the first {@link #trim}. The
+     * response has begun by then, and must not fail because it gave up its memory. The read's permit covers these rows.
+     */
+    private long guaranteedBytes;
+
     private long takenBeforePass;
 
     /** The input of the pass in progress, or null. */
@@ -116,7 +122,7 @@ final class SortedRecords implements RangeRecords {
         pass = null;
         matching = position;
         count = input.count();
-        if (remaining() > (view instanceof StoreTxn ? 2L : MAX_PASSES) * rows.size()) {
+        if (guaranteedBytes == 0 && remaining() > (view instanceof StoreTxn ? 2L : MAX_PASSES) * rows.size()) {
             throw tooLarge();
         }
         long remainingBytes = rowBytes / Math.max(1, rows.size()) * remaining();
@@ -161,7 +167,7 @@ final class SortedRecords implements RangeRecords {
         while (rowBytes > allowedBytes && heap.tryReserve(UNIT_BYTES)) {
             allowedBytes += UNIT_BYTES;
         }
-        return rowBytes <= allowedBytes;
+        return rowBytes <= Math.max(allowedBytes, guaranteedBytes);
     }
 
     private void emit(Step step, Consumer<ByteBuffer> sink) {
@@ -217,6 +223,8 @@ final class SortedRecords implements RangeRecords {
 
     /** Keeps only the next rows, and returns the whole reservation. A later pass finds the other rows again. */
     void trim() {
+        // The first pass remains subject to the limit.
+        guaranteedBytes = matching < 0 ? 0 : windowBytes;
         if (!hasNextRow()) {
             release();
             return;

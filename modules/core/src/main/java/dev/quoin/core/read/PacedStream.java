@@ -66,6 +66,11 @@ public final class PacedStream implements CallListener, Runnable {
             return true;
         }
 
+        /** Returns false if the stream must keep its permit until its client has stalled. */
+        default boolean mayPause() {
+            return true;
+        }
+
         /** Returns true if giving up the permit has a cost, which only a slow client justifies. */
         default boolean isCostlyToPause() {
             return false;
@@ -200,6 +205,7 @@ public final class PacedStream implements CallListener, Runnable {
 
     private boolean shouldGiveWay(ReadQueue turns, ChunkSource source) {
         return !usesSpareSlot
+                && source.mayPause()
                 && leavesViews(turns, source)
                 && (!source.isCostlyToPause()
                         || (idleNanos > 0 && turns.permits().hasWaiters()));
@@ -212,7 +218,7 @@ public final class PacedStream implements CallListener, Runnable {
 
     /** Releases the permit if the budgets can take over the memory that it covers. */
     private void exchangePermit(PauseRules rules, ChunkSource source) {
-        long chunk = Math.max(PausedMemory.MIN_CHUNK_BYTES, source.lastChunkBytes());
+        long chunk = chunkCharge(source);
         long state = source.trimmedBytes();
         if (!rules.chunks().tryTake(chunk)) {
             return;
@@ -225,6 +231,10 @@ public final class PacedStream implements CallListener, Runnable {
         } else {
             releaseChunk();
         }
+    }
+
+    private static long chunkCharge(ChunkSource source) {
+        return Math.max(PausedMemory.MIN_CHUNK_BYTES, source.lastChunkBytes());
     }
 
     private void releaseChunk() {
@@ -263,6 +273,9 @@ public final class PacedStream implements CallListener, Runnable {
         boolean rotates = turns.rules().rotates();
         isSlow |= isStalled;
         if (permit != null && (turns.permits().hasWaiters() ? isStalled || rotates : isStalled && rotates)) {
+            // Without this charge, a nearly full budget would ask for small chunks without end.
+            chargedChunk = chunkCharge(source);
+            turns.rules().chunks().take(chargedChunk);
             source.shrink();
             releasePermit();
         }

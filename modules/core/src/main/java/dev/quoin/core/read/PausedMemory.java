@@ -40,6 +40,11 @@ final class PausedMemory {
         return true;
     }
 
+    /** Takes bytes even if they exceed the budget. */
+    void take(long bytes) {
+        used.addAndGet(bytes);
+    }
+
     void release(long bytes) {
         used.addAndGet(-bytes);
     }

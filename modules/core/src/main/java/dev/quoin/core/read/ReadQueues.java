@@ -41,7 +41,6 @@ public final class ReadQueues {
     /** Several times as long as it takes to sort the rows of one slot again. */
     private static final long SORT_GRACE_NANOS = 20_000_000L;
 
-    private static final long DOWNLOAD_GRACE_NANOS = 50_000_000L;
     private static final long VIEW_RETRY_NANOS = 50_000_000L;
 
     private static final String WAITING = "read-requests";
@@ -73,12 +72,10 @@ public final class ReadQueues {
         // The transports account for the chunks.
         PausedMemory chunks = new PausedMemory(HeapAccounts.unlimited(), max * SLOT_BYTES / 2);
         PausedMemory rows = new PausedMemory(accounts, heapBytes / 2);
-        PausedMemory files = new PausedMemory(
-                accounts, Math.min(heapBytes, ClientViews.MAX_PAUSED_DOWNLOADS * ClientViews.DOWNLOAD_BYTES));
         PauseRules listing = new PauseRules(chunks, rows, views, max / 2, STALL_NANOS, STALL_NANOS);
         PauseRules getting = new PauseRules(chunks, rows, views, max / 4, STALL_NANOS, STALL_NANOS);
         PauseRules sorting = new PauseRules(chunks, rows, views, 0, SORT_GRACE_NANOS, LONG_STALL_NANOS);
-        PauseRules downloading = new PauseRules(chunks, files, views, 0, DOWNLOAD_GRACE_NANOS, LONG_STALL_NANOS);
+        PauseRules downloading = new PauseRules(chunks, rows, views, 0, LONG_STALL_NANOS, LONG_STALL_NANOS);
         trials = new ReadQueue(readers, permits.apply(() -> TRIALS), listing);
         large = new ReadQueue(readers, permits.apply(() -> Math.min(max, views.capacity())), listing);
         gets = new ReadQueue(readers, permits.apply(() -> max / 2), getting);

@@ -3,7 +3,6 @@ package dev.quoin.core.rpc;
 import dev.quoin.api.transport.Call;
 import dev.quoin.core.etcdformat.Backup;
 import dev.quoin.core.read.PacedStream;
-import dev.quoin.core.store.ClientViews;
 import dev.quoin.core.store.Store;
 import dev.quoin.core.wire.Wire;
 import dev.quoin.protocol.rpc.SnapshotResponse;
@@ -27,7 +26,6 @@ final class SnapshotChunks implements PacedStream.ChunkSource {
     private final Runnable sentAll;
     private byte[] version = {};
     private @Nullable Backup backup;
-    private boolean hasPaused;
     private long sentBytes;
 
     /**
@@ -94,27 +92,10 @@ final class SnapshotChunks implements PacedStream.ChunkSource {
         call.send(version.length == 0 ? List.of(head.flip(), chunk) : List.of(head.flip(), chunk, tail.flip()));
     }
 
-    /** Returns true until the first pause, because every further open download gets less memory for its sort. */
+    /** Returns false, because the permits bound the open downloads, and one that gets no view would fail. */
     @Override
-    public boolean isCostlyToPause() {
-        return !hasPaused;
-    }
-
-    @Override
-    public long trimmedBytes() {
-        return ClientViews.DOWNLOAD_BYTES;
-    }
-
-    @Override
-    public void trim() {
-        hasPaused = true;
-    }
-
-    @Override
-    public void setQueued(boolean queued) {
-        if (backup != null) {
-            backup.setQueued(queued);
-        }
+    public boolean mayPause() {
+        return false;
     }
 
     @Override

@@ -32,13 +32,7 @@ public final class ClientViews {
     private static final int FREE_SPACE_DIVISOR = 4;
 
     /** Each snapshot download also keeps a chunk and the current rows on the heap, which can be several megabytes. */
-    public static final long DOWNLOAD_BYTES = 4 << 20;
-
-    /** The number of downloads that run at a time. While as many are open, stalled ones are revoked. */
     public static final int MAX_DOWNLOADS = 4;
-
-    /** The number of further downloads that may be open while they wait for their clients. */
-    public static final int MAX_PAUSED_DOWNLOADS = 8;
 
     private final StorageBackend backend;
     private final Set<Hold> holds = new HashSet<>();
@@ -67,7 +61,7 @@ public final class ClientViews {
         synchronized (this) {
             // Lists wait for views and would take every free one, so one download may use a reserved view.
             boolean hasView = !isExhausted() || (isDownload && downloads.isEmpty());
-            if (hasView && (!isDownload || downloads.size() < MAX_DOWNLOADS + MAX_PAUSED_DOWNLOADS)) {
+            if (hasView && (!isDownload || downloads.size() < MAX_DOWNLOADS)) {
                 holds.add(hold);
                 if (isDownload) {
                     downloads.add(hold);
@@ -155,8 +149,7 @@ public final class ClientViews {
             usedSincePoll = true;
         }
 
-        /** Says whether the read waits for this member instead of its client. */
-        public synchronized void setQueued(boolean queued) {
+        synchronized void setQueued(boolean queued) {
             isQueued = queued;
         }
 

@@ -11,9 +11,12 @@ import dev.quoin.api.transport.CallListener;
 import dev.quoin.api.transport.StatusCode;
 import dev.quoin.core.kv.KvCounts;
 import dev.quoin.core.kv.RangeQuery;
+import dev.quoin.core.kv.RangeRead;
+import dev.quoin.core.response.HeapBudget;
 import dev.quoin.core.response.ResponseHeaders;
 import dev.quoin.core.store.Store;
 import dev.quoin.core.store.StoreTxn;
+import dev.quoin.core.store.StoreView;
 import dev.quoin.core.store.Tables;
 import dev.quoin.core.tuning.Tuning;
 import dev.quoin.core.wire.WireBuffer;
@@ -26,6 +29,7 @@ import dev.quoin.testkit.host.SimHost;
 import dev.quoin.testkit.storage.memory.MemoryBackendProvider;
 import dev.quoin.testkit.transport.MemoryCall;
 import java.io.ByteArrayOutputStream;
+import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -111,6 +115,31 @@ class MeasuredRangeTest {
         assertThat(queues.heap.newReservation().tryReserve(192 << 10))
                 .as("the budget is free again")
                 .isTrue();
+    }
+
+    @Test
+    void trimmedSortEndsAfterOthersHaveTakenItsMemory() {
+        StoreTxn txn = store.begin();
+        for (int i = 0; i < KEYS; i++) {
+            txn.put("k%0400d".formatted(i).getBytes(UTF_8), new byte[1], 0, 1, 0);
+        }
+        txn.endRequest();
+        store.commit(txn, 2);
+        HeapBudget heap = new HeapBudget(16 << 20);
+        RangeQuery query =
+                RangeQuery.of(everything().setSortTarget(SortTarget.MOD).build());
+        try (StoreView view = store.openView();
+                RangeRead read = new RangeRead(view, query, new WireBuffer(0), ByteBuffer::allocate, heap)) {
+            read.measureRest();
+            assertThat(read.step(Integer.MAX_VALUE, Long.MAX_VALUE, true)).isTrue();
+            read.trim();
+            heap.newReservation().reserve(16 << 20);
+            List<ByteBuffer> records = new ArrayList<>();
+            assertThat(read.readMeasured(40 * 2 * KEYS, Long.MAX_VALUE, records::add))
+                    .as("ends within 40 passes")
+                    .isTrue();
+            assertThat(records).hasSize(2 * KEYS);
+        }
     }
 
     @Test
