@@ -8,7 +8,6 @@ import dev.quoin.api.transport.TransportException;
 import java.io.IOException;
 import java.net.Socket;
 import java.security.GeneralSecurityException;
-import java.security.KeyStore;
 import java.security.cert.X509Certificate;
 import java.util.EnumSet;
 import java.util.List;
@@ -100,16 +99,7 @@ public final class ServerTls {
 
     private static Setup load(TlsMaterial material) {
         try {
-            // Unlike PKCS12, JKS accepts a chain in any order, as etcd does.
-            KeyStore store = KeyStore.getInstance("JKS");
-            store.load(null, null);
-            store.setKeyEntry(
-                    "own",
-                    material.key(),
-                    new char[0],
-                    material.certificateChain().toArray(X509Certificate[]::new));
-            KeyManagerFactory keys = KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
-            keys.init(store, new char[0]);
+            KeyManagerFactory keys = material.own().keyManagers();
             SSLContext context = SSLContext.getInstance("TLS");
             context.init(keys.getKeyManagers(), new TrustManager[] {material.clients()}, null);
             context.getServerSessionContext().setSessionTimeout(SESSION_SECONDS);

@@ -5,8 +5,6 @@ import dev.quoin.api.auth.CertifiedKey;
 import dev.quoin.api.auth.TlsMaterial;
 import java.io.IOException;
 import java.security.GeneralSecurityException;
-import java.security.KeyStore;
-import java.security.cert.X509Certificate;
 import javax.net.ssl.HttpsURLConnection;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
@@ -47,7 +45,7 @@ final class MemberTls {
         return material == null ? CLEAR_TEXT : material.version();
     }
 
-    private static SSLSocketFactory make(@Nullable TlsMaterial material, @Nullable TlsMaterial peers) {
+    static SSLSocketFactory make(@Nullable TlsMaterial material, @Nullable TlsMaterial peers) {
         return material == null
                 ? HttpsURLConnection.getDefaultSSLSocketFactory()
                 : context(material, trust(material, peers)).getSocketFactory();
@@ -67,11 +65,7 @@ final class MemberTls {
     private static SSLContext context(TlsMaterial material, TrustManager trust) {
         CertifiedKey own = material.dialling();
         try {
-            KeyStore store = KeyStore.getInstance(KeyStore.getDefaultType());
-            store.load(null, null);
-            store.setKeyEntry("own", own.key(), new char[0], own.chain().toArray(X509Certificate[]::new));
-            KeyManagerFactory keys = KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
-            keys.init(store, new char[0]);
+            KeyManagerFactory keys = own.keyManagers();
             SSLContext context = SSLContext.getInstance("TLS");
             context.init(keys.getKeyManagers(), new TrustManager[] {trust}, null);
             return context;

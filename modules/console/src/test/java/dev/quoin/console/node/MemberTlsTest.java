@@ -38,6 +38,15 @@ class MemberTlsTest {
     }
 
     @Test
+    void acceptsUnorderedChain() {
+        IssuedCertificate own = members.certificate("own").issue();
+        CertifiedKey key =
+                new CertifiedKey(List.of(own.certificate(), clients.certificate(), members.certificate()), own.key());
+        TlsMaterial material = TlsMaterial.of(key, List.of(members.certificate()), ClientCertificates.NONE, 1);
+        assertThat(MemberTls.make(material, null)).isNotNull();
+    }
+
+    @Test
     void trustsAuthoritiesOfBothPorts() {
         TlsMaterial own = trusting(clients);
         TlsMaterial peers = trusting(members);

@@ -9,6 +9,7 @@ import java.security.GeneralSecurityException;
 import java.time.Duration;
 import javax.net.ssl.HttpsURLConnection;
 import javax.net.ssl.KeyManager;
+import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManager;
 
@@ -39,11 +40,8 @@ public final class WebTls {
         }
     }
 
-    private static KeyManager[] keys(TlsConfig config) throws GeneralSecurityException, IOException, TlsException {
-        if (config.certFile().isEmpty() || config.keyFile().isEmpty()) {
-            return new KeyManager[0];
-        }
-        return Tls.keys(Pem.privateKey(config.keyFile()), Pem.certificates(config.certFile()))
-                .getKeyManagers();
+    private static KeyManager[] keys(TlsConfig config) throws IOException, TlsException {
+        KeyManagerFactory keys = Tls.keys(config);
+        return keys == null ? new KeyManager[0] : keys.getKeyManagers();
     }
 }

@@ -1,5 +1,6 @@
 package dev.quoin.net.tls;
 
+import dev.quoin.api.auth.CertifiedKey;
 import dev.quoin.api.auth.ClientCertificates;
 import dev.quoin.api.auth.TlsMaterial;
 import dev.quoin.api.auth.TlsRules;
@@ -9,6 +10,7 @@ import io.netty.handler.ssl.ApplicationProtocolConfig.Protocol;
 import io.netty.handler.ssl.ApplicationProtocolConfig.SelectedListenerFailureBehavior;
 import io.netty.handler.ssl.ApplicationProtocolConfig.SelectorFailureBehavior;
 import io.netty.handler.ssl.ClientAuth;
+import io.netty.handler.ssl.OpenSslCachingX509KeyManagerFactory;
 import io.netty.handler.ssl.OpenSslContextOption;
 import io.netty.handler.ssl.OpenSslServerContext;
 import io.netty.handler.ssl.OpenSslSessionTicketKey;
@@ -26,6 +28,7 @@ import java.security.interfaces.EdECPublicKey;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
+import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLException;
 
 /** Builds SSL contexts from TLS material. */
@@ -75,7 +78,7 @@ final class ContextMaker {
     private static SslContextBuilder withKey(TlsMaterial material, boolean delegated) throws SSLException {
         X509Certificate[] chain = material.own().chain().toArray(new X509Certificate[0]);
         if (!delegated) {
-            return SslContextBuilder.forServer(material.own().key(), chain);
+            return SslContextBuilder.forServer(keyManagers(material.own()));
         }
         try {
             return SslContextBuilder.forServer(OpenSslX509KeyManagerFactory.newKeyless(chain))
@@ -86,6 +89,11 @@ final class ContextMaker {
         } catch (GeneralSecurityException | IOException e) {
             throw new SSLException("cannot use the certificate: " + e.getMessage(), e);
         }
+    }
+
+    /** Returns key managers for either library. Without the cache, BoringSSL would parse the key in each handshake. */
+    private static KeyManagerFactory keyManagers(CertifiedKey key) throws SSLException {
+        return new OpenSslCachingX509KeyManagerFactory(key.keyManagers());
     }
 
     private static OpenSslSessionTicketKey ticketKey() {
@@ -106,8 +114,7 @@ final class ContextMaker {
      */
     static SslContext client(TlsMaterial material, List<String> protocols, boolean java) throws SSLException {
         SslContextBuilder builder = SslContextBuilder.forClient()
-                .keyManager(
-                        material.dialling().key(), material.dialling().chain().toArray(new X509Certificate[0]))
+                .keyManager(keyManagers(material.dialling()))
                 .trustManager(material.servers())
                 .endpointIdentificationAlgorithm("HTTPS");
         return build(builder, material, protocols, java);

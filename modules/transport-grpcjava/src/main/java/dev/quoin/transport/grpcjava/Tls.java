@@ -15,7 +15,6 @@ import io.netty.handler.ssl.SslContext;
 import io.netty.handler.ssl.SslContextBuilder;
 import io.netty.handler.ssl.SslProvider;
 import io.netty.handler.ssl.SupportedCipherSuiteFilter;
-import java.security.cert.X509Certificate;
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Stream;
@@ -65,8 +64,7 @@ final class Tls extends SslContext {
     }
 
     private static SslContext make(TlsMaterial material) throws SSLException {
-        SslContextBuilder builder = SslContextBuilder.forServer(
-                        material.own().key(), material.own().chain().toArray(new X509Certificate[0]))
+        SslContextBuilder builder = SslContextBuilder.forServer(material.own().keyManagers())
                 .trustManager(material.clients())
                 .clientAuth(wanted(material.certificates()));
         TlsRules rules = material.rules();

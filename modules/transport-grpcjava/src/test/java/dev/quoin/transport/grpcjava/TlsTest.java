@@ -66,7 +66,8 @@ final class TlsTest {
             IssuedCertificate own =
                     servers.certificate("server").hosts("127.0.0.1").issue();
             return TlsMaterial.of(
-                    new CertifiedKey(List.of(own.certificate()), own.key()),
+                    // etcd serves a chain with unrelated and repeated certificates.
+                    new CertifiedKey(List.of(own.certificate(), clients.certificate(), own.certificate()), own.key()),
                     List.of(clients.certificate()),
                     ClientCertificates.REQUIRED,
                     version);
