@@ -397,7 +397,17 @@ class ExternalUsersTest {
         member.log().lead(0);
         member.log().holdBarriers();
         RecordedCall stream = call("quoin-session-new", EtcdMethods.WATCH, WatchRequest.getDefaultInstance());
-        assertThat(stream.text()).isEqualTo(Relay.TRY_ELSEWHERE);
+        assertThat(stream.status()).isEqualTo(StatusCode.UNAVAILABLE);
+        assertThat(stream.wasUnprocessed()).isTrue();
+    }
+
+    @Test
+    void streamWithUnknownSessionLearnsThatThereIsNoLeader() {
+        member.log().trouble = "the disk hangs";
+        member.log().lead(0);
+        RecordedCall stream = member.begin(EtcdMethods.WATCH, WatchRequest.getDefaultInstance(), Map.of("token", "quoin-session-new", "hasleader", "true"));
+        member.run("the refusal", stream::isEnded);
+        assertThat(stream.text()).isEqualTo("etcdserver: no leader");
     }
 
     @Test

@@ -44,14 +44,15 @@ final class LeaderRoute {
     private volatile boolean lost;
     private volatile boolean staysStuck;
     private long unstuckAt;
-    private boolean askingEtcd;
+    private boolean asking;
     private long reachedAt;
 
-    /** The term to which the next two fields refer. */
+    /** The term to which the next three fields refer. */
     private long term;
 
     private @Nullable URI url;
     private boolean declined;
+    private boolean rejected;
     private long leaderApplied;
     private Agent.@Nullable Timer timer;
 
@@ -153,19 +154,21 @@ final class LeaderRoute {
             term = status.term();
             use(null);
             declined = false;
+            rejected = false;
         }
-        boolean followsEtcd = active
+        boolean cannotProbe = active
                 && status.leaderId() != 0
                 && !status.leader()
                 && !context.consensus().isIsolated()
-                && peers.language(status.leaderId()) == PeerLanguage.ETCD;
+                && (rejected || peers.language(status.leaderId()) == PeerLanguage.ETCD);
         // An election among the others must not let this member renew anything.
-        boolean othersContinue = url() != null || followsEtcd || behind && !lost && mayExist();
+        boolean othersContinue = url() != null || cannotProbe || behind && !lost && mayExist();
         behind = lag.isExcessive(status.appliedIndex(), leaderApplied, now) && othersContinue;
         noteStuck(now);
-        if (followsEtcd) {
-            askEtcd();
-        } else if (active && mayExist()) {
+        if (cannotProbe) {
+            askCommitIndex();
+        }
+        if (active && mayExist()) {
             peers.urls(status.leaderId()).forEach(this::probe);
         }
         if (timer != null) {
@@ -186,17 +189,17 @@ final class LeaderRoute {
         staysStuck = stays;
     }
 
-    /** etcd accepts no probe, but its commit index also shows that the others continue. */
-    private void askEtcd() {
-        if (askingEtcd) {
+    /** etcd and early releases accept no probe, but their commit index also shows that the others continue. */
+    private void askCommitIndex() {
+        if (asking) {
             return;
         }
-        askingEtcd = true;
+        asking = true;
         context.consensus().readIndex(new Completion<>() {
             @Override
             public void done(Long index) {
                 context.agent().offer(() -> {
-                    askingEtcd = false;
+                    asking = false;
                     leaderApplied = Math.max(leaderApplied, active ? index : 0);
                 });
             }
@@ -217,11 +220,12 @@ final class LeaderRoute {
                 target,
                 RelayRequest.probe(member),
                 reply -> probed(target, asked, reply),
-                // An earlier release rejects the RPC.
-                cause -> probed(
-                        target,
-                        asked,
-                        cause.reason() == ClusterException.Reason.REJECTED ? RelayReply.DECLINED : null));
+                cause -> {
+                    // An earlier release rejects the RPC.
+                    boolean isRejected = cause.reason() == ClusterException.Reason.REJECTED;
+                    rejected |= isRejected && asked == term;
+                    probed(target, asked, isRejected ? RelayReply.DECLINED : null);
+                });
     }
 
     private void probed(URI target, long asked, @Nullable RelayReply reply) {

@@ -137,6 +137,10 @@ public final class ExternalGate implements ApiHandler {
         return relay.isStuck() || relay.masksStall();
     }
 
+    private boolean lacksRequiredLeader(Call call) {
+        return "true".equals(call.header("hasleader")) && !role.hasLeader(consensus.status());
+    }
+
     private static boolean canBeRelayed(Call call) {
         MethodRules rules = MethodRules.find(call.method());
         return rules != null
@@ -187,7 +191,7 @@ public final class ExternalGate implements ApiHandler {
         if (arrival.tryIdentify()) {
             return handler.open(arrival.identified);
         }
-        if (relay.isStuck()) {
+        if (relay.isStuck() || lacksRequiredLeader(call)) {
             // The core refuses each kind of stream in its own way, before it checks the token.
             return handler.open(call);
         }
@@ -315,7 +319,8 @@ public final class ExternalGate implements ApiHandler {
 
         /** Catches up with the sessions and roles of the cluster, and then prepares the account. */
         private void awaitCluster(int bytes, Runnable proceed) {
-            if (cannotCatchUp() || consensus.isIsolated() && Referrals.isPersistent(call) && !isSnapshot()) {
+            boolean leavesIsolation = consensus.isIsolated() && Referrals.isPersistent(call) && !isSnapshot();
+            if (cannotCatchUp() || leavesIsolation && !lacksRequiredLeader(call)) {
                 if (api.method(call.method()) instanceof ApiMethod.Streaming) {
                     Referrals.stream(call);
                 } else {
@@ -327,7 +332,7 @@ public final class ExternalGate implements ApiHandler {
             if (consensus.isIsolated()) {
                 call.preferOtherMembers();
             }
-            if ("true".equals(call.header("hasleader")) && !role.hasLeader(consensus.status())) {
+            if (lacksRequiredLeader(call)) {
                 CallResponses.fail(call, EtcdError.NO_LEADER);
                 return;
             }
