@@ -62,6 +62,8 @@ final class LmdbStore implements BaseStore {
 
     private final ReadSlots slots;
     private volatile State state;
+    /** The last transaction of {@link #releaseFreedPages}. Used only by {@link #apply}. */
+    private long releasingTxnId = -1;
 
     /** The state visible to readers: the table roots after one transaction. */
     record State(Meta meta, long[] roots, long longRoot, long metaRoot, long usedPages) {}
@@ -286,6 +288,28 @@ final class LmdbStore implements BaseStore {
     @Override
     public void apply(Memtable writes, long appliedIndex) {
         requireBound(writes);
+        try {
+            write(writes, appliedIndex);
+        } catch (StorageException e) {
+            if (e.kind() != StorageException.Kind.FULL || state.meta.txnId() == releasingTxnId) {
+                throw e;
+            }
+            releaseFreedPages();
+            write(writes, appliedIndex);
+        }
+    }
+
+    /**
+     * Commits a transaction that changes no record. LMDB reuses the pages that transaction N frees only from N+2 on, so
+     * N+1 would fail forever if it needed them.
+     */
+    private void releaseFreedPages() {
+        long index = appliedIndex();
+        transact(0, txn -> writeMeta(txn, index));
+        releasingTxnId = state.meta.txnId();
+    }
+
+    private void write(Memtable writes, long appliedIndex) {
         transact(writes.lastBytes(), txn -> {
             TreeWriter longKeys = longTree(txn);
             for (int ordinal = 0; ordinal < writes.tables(); ordinal++) {
@@ -296,11 +320,15 @@ final class LmdbStore implements BaseStore {
                                 rows.write(key, value == PendingWrites.REMOVED ? null : MemorySegment.ofArray(value)));
                 rows.finish();
             }
-            TreeWriter meta = new TreeWriter(pages, state.metaRoot, txn, () -> metaDatabase);
-            byte[] index = ByteBuffer.allocate(Long.BYTES).putLong(appliedIndex).array();
-            meta.write(Names.APPLIED, MemorySegment.ofArray(index));
-            meta.write(Names.CONVERTED, converted(state.meta.txnId() + 1));
+            writeMeta(txn, appliedIndex);
         });
+    }
+
+    private void writeMeta(WriteTransaction txn, long appliedIndex) {
+        TreeWriter meta = new TreeWriter(pages, state.metaRoot, txn, () -> metaDatabase);
+        byte[] index = ByteBuffer.allocate(Long.BYTES).putLong(appliedIndex).array();
+        meta.write(Names.APPLIED, MemorySegment.ofArray(index));
+        meta.write(Names.CONVERTED, converted(state.meta.txnId() + 1));
     }
 
     private TreeWriter tableTree(WriteTransaction txn, int ordinal) {
@@ -331,17 +359,29 @@ final class LmdbStore implements BaseStore {
     }
 
     /**
-     * Rejects writes that would exceed the size limit. Small batches are still accepted, so that deletions can free
-     * space.
+     * Rejects writes that would exceed the size limit. Batches that put few bytes are still accepted, so that deletions
+     * can free space.
      */
     private void requireBound(Memtable writes) {
-        long grown = inUseBytes() + writes.lastBytes();
-        if (grown > maxSize && writes.lastBytes() > Volume.kept(maxSize)) {
+        long allowed = Math.max(maxSize - inUseBytes(), Volume.kept(maxSize));
+        if (writes.lastBytes() > allowed && putBytes(writes) > allowed) {
             throw new StorageException(
                     StorageException.Kind.FULL,
                     directory.resolve(DataFile.NAME) + ": would grow beyond " + maxSize
                             + " bytes (raise --lmdb-max-size)");
         }
+    }
+
+    private static long putBytes(Memtable writes) {
+        long[] bytes = {0};
+        for (int ordinal = 0; ordinal < writes.tables(); ordinal++) {
+            writes.forEach(ordinal, (key, value) -> {
+                if (value != PendingWrites.REMOVED) {
+                    bytes[0] += MIN_WRITE_BYTES + key.length + value.length;
+                }
+            });
+        }
+        return bytes[0];
     }
 
     private long fileBytes() {

@@ -10,12 +10,16 @@ import dev.quoin.api.storage.StorageBackendContext;
 import dev.quoin.api.storage.StorageException;
 import dev.quoin.api.storage.Table;
 import dev.quoin.api.storage.WriteTxn;
+import dev.quoin.backend.support.Bytes;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests the size limit of the data file, including a limit that was lowered after the file grew. */
 class LmdbMaxSizeTest {
@@ -62,10 +66,76 @@ class LmdbMaxSizeTest {
         }
     }
 
+    /**
+     * The file can hold two generations of the records, but not three. With the small memtable, the commit itself must
+     * write them.
+     */
+    @ParameterizedTest
+    @CsvSource({"2100, false, 64MiB", "2100, true, 64MiB", "2100, false, 64KiB", "40000, true, 64KiB"})
+    @Timeout(value = 30, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+    void reusesPagesThatTheLastSyncFreed(int valueBytes, boolean reopens, String memtableSize) {
+        int records = 950 / Math.ceilDiv(valueBytes, 4096);
+        StorageBackend backend = open("8MiB", memtableSize);
+        try {
+            for (int index = 1; index <= 6; index++) {
+                replace(backend, index, records, valueBytes);
+                if (reopens) {
+                    backend.close();
+                    backend = open("8MiB", memtableSize);
+                }
+            }
+            assertThat(count(backend)).isEqualTo(records);
+        } finally {
+            backend.close();
+        }
+    }
+
+    @Test
+    void fullStoreAcceptsManyDeletionsInOneSync() {
+        try (StorageBackend backend = open("2MiB")) {
+            long index = 0;
+            while (backend.room() > 0) {
+                try (WriteTxn txn = backend.begin()) {
+                    index++;
+                    for (int i = 0; i < 1000; i++) {
+                        txn.put(TABLE, key(index, i), new byte[30]);
+                    }
+                    txn.commit(index);
+                }
+                backend.sync();
+            }
+
+            replace(backend, index + 1, 1, VALUE);
+
+            assertThat(count(backend)).isOne();
+            assertThat(backend.room()).isGreaterThan(1 << 20);
+        }
+    }
+
+    /** Replaces all records with new ones, and syncs. */
+    private static void replace(StorageBackend backend, long index, int records, int valueBytes) {
+        try (WriteTxn txn = backend.begin()) {
+            try (Cursor cursor = txn.cursor(TABLE, null, null)) {
+                for (boolean more = cursor.first(); more; more = cursor.next()) {
+                    txn.delete(TABLE, Bytes.copy(cursor.key()));
+                }
+            }
+            for (int i = 0; i < records; i++) {
+                txn.put(TABLE, key(index, i), new byte[valueBytes]);
+            }
+            txn.commit(index);
+        }
+        assertThat(backend.sync()).isEqualTo(index);
+    }
+
     private StorageBackend open(String maxSize) {
+        return open(maxSize, "64MiB");
+    }
+
+    private StorageBackend open(String maxSize, String memtableSize) {
         LmdbBackendProvider provider = new LmdbBackendProvider();
         return provider.open(
-                provider.configSpec().read(Map.of("max-size", maxSize)),
+                provider.configSpec().read(Map.of("max-size", maxSize, "memtable-size", memtableSize)),
                 new StorageBackendContext(directory, List.of(TABLE)));
     }
 

@@ -133,24 +133,32 @@ public final class LayeredBackend implements StorageBackend {
         lifecycle.writerEnded();
     }
 
-    void commit(PendingWrites writes, long index) {
+    /** Ends the transaction before any flush, because its view would keep the engine from reusing freed pages. */
+    void commit(LayeredWriteTxn txn, long index) {
         long start = System.nanoTime();
+        lifecycle.during(() -> {
+            long bytes = txn.publish(index);
+            // Without the subtraction, each slow reader could keep a full memtable of its own, and a few would fill the
+            // heap.
+            if (bytes > Math.max(memtableLimit - retained.bytes(), memtableLimit / MIN_LIMIT_DIVISOR)) {
+                relieve(bytes);
+            }
+            return 0;
+        });
+        lifecycle.commits().since(start);
+    }
+
+    /** Adds a commit to the memtable. Returns the bytes that wait for a flush. */
+    long add(PendingWrites writes, long index) {
         lifecycle.checkIndex(index);
         checkSound();
-        long bytes;
         synchronized (writing) {
             layers.active().add(writes, commit + 1);
             lifecycle.applied(index);
             commit++;
             Memtable waiting = fullSince == 0 ? null : layers.frozen();
-            bytes = layers.active().bytes() + (waiting == null ? 0 : waiting.bytes());
+            return layers.active().bytes() + (waiting == null ? 0 : waiting.bytes());
         }
-        // Without the subtraction, each slow reader could keep a full memtable of its own, and a few would fill the
-        // heap.
-        if (bytes > Math.max(memtableLimit - retained.bytes(), memtableLimit / MIN_LIMIT_DIVISOR)) {
-            relieve(bytes);
-        }
-        lifecycle.commits().since(start);
     }
 
     /**

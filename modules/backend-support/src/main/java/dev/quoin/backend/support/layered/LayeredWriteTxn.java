@@ -57,13 +57,20 @@ final class LayeredWriteTxn extends LayeredView implements WriteTxn {
 
     @Override
     public void commit(long appliedIndex) {
+        backend.commit(this, appliedIndex);
+    }
+
+    /** Makes the writes visible and ends the transaction. Returns the bytes that wait for a flush. */
+    long publish(long appliedIndex) {
+        long bytes;
         begin();
         try {
-            backend.commit(pending, appliedIndex);
+            bytes = backend.add(pending, appliedIndex);
         } finally {
             done();
         }
         close();
+        return bytes;
     }
 
     @Override
