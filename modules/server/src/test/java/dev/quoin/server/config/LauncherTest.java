@@ -274,7 +274,7 @@ class LauncherTest {
         Map<String, String> variables = Map.of("java", dir + "/jdk/bin/java", "command", "");
         String java =
                 run("choose memory jars given-options plugin-files module-path java-options", "\"$*\"", variables);
-        assertThat(java).contains("-XX:AOTCache=");
+        assertThat(java).contains("-XX:AOTCache=", "-XX:-AOTAdapterCaching");
         assertThat(java.contains("Tier0ProfileDelayFactor")).isEqualTo(given);
     }
 

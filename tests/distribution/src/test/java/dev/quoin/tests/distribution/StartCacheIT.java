@@ -9,6 +9,8 @@ import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests that the AOT caches contain the startup classes, and that training them does not touch a member's data. */
 @Tag("aot-cache")
@@ -72,6 +74,21 @@ class StartCacheIT {
                 .singleElement()
                 .asString()
                 .contains("shared objects file");
+    }
+
+    /** Machine code for the build machine would crash on a CPU with fewer instructions. */
+    @ParameterizedTest
+    @ValueSource(strings = {"quoinctl", "quoinutl"})
+    void cachesHoldNoMachineCode(String tool) throws Exception {
+        ProcessBuilder command = script(tool, "--help");
+        String options = "-XX:AOTMode=on -XX:+UnlockDiagnosticVMOptions -XX:+AOTAdapterCaching"
+                + " -Xlog:aot+codecache+init:stderr";
+        command.environment().put("QUOIN_JAVA_OPTS", options);
+
+        Outcome outcome = Outcome.of(command);
+
+        assertThat(outcome.exitCode()).as(outcome.errors()).isZero();
+        assertThat(outcome.errors()).doesNotContain("AOT code entries");
     }
 
     @Test
