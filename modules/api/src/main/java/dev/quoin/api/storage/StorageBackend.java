@@ -103,6 +103,18 @@ public interface StorageBackend extends AutoCloseable {
     }
 
     /**
+     * Makes later commits fail with kind {@code FULL} if they would otherwise wait for free space. Offline tools call
+     * this before their first commit. A backend whose commits can wait for space SHOULD implement it.
+     *
+     * <p>Blocks: no.
+     *
+     * @return false if the backend ignores the request
+     */
+    default boolean failWhenFull() {
+        return false;
+    }
+
+    /**
      * Returns the number of views that clients may keep open. The backend must support {@link #RESERVED_VIEWS} more,
      * which the member uses for short reads and background work.
      *

@@ -5,6 +5,7 @@ import dev.quoin.backend.support.PendingWrites;
 import dev.quoin.backend.support.StoreLife;
 import java.util.concurrent.locks.LockSupport;
 import org.rocksdb.RocksDBException;
+import org.rocksdb.Status;
 import org.rocksdb.WriteBatch;
 import org.rocksdb.WriteOptions;
 
@@ -12,10 +13,16 @@ import org.rocksdb.WriteOptions;
 final class CommitPath {
     private static final long TRY_AGAIN_NANOS = 100_000_000L;
 
+    /** The deferred compactions after which a write stall counts as permanent. RocksDB retries one every second. */
+    private static final int MAX_DEFERRALS = 5;
+
     private final RocksdbStore store;
     private final StoreLife lifecycle;
     private final Snapshots snapshots;
     private final WriteOptions options;
+    /** Makes RocksDB reject a write during a write stall, which it would otherwise wait out in native code. */
+    private final WriteOptions withoutStall;
+
     private final DiskSpaceGuard diskSpace;
     private final Runnable flush;
     private final LongKeyMode longKeys;
@@ -23,6 +30,7 @@ final class CommitPath {
     private volatile long committed;
 
     private volatile long flushed;
+    private volatile boolean failsWhenFull;
 
     /** Creates the commit path. {@code flush} must make all committed writes durable. */
     CommitPath(
@@ -39,17 +47,27 @@ final class CommitPath {
         this.lifecycle = lifecycle;
         this.snapshots = snapshots;
         this.options = natives.add(new WriteOptions().setDisableWAL(true).setMemtableInsertHintPerBatch(true));
+        this.withoutStall = natives.add(new WriteOptions(options).setNoSlowdown(true));
     }
 
     LongKeyMode longKeys() {
         return longKeys;
     }
 
+    /** Stops commits from waiting for free space. */
+    void failWhenFull() {
+        failsWhenFull = true;
+    }
+
     void commit(PendingWrites pending, long index) {
         lifecycle.checkIndex(index);
         try (WriteBatch batch = new BatchWriter(store.families()).write(pending, index)) {
             long start = System.nanoTime();
-            write(batch);
+            if (failsWhenFull) {
+                writeOrFail(batch);
+            } else {
+                write(batch);
+            }
             lifecycle.applied(index);
             snapshots.retire();
             lifecycle.commits().since(start);
@@ -111,13 +129,50 @@ final class CommitPath {
     }
 
     /**
+     * Writes a batch, or throws if the disk is full. A write stall lasts until a compaction has run, which never
+     * happens if it does not fit. RocksDB counts each deferred compaction as a background error.
+     */
+    private void writeOrFail(WriteBatch batch) throws RocksDBException {
+        long errors = backgroundErrors();
+        while (!writeUnlessStalled(batch)) {
+            if (backgroundErrors() - errors >= MAX_DEFERRALS) {
+                throw new StorageException(
+                        StorageException.Kind.FULL,
+                        store.directory() + ": No space left on device: a necessary compaction does not fit");
+            }
+            lifecycle.gate().check();
+            LockSupport.parkNanos(this, TRY_AGAIN_NANOS / 10);
+        }
+    }
+
+    private boolean writeUnlessStalled(WriteBatch batch) throws RocksDBException {
+        try {
+            store.db().write(withoutStall, batch);
+            return true;
+        } catch (RocksDBException e) {
+            if (e.getStatus() == null || e.getStatus().getCode() != Status.Code.Incomplete) {
+                throw e;
+            }
+            return false;
+        }
+    }
+
+    private long backgroundErrors() throws RocksDBException {
+        return store.db().getLongProperty("rocksdb.background-errors");
+    }
+
+    /**
      * Throws while RocksDB is recovering from a failed flush. Each flush that is requested meanwhile fails and occupies
      * the background thread for a second. The recovery waits for that thread, so retries would starve it.
      */
     void requireWritable() throws RocksDBException {
-        if (store.db().getLongProperty("rocksdb.background-errors") > 0) {
+        if (backgroundErrors() > 0) {
             try (WriteBatch nothing = new WriteBatch()) {
-                store.db().write(options, nothing);
+                if (failsWhenFull) {
+                    writeUnlessStalled(nothing);
+                } else {
+                    store.db().write(options, nothing);
+                }
             }
         }
     }

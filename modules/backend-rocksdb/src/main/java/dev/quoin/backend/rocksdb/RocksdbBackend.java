@@ -111,6 +111,14 @@ final class RocksdbBackend implements StorageBackend {
     }
 
     @Override
+    public boolean failWhenFull() {
+        return lifecycle.during(() -> {
+            commits.failWhenFull();
+            return true;
+        });
+    }
+
+    @Override
     public int maxClientViews() {
         return Integer.MAX_VALUE;
     }

@@ -1,6 +1,7 @@
 package dev.quoin.backend.rocksdb;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.quoin.api.storage.StorageBackend;
@@ -19,6 +20,7 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests a flush that starts although the disk is full, which makes RocksDB reject writes until it has recovered. */
@@ -54,6 +56,37 @@ class RocksdbFailedFlushTest {
 
             await("the writes continue", () -> syncs(backend) && !writer.isAlive());
             assertThat(backend.sync()).isEqualTo(64);
+        } finally {
+            var _ = run("umount", "-l", volume.toString());
+        }
+    }
+
+    /** Each flush fits, but a compaction does not, so level 0 grows until RocksDB stalls writes. */
+    @Test
+    @Timeout(value = 40, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+    void toolFailsIfWritesWaitForCompactionThatDoesNotFit() throws Exception {
+        assumeTrue(
+                run("mount", "-t", "tmpfs", "-o", "size=128m", "tmpfs", volume.toString()),
+                "this user may not mount a file system");
+        RocksdbBackendProvider provider = new RocksdbBackendProvider();
+        try (StorageBackend backend = provider.open(
+                provider.configSpec().read(Map.of()),
+                new StorageBackendContext(Files.createDirectory(volume.resolve("store")), List.of(TABLE)))) {
+            assertThat(backend.failWhenFull()).isTrue();
+            String bytes = Long.toString(volume.toFile().getUsableSpace() - (6 << 20));
+            assertThat(run("fallocate", "-l", bytes, volume.resolve("ballast").toString()))
+                    .isTrue();
+
+            assertThatThrownBy(() -> {
+                        for (int index = 1; index <= 200; index++) {
+                            try (WriteTxn txn = backend.begin()) {
+                                txn.put(TABLE, new byte[1], new byte[1]);
+                                txn.commit(index);
+                            }
+                            backend.sync();
+                        }
+                    })
+                    .hasMessageContaining("No space left on device: a necessary compaction");
         } finally {
             var _ = run("umount", "-l", volume.toString());
         }

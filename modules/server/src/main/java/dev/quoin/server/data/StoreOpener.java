@@ -23,12 +23,12 @@ import java.util.stream.Stream;
  * @param owner the member that owns the stores
  */
 public record StoreOpener(StorageBackendProvider backend, ConfigValues config, Sealing sealing, MemberIdentity owner) {
-    /** Opens the store in a directory. */
+    /** Opens the store in a directory for a tool or an import, which fails instead of waiting for free space. */
     public StorageBackend open(Path dir) {
-        return open(dir, Meters.NONE);
+        return failingWhenFull(open(dir, Meters.NONE));
     }
 
-    /** Opens the store in a directory, and lets it publish metrics. */
+    /** Opens the store in a directory for a running member, and lets it publish metrics. */
     public StorageBackend open(Path dir, Meters meters) {
         StorageBackendProvider provider = provider(dir);
         return PluginCalls.in(
@@ -38,8 +38,13 @@ public record StoreOpener(StorageBackendProvider backend, ConfigValues config, S
     /** Opens the store in a directory for a tool that only reads it. */
     public StorageBackend openForReading(Path dir) {
         StorageBackendProvider provider = provider(dir);
-        return PluginCalls.in(
-                backend, () -> provider.openForReading(config, new StorageBackendContext(dir, Node.tables())));
+        return failingWhenFull(PluginCalls.in(
+                backend, () -> provider.openForReading(config, new StorageBackendContext(dir, Node.tables()))));
+    }
+
+    private StorageBackend failingWhenFull(StorageBackend store) {
+        var _ = PluginCalls.in(backend, store::failWhenFull);
+        return store;
     }
 
     private StorageBackendProvider provider(Path dir) {

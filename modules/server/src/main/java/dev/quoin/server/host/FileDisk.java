@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -29,7 +30,7 @@ public final class FileDisk implements Disk {
     private final boolean durable;
     private final Sealing sealing;
     private final AtomicLong told = new AtomicLong(System.nanoTime() - TELL_AGAIN_NANOS);
-    private volatile Runnable whenFull = () -> {};
+    private volatile @Nullable Runnable whenFull;
     private volatile boolean closing;
 
     /** Creates an unencrypted disk with fsync enabled. */
@@ -48,7 +49,7 @@ public final class FileDisk implements Disk {
         this.sealing = sealing;
     }
 
-    /** Sets the task that frees space when a volume is full. */
+    /** Makes writes wait on a full volume, and sets the task that frees space. Without a task, they fail. */
     public void whenFull(Runnable task) {
         whenFull = task;
     }
@@ -65,7 +66,8 @@ public final class FileDisk implements Disk {
 
     @Override
     public boolean awaitRoom(Path directory, IOException failure) {
-        if (closing || !isFull(failure)) {
+        Runnable task = whenFull;
+        if (task == null || closing || !isFull(failure)) {
             return false;
         }
         long before = told.get();
@@ -76,7 +78,7 @@ public final class FileDisk implements Disk {
                     .addKeyValue("error", String.valueOf(failure.getMessage()))
                     .log("the disk is full; waiting for free space");
         }
-        whenFull.run();
+        task.run();
         LockSupport.parkNanos(this, LOOK_AGAIN_NANOS);
         return true;
     }

@@ -9,9 +9,11 @@ import dev.quoin.api.storage.Table;
 import dev.quoin.api.storage.WriteTxn;
 import dev.quoin.testkit.rule.Rule;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.SplittableRandom;
+import org.junit.jupiter.api.Assertions;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -104,6 +106,43 @@ public interface FullVolumeTests extends StorageFixture {
             assertThat(Records.all(backend, ONE)).isEmpty();
             assertThat(Records.all(backend, history)).isEmpty();
             assertThat(syncWithRoom(backend)).isEqualTo(index);
+        }
+    }
+
+    /** An offline tool commits without syncing, and must get an error instead of waiting for space. */
+    @Test
+    default void commitFailsOnRequestInsteadOfWaiting() throws IOException {
+        try (SmallVolume volume = mount()) {
+            Path store = volume.folder().resolve("store");
+            StorageBackend backend = open(store, ONE, TWO);
+            try {
+                Assumptions.assumeTrue(backend.failWhenFull(), "the backend does not implement failWhenFull");
+                Filling filling = new Filling(ONE);
+                filling.some(backend, 1);
+                backend.sync();
+                volume.take();
+                StorageException full = Assertions.assertTimeoutPreemptively(
+                        PATIENCE,
+                        () -> Assertions.assertThrows(StorageException.class, () -> {
+                            filling.some(backend, 8 * MEGABYTES);
+                            backend.sync();
+                        }));
+                assertThat(full.kind()).as(full.getMessage()).isEqualTo(StorageException.Kind.FULL);
+            } finally {
+                closeWhileFull(backend);
+            }
+            volume.free();
+            try (StorageBackend reopened = open(store, ONE, TWO)) {
+                Filling.check(reopened, ONE, 1);
+            }
+        }
+    }
+
+    private static void closeWhileFull(StorageBackend backend) {
+        try {
+            backend.close();
+        } catch (StorageException e) {
+            assertThat(e.kind()).as(e.getMessage()).isEqualTo(StorageException.Kind.FULL);
         }
     }
 

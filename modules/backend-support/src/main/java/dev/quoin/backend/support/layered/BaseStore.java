@@ -49,6 +49,9 @@ public interface BaseStore extends AutoCloseable {
         return room();
     }
 
+    /** Receives {@link StorageBackend#failWhenFull}. An engine needs it only if {@link #apply} can wait for space. */
+    default void failWhenFull() {}
+
     /** Returns the value for {@link StorageBackend#maxClientViews}. */
     default int maxClientViews() {
         return 1_000 - StorageBackend.RESERVED_VIEWS;

@@ -44,6 +44,8 @@ public final class LayeredBackend implements StorageBackend {
     /** The time at which the last flush failed because the disk was full, or 0 if the last flush succeeded. */
     private volatile long fullSince;
 
+    private volatile boolean failsWhenFull;
+
     /**
      * Creates a backend over a newly opened engine.
      *
@@ -178,10 +180,21 @@ public final class LayeredBackend implements StorageBackend {
                 if (!tooLarge) {
                     return;
                 }
+                if (failsWhenFull) {
+                    failure = e;
+                    throw e;
+                }
                 gate.check();
                 LockSupport.parkNanos(this, TRY_AGAIN_NANOS);
             }
         }
+    }
+
+    @Override
+    public boolean failWhenFull() {
+        failsWhenFull = true;
+        base.failWhenFull();
+        return true;
     }
 
     private void checkSound() {

@@ -1,6 +1,7 @@
 package dev.quoin.backend.support.sealed;
 
 import dev.quoin.api.storage.StorageBackend;
+import dev.quoin.api.storage.StorageException;
 import dev.quoin.api.support.Fsync;
 import dev.quoin.backend.support.StorageErrors;
 import dev.quoin.backend.support.layered.BaseStore;
@@ -32,6 +33,10 @@ final class SealedStore implements BaseStore {
     /** The memtable that was written to the underlying backend but not yet synced, because the disk was full. */
     private @Nullable Memtable unsynced;
 
+    /** The error of a change that did not fit. The underlying backend allows no commit after a failed one. */
+    private @Nullable StorageException failedChange;
+
+    private volatile boolean failsWhenFull;
     private final Renewal renewal;
 
     /**
@@ -117,13 +122,27 @@ final class SealedStore implements BaseStore {
 
     /** Applies the writes and publishes the new state, which becomes durable with the next sync. */
     private void change(List<List<TreeChange.Write>> byTable, long index) {
+        if (failedChange != null) {
+            throw new StorageException(failedChange.kind(), String.valueOf(failedChange.getMessage()), failedChange);
+        }
         try (Change change = new Change(inner, pages, states.present())) {
             List<Root> roots = new ArrayList<>(states.present().roots());
             for (int i = 0; i < byTable.size(); i++) {
                 roots.set(i, new TreeChange(change).apply(roots.get(i), byTable.get(i)));
             }
             states.publish(change.commit(roots, index, stored, freed, states.oldest()), change.freedBytes());
+        } catch (StorageException e) {
+            if (failsWhenFull && e.kind() == StorageException.Kind.FULL) {
+                failedChange = e;
+            }
+            throw e;
         }
+    }
+
+    @Override
+    public void failWhenFull() {
+        failsWhenFull = true;
+        inner.failWhenFull();
     }
 
     @Override

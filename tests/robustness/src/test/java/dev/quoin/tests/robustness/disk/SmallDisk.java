@@ -65,6 +65,12 @@ final class SmallDisk implements AutoCloseable {
         }
     }
 
+    /** Uses up all space except the given number of bytes. */
+    void leave(long bytes) {
+        String taken = Long.toString(directory.toFile().getUsableSpace() - bytes);
+        run("fallocate", "-l", taken, filler().toString()).expectSuccess();
+    }
+
     /** Deletes the filler file. */
     void free() {
         try {
