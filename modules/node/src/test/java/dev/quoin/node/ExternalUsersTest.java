@@ -17,7 +17,6 @@ import dev.quoin.api.transport.ApiMethod;
 import dev.quoin.api.transport.Call;
 import dev.quoin.api.transport.StatusCode;
 import dev.quoin.core.fixture.RecordedCall;
-import dev.quoin.core.relay.Relay;
 import dev.quoin.core.rpc.ForwardedCall;
 import dev.quoin.node.auth.ExternalGate;
 import dev.quoin.protocol.auth.Permission;
@@ -405,7 +404,10 @@ class ExternalUsersTest {
     void streamWithUnknownSessionLearnsThatThereIsNoLeader() {
         member.log().trouble = "the disk hangs";
         member.log().lead(0);
-        RecordedCall stream = member.begin(EtcdMethods.WATCH, WatchRequest.getDefaultInstance(), Map.of("token", "quoin-session-new", "hasleader", "true"));
+        RecordedCall stream = member.begin(
+                EtcdMethods.WATCH,
+                WatchRequest.getDefaultInstance(),
+                Map.of("token", "quoin-session-new", "hasleader", "true"));
         member.run("the refusal", stream::isEnded);
         assertThat(stream.text()).isEqualTo("etcdserver: no leader");
     }

@@ -216,16 +216,12 @@ final class LeaderRoute {
             return;
         }
         long asked = term;
-        call(
-                target,
-                RelayRequest.probe(member),
-                reply -> probed(target, asked, reply),
-                cause -> {
-                    // An earlier release rejects the RPC.
-                    boolean isRejected = cause.reason() == ClusterException.Reason.REJECTED;
-                    rejected |= isRejected && asked == term;
-                    probed(target, asked, isRejected ? RelayReply.DECLINED : null);
-                });
+        call(target, RelayRequest.probe(member), reply -> probed(target, asked, reply), cause -> {
+            // An earlier release rejects the RPC.
+            boolean isRejected = cause.reason() == ClusterException.Reason.REJECTED;
+            rejected |= isRejected && asked == term;
+            probed(target, asked, isRejected ? RelayReply.DECLINED : null);
+        });
     }
 
     private void probed(URI target, long asked, @Nullable RelayReply reply) {
