@@ -20,7 +20,6 @@ import dev.quoin.core.membership.MemberRole;
 import dev.quoin.core.memory.HeapLimit;
 import dev.quoin.core.relay.Referrals;
 import dev.quoin.core.relay.Relay;
-import dev.quoin.core.response.CallResponses;
 import dev.quoin.core.response.Decoding;
 import dev.quoin.core.response.EndedStream;
 import dev.quoin.core.response.RequestException;
@@ -114,7 +113,7 @@ public final class CallAdmission {
             if (kind == CallKind.LOCAL && (isUnable || mustFailHealthCheck(rules))) {
                 call.fail(StatusCode.UNAVAILABLE, Referrals.STUCK);
             } else if (isUnable) {
-                refuse(method, call, relay.staysStuck() && needsLeader(call));
+                refuse(method, call, relay.staysStuck());
             } else {
                 local.handle(call, message);
             }
@@ -152,7 +151,7 @@ public final class CallAdmission {
                 && isRepeatedLogin(method, call)
                 && refusals.isLast(call.remoteAddress(), Objects.hashCode(call.header(TOKEN)))) {
             call.preferOtherMembers();
-            CallResponses.fail(call, EtcdError.NO_LEADER);
+            call.fail(StatusCode.UNAVAILABLE, needsLeader(call) ? EtcdError.NO_LEADER.text() : Referrals.STUCK);
         } else {
             Referrals.unary(call);
         }
