@@ -41,6 +41,16 @@ class ContextsTest {
         assertThat(contexts.of(renewed, ETCD)).isNotSameAs(etcd);
     }
 
+    @Test
+    void acceptsChainWithRepeatedAndUnrelatedCertificates() throws SSLException {
+        IssuedCertificate own = authority.certificate("member").issue();
+        CertifiedKey key = new CertifiedKey(
+                List.of(own.certificate(), Authority.named("other").certificate(), own.certificate()), own.key());
+        TlsMaterial material = TlsMaterial.of(key, List.of(authority.certificate()), ClientCertificates.NONE, 1);
+
+        assertThat(contexts.of(material, QUOIN).isClient()).isTrue();
+    }
+
     private TlsMaterial material(long version) {
         IssuedCertificate own = authority.certificate("member").issue();
         return TlsMaterial.of(

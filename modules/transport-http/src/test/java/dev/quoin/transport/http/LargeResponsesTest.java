@@ -19,9 +19,11 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Collections;
 import java.util.List;
+import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -36,16 +38,19 @@ final class LargeResponsesTest extends HttpTest {
                 .build()
                 .toByteArray();
         ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
-        CompletableFuture<Long> allocatedOnLoop = new CompletableFuture<>();
+        BlockingQueue<Long> allocatedOnLoop = new LinkedBlockingQueue<>();
         api.unary("/etcdserverpb.Auth/UserList", (call, request) -> {
             long before = threads.getCurrentThreadAllocatedBytes();
             call.complete(ByteBuffer.wrap(users));
-            allocatedOnLoop.complete(threads.getCurrentThreadAllocatedBytes() - before);
+            allocatedOnLoop.add(threads.getCurrentThreadAllocatedBytes() - before);
         });
         start();
+        // The first response also loads classes on the loop.
+        post("/v3/auth/user/list", "{}");
+        allocatedOnLoop.take();
 
         assertThat(post("/v3/auth/user/list", "{}").body().split("some-user")).hasSize(200_001);
-        assertThat(allocatedOnLoop.get()).isLessThan(users.length);
+        assertThat(allocatedOnLoop.take()).isLessThan(users.length);
     }
 
     @Test

@@ -41,7 +41,7 @@ class ToolsOnFullDiskIT {
     @BeforeAll
     static void createSources() {
         NodeSpec spec = NodeSpec.of(ServerProgram.underTest(), sources.resolve("data"))
-                .flag("backup-url", "file://" + sources.resolve("archive"));
+                .flag("--backup-url", "file://" + sources.resolve("archive"));
         try (Node node = spec.start();
                 ApiClient client = node.client()) {
             assertThat(new Ledger(40_000).put(client, 1000)).isNull();
