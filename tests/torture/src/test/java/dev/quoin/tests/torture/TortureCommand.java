@@ -31,7 +31,7 @@ final class TortureCommand {
                 "--directory=" + directory));
         words.addAll(List.of(arguments.split(" ")));
         if (!arguments.contains("--seed")) {
-            words.add("--seed=" + Seeds.of("quoin.torture.seed"));
+            words.addAll(List.of("--seed", Long.toString(Seeds.of("quoin.torture.seed"))));
         }
         Command command = new Command(words);
         Peer.findNewest()
