@@ -291,7 +291,10 @@ final class LmdbStore implements BaseStore {
         try {
             write(writes, appliedIndex);
         } catch (StorageException e) {
-            if (e.kind() != StorageException.Kind.FULL || state.meta.txnId() == releasingTxnId) {
+            // If only the checksums did not fit, the rows are committed, and must not get the old applied index.
+            if (e.kind() != StorageException.Kind.FULL
+                    || state.meta.txnId() == releasingTxnId
+                    || pages.newestMeta().txnId() != state.meta.txnId()) {
                 throw e;
             }
             releaseFreedPages();

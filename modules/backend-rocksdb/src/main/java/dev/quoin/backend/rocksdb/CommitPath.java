@@ -134,14 +134,17 @@ final class CommitPath {
      */
     private void writeOrFail(WriteBatch batch) throws RocksDBException {
         long errors = backgroundErrors();
-        while (!writeUnlessStalled(batch)) {
+        // RocksDB charges each rejected attempt to its rate limit, so frequent ones would turn a slowdown into a stop.
+        for (long pause = TRY_AGAIN_NANOS / 10;
+                !writeUnlessStalled(batch);
+                pause = Math.min(2 * pause, 20 * TRY_AGAIN_NANOS)) {
             if (backgroundErrors() - errors >= MAX_DEFERRALS) {
                 throw new StorageException(
                         StorageException.Kind.FULL,
                         store.directory() + ": No space left on device: a necessary compaction does not fit");
             }
             lifecycle.gate().check();
-            LockSupport.parkNanos(this, TRY_AGAIN_NANOS / 10);
+            LockSupport.parkNanos(this, pause);
         }
     }
 

@@ -192,9 +192,11 @@ public final class LayeredBackend implements StorageBackend {
 
     @Override
     public boolean failWhenFull() {
-        failsWhenFull = true;
-        base.failWhenFull();
-        return true;
+        return lifecycle.during(() -> {
+            failsWhenFull = true;
+            base.failWhenFull();
+            return true;
+        });
     }
 
     private void checkSound() {
