@@ -4,12 +4,15 @@ import com.google.protobuf.ByteString;
 import dev.quoin.api.host.Agent;
 import dev.quoin.api.internal.RareBranch;
 import dev.quoin.api.transport.Call;
+import dev.quoin.api.transport.StatusCode;
 import dev.quoin.core.caller.Caller;
 import dev.quoin.core.propose.Proposal;
 import dev.quoin.core.propose.Proposer;
 import dev.quoin.core.relay.Relay;
+import dev.quoin.core.response.CallResponses;
 import dev.quoin.core.response.HeapBudget;
 import dev.quoin.core.rpc.ChargedCall;
+import dev.quoin.protocol.error.EtcdError;
 import dev.quoin.protocol.internal.InternalRaftRequest;
 import dev.quoin.protocol.method.EtcdMethods;
 import dev.quoin.protocol.rpc.LeaseGrantRequest;
@@ -121,11 +124,26 @@ public final class Contenders {
     void cleanUp(Call client, TxnRequest deletion) {
         api.invoke(client, EtcdMethods.KV_TXN, deletion, TxnResponse.parser(), deleted -> {}, (code, text) -> {
             RareBranch.LOCK_CLEANED_UP_BY_MEMBER.reached();
-            proposer.propose(
-                    Proposal.of(
-                            root.get(), InternalRaftRequest.TXN_FIELD_NUMBER, ByteBuffer.wrap(deletion.toByteArray())),
-                    outcome -> {});
+            delete(deletion.toByteArray());
         });
+    }
+
+    /**
+     * Repeats a deletion until the cluster is within reach, because the client may renew the key's lease elsewhere. No
+     * keys are added meanwhile, which bounds the retries. With etcd members, a late deletion could remove an owner's
+     * key.
+     */
+    private void delete(byte[] deletion) {
+        proposer.propose(
+                Proposal.of(root.get(), InternalRaftRequest.TXN_FIELD_NUMBER, ByteBuffer.wrap(deletion)), outcome -> {
+                    EtcdError error = outcome.error();
+                    if (error != null
+                            && error != EtcdError.STOPPED
+                            && CallResponses.code(error) == StatusCode.UNAVAILABLE
+                            && !hasEtcd.getAsBoolean()) {
+                        agent.schedule(POLL_NANOS, () -> delete(deletion));
+                    }
+                });
     }
 
     private void schedulePoll() {

@@ -2,6 +2,7 @@ package dev.quoin.core.rpc;
 
 import dev.quoin.api.consensus.ConsensusNode;
 import dev.quoin.api.consensus.ConsensusStatus;
+import dev.quoin.api.host.Clock;
 import dev.quoin.api.transport.Call;
 import dev.quoin.api.transport.CallListener;
 import dev.quoin.api.transport.StatusCode;
@@ -52,7 +53,7 @@ public final class CallAdmission {
     private final RequestOptions limits;
     private final Authorizer authorizer;
     private final PendingLogins logins;
-    private final RepeatedRefusals refusals = new RepeatedRefusals();
+    private final RepeatedRefusals refusals;
 
     /**
      * Creates the check.
@@ -68,7 +69,9 @@ public final class CallAdmission {
             Relay relay,
             RequestOptions limits,
             Authorizer authorizer,
-            PendingLogins logins) {
+            PendingLogins logins,
+            Clock clock) {
+        this.refusals = new RepeatedRefusals(clock);
         this.relay = relay;
         this.limits = limits;
         this.authorizer = authorizer;
@@ -195,7 +198,7 @@ public final class CallAdmission {
 
     private boolean mustFailHealthCheck(MethodRules rules) {
         return rules.has(Trait.FAILS_IF_STALLED) && (relay.isStuck() || relay.masksStall())
-                || rules.has(Trait.FAILS_IF_FULL) && role.isStuck();
+                || rules.has(Trait.FAILS_IF_STUCK) && relay.isStuck();
     }
 
     /**

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.ByteString;
+import com.google.protobuf.Empty;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.Message;
 import dev.quoin.api.transport.StatusCode;
@@ -23,6 +24,7 @@ import dev.quoin.protocol.rpc.AuthenticateRequest;
 import dev.quoin.protocol.rpc.AuthenticateResponse;
 import dev.quoin.protocol.rpc.LeaseGrantRequest;
 import dev.quoin.protocol.rpc.LeaseKeepAliveRequest;
+import dev.quoin.protocol.rpc.LeaseRevokeRequest;
 import dev.quoin.protocol.rpc.MoveLeaderRequest;
 import dev.quoin.protocol.rpc.PutRequest;
 import dev.quoin.protocol.rpc.PutResponse;
@@ -150,6 +152,9 @@ class SickMemberTest {
 
         RecordedCall status = follower.call(EtcdMethods.MAINTENANCE_STATUS, StatusRequest.getDefaultInstance());
         assertThat(StatusResponse.parseFrom(status.response()).getErrorsList()).containsExactly(Referrals.STUCK);
+        assertThat(follower.call(EtcdMethods.HEALTH_CHECK, Empty.getDefaultInstance())
+                        .text())
+                .isEqualTo(Referrals.STUCK);
         assertThat(snapshot().status()).isEqualTo(StatusCode.FAILED_PRECONDITION);
 
         cluster.followers().getLast().kill();
@@ -262,6 +267,28 @@ class SickMemberTest {
 
         assertThat(waiter.status()).isEqualTo(StatusCode.UNAVAILABLE);
         assertThat(follower.metric(RELAYED)).isZero();
+    }
+
+    @Test
+    void lockWaiterThatIsolationEndedLeavesNoKey() {
+        LockRequest.Builder lock = LockRequest.newBuilder().setName(KEY);
+        leader.call(EtcdMethods.LOCK_LOCK, lock.setLease(grant(1)).build()).response();
+        RecordedCall waiter =
+                follower.begin(EtcdMethods.LOCK_LOCK, lock.setLease(grant(2)).build(), Map.of());
+        cluster.run(Duration.ofSeconds(1));
+        isolate(follower);
+        cluster.run(HANG);
+        assertThat(waiter.isEnded()).isTrue();
+
+        cluster.network.mend();
+        leader.call(
+                        EtcdMethods.LEASE_REVOKE,
+                        LeaseRevokeRequest.newBuilder().setID(1).build())
+                .response();
+        RecordedCall next =
+                leader.begin(EtcdMethods.LOCK_LOCK, lock.setLease(grant(3)).build(), Map.of());
+        cluster.run(Duration.ofSeconds(15));
+        assertThat(next.isOk()).isTrue();
     }
 
     @Test

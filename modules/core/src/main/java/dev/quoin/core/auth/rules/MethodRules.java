@@ -57,8 +57,8 @@ public record MethodRules(Guard guard, CallKind kind, StreamKind stream, Set<Tra
         OWN_DECODER,
         /** A learner serves the requests that do not need the cluster. */
         ON_LEARNER,
-        /** Fails while the member's volume is too full to follow the cluster. */
-        FAILS_IF_FULL,
+        /** Fails while the member cannot follow the cluster. */
+        FAILS_IF_STUCK,
         /** Fails while the member stores nothing, because {@code etcdctl endpoint health} relies on it. */
         FAILS_IF_STALLED
     }
@@ -102,7 +102,7 @@ public record MethodRules(Guard guard, CallKind kind, StreamKind stream, Set<Tra
             case ELECTION_PROCLAIM, ELECTION_RESIGN, LOCK_UNLOCK -> unary(Guard.HANDLER, CallKind.WRITE);
             case ELECTION_LEADER -> unary(Guard.HANDLER, CallKind.READ);
             case ELECTION_OBSERVE -> streaming(Guard.HANDLER, StreamKind.EVENTS);
-            case HEALTH_CHECK -> unary(Guard.PUBLIC, CallKind.LOCAL, Trait.FAILS_IF_FULL);
+            case HEALTH_CHECK -> unary(Guard.PUBLIC, CallKind.LOCAL, Trait.FAILS_IF_STUCK);
             case HEALTH_LIST -> unary(Guard.PUBLIC, CallKind.LOCAL);
             case HEALTH_WATCH, REFLECTION, REFLECTION_ALPHA -> streaming(Guard.PUBLIC, StreamKind.PLAIN);
             case QUOTAS_SET, QUOTAS_REMOVE -> unary(Guard.ADMIN, CallKind.WRITE);
