@@ -39,6 +39,9 @@ public final class Contenders {
 
     /** etcd reuses the key of a canceled call without writing it, so the deletion must precede a retry there. */
     private static final long POLL_WITH_ETCD_NANOS = 5_000_000L;
+    /** The proposals of a stuck member are committed, but time out, so their repetitions load the other members. */
+    private static final long MAX_PAUSE_NANOS = 60_000_000_000L;
+
     /** The TTL of the lease that the server grants if the client names none, as in etcd. */
     private static final long OWN_LEASE_SECONDS = 60;
 
@@ -124,7 +127,7 @@ public final class Contenders {
     void cleanUp(Call client, TxnRequest deletion) {
         api.invoke(client, EtcdMethods.KV_TXN, deletion, TxnResponse.parser(), deleted -> {}, (code, text) -> {
             RareBranch.LOCK_CLEANED_UP_BY_MEMBER.reached();
-            delete(deletion.toByteArray());
+            delete(deletion.toByteArray(), POLL_NANOS);
         });
     }
 
@@ -133,7 +136,7 @@ public final class Contenders {
      * keys are added meanwhile, which bounds the retries. With etcd members, a late deletion could remove an owner's
      * key.
      */
-    private void delete(byte[] deletion) {
+    private void delete(byte[] deletion, long pauseNanos) {
         proposer.propose(
                 Proposal.of(root.get(), InternalRaftRequest.TXN_FIELD_NUMBER, ByteBuffer.wrap(deletion)), outcome -> {
                     EtcdError error = outcome.error();
@@ -141,7 +144,7 @@ public final class Contenders {
                             && error != EtcdError.STOPPED
                             && CallResponses.code(error) == StatusCode.UNAVAILABLE
                             && !hasEtcd.getAsBoolean()) {
-                        agent.schedule(POLL_NANOS, () -> delete(deletion));
+                        agent.schedule(pauseNanos, () -> delete(deletion, Math.min(2 * pauseNanos, MAX_PAUSE_NANOS)));
                     }
                 });
     }

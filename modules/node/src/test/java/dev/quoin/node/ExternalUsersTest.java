@@ -281,7 +281,17 @@ class ExternalUsersTest {
         asRoot(EtcdMethods.AUTH_USER_ADD, roleAccount(0));
         assertThat(put(root)).isEqualTo(EtcdError.AUTH_OLD_REVISION.text());
         addWatch(stream, 0);
+        assertThat(lastResponse(stream).getCancelReason()).contains(EtcdError.AUTH_OLD_REVISION.text());
+        assertThat(stream.isEnded()).isFalse();
+    }
+
+    @Test
+    void watchThatCanResumeGetsNoUnrequestedProgress() {
+        RecordedCall stream = watch(root, true, 0);
+        runFor(31);
+        addWatch(stream, 0);
         assertThat(stream.status()).isEqualTo(StatusCode.UNAVAILABLE);
+        assertThat(stream.messages()).hasSize(1);
     }
 
     @ParameterizedTest

@@ -25,9 +25,7 @@ public record WatchTokens(Authentication authentication) implements StreamTokens
         } catch (RequestException e) {
             return State.STALE;
         }
-        if (access.hasOldRevision()) {
-            return State.STALE;
-        }
+        // An old auth revision is no reason to reopen. In a series of changes, the next JWT would be outdated too.
         return access.isExternal() || Referrals.isPersistent(call) ? State.REPLACEABLE : State.FIXED;
     }
 }

@@ -63,14 +63,16 @@ final class Progress {
     }
 
     /**
-     * Notifies the live watches of a stream that its client is about to reopen. Otherwise an idle watch would resume at
-     * a revision that may be compacted. The Go client would also repeat the last event before a watch without a start
-     * revision.
+     * Notifies the live watches of a stream that its client is about to reopen. An application may not expect a
+     * response without events, so a watch gets one only if it has asked for them, or would otherwise be canceled as
+     * compacted.
      */
     void sendResumePoints(WatchStream stream) {
         for (Watcher watcher : stream.watchers.values()) {
             long sent = Math.max(ring.last(), watcher.next - 1);
-            if (watcher.state == Watcher.State.LIVE && watcher.start <= sent) {
+            // Until its first event, the Go client resumes a watch one revision early.
+            boolean isWanted = watcher.options().progress() || watcher.next <= store.compacted();
+            if (isWanted && watcher.state == Watcher.State.LIVE && watcher.start <= sent) {
                 responses.progress(stream, watcher.id(), sent);
             }
         }

@@ -12,7 +12,7 @@ public interface StreamTokens {
     enum State {
         /** The token is valid, and the stream is to be reopened after it has become stale. */
         REPLACEABLE,
-        /** The token has expired, has been revoked, or has an old auth revision. */
+        /** The token has expired or has been revoked. */
         STALE,
         /** The stream needs no token, or its client would reopen it with the same one. */
         FIXED

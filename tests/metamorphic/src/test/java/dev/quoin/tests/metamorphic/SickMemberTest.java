@@ -287,7 +287,7 @@ class SickMemberTest {
                 .response();
         RecordedCall next =
                 leader.begin(EtcdMethods.LOCK_LOCK, lock.setLease(grant(3)).build(), Map.of());
-        cluster.run(Duration.ofSeconds(15));
+        cluster.run(HANG);
         assertThat(next.isOk()).isTrue();
     }
 

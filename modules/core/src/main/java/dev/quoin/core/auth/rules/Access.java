@@ -111,11 +111,6 @@ public final class Access {
         }
     }
 
-    /** Returns true if users or roles have changed since the caller was authenticated. */
-    public boolean hasOldRevision() {
-        return Long.compareUnsigned(caller.authRevision(), rules.revision()) < 0;
-    }
-
     /** Returns true if an authentication provider has identified the caller by a token. */
     public boolean isExternal() {
         return caller.isFromProvider();
@@ -129,7 +124,7 @@ public final class Access {
         if (caller.authRevision() == 0) {
             throw new RequestException(EtcdError.USER_EMPTY);
         }
-        if (hasOldRevision()) {
+        if (Long.compareUnsigned(caller.authRevision(), rules.revision()) < 0) {
             throw new RequestException(EtcdError.AUTH_OLD_REVISION);
         }
         Grants grants = rules.grants(caller.username());
