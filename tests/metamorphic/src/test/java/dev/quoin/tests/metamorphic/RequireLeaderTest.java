@@ -52,10 +52,13 @@ class RequireLeaderTest {
             trio.run(Duration.ofMillis(1));
             assertThat(late.text()).isEqualTo(NO_LEADER);
             assertThat(bound.isEnded()).isFalse();
+            assertThat(unbound.isEnded()).isFalse();
 
             trio.run(Duration.ofSeconds(4));
             assertThat(bound.text()).isEqualTo(NO_LEADER);
-            assertThat(unbound.isEnded()).isFalse();
+            assertThat(unbound.text())
+                    .as("an error after which clients resume")
+                    .isEqualTo("etcdserver: request timed out");
         }
     }
 }
