@@ -21,8 +21,6 @@ import org.jspecify.annotations.Nullable;
  * reconnects. {@link #send} may be called on any thread; everything else runs on one event loop.
  */
 final class PeerLink {
-    private static final long FIRST_PAUSE = TimeUnit.MILLISECONDS.toNanos(50);
-    private static final long LONGEST_PAUSE = TimeUnit.SECONDS.toNanos(1);
     /**
      * A link is idle while its member uses etcd's protocol. At this interval, the link checks whether the member has
      * returned to the native protocol.
@@ -39,6 +37,7 @@ final class PeerLink {
     private final OutboundQueue queue;
     private final AtomicBoolean scheduled = new AtomicBoolean();
     private final AtomicBoolean dropping = new AtomicBoolean();
+    private final Backoff backoff = new Backoff();
     private final Runnable drain = this::drain;
     private List<URI> urls;
     private int nextUrl;
@@ -238,6 +237,7 @@ final class PeerLink {
         }
         if (wasOpen) {
             peer.metrics().failures().increment();
+            backoff.linkBroke();
             attempts = 0;
             plain = shared.settings().plain();
         }
@@ -246,8 +246,7 @@ final class PeerLink {
 
     /** Returns the next exponential backoff delay. Jitter keeps members from dialing in lockstep. */
     private long pause() {
-        long grown = FIRST_PAUSE << Math.min(attempts++, 10);
-        return (long) (Math.min(grown, LONGEST_PAUSE) * shared.jitter());
+        return (long) (backoff.nextNanos(attempts++) * shared.jitter());
     }
 
     void close() {
