@@ -31,6 +31,9 @@ final class LeaderRoute {
 
     private static final int LOST_TIMEOUTS = 3;
 
+    /** With the default timeouts, a call that has waited since the isolation began has failed by then. */
+    private static final int ISOLATED_TIMEOUTS = 8;
+
     private final MemberContext context;
     private final MemberInfo member;
     private final MemberRole role;
@@ -43,6 +46,8 @@ final class LeaderRoute {
     private volatile boolean behind;
     private volatile boolean lost;
     private volatile boolean staysStuck;
+    private volatile boolean staysIsolated;
+    private long connectedAt;
     private long unstuckAt;
     private boolean asking;
     private long reachedAt;
@@ -71,6 +76,7 @@ final class LeaderRoute {
         this.onChange = onChange;
         this.lag = new Lag(electionNanos);
         this.unstuckAt = context.clock().nanoTime();
+        this.connectedAt = unstuckAt;
     }
 
     /** Returns true if the log or the store makes no progress. Trouble with a shared log is not local. Thread-safe. */
@@ -97,6 +103,11 @@ final class LeaderRoute {
     /** Returns true if this member has been stuck for longer than a short stall lasts. Thread-safe. */
     boolean staysStuck() {
         return staysStuck;
+    }
+
+    /** Returns true if this member was isolated at each of its recent checks. Thread-safe. */
+    boolean staysIsolated() {
+        return staysIsolated;
     }
 
     /** Returns true if no leader has accepted relayed calls for longer than an election takes. Thread-safe. */
@@ -165,6 +176,10 @@ final class LeaderRoute {
         boolean othersContinue = url() != null || cannotProbe || behind && !lost && mayExist();
         behind = lag.isExcessive(status.appliedIndex(), leaderApplied, now) && othersContinue;
         noteStuck(now);
+        if (!context.consensus().isIsolated()) {
+            connectedAt = now;
+        }
+        staysIsolated = now - connectedAt >= ISOLATED_TIMEOUTS * electionNanos;
         if (cannotProbe) {
             askCommitIndex();
         }

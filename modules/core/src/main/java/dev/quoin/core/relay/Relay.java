@@ -128,6 +128,11 @@ public final class Relay {
         return route.staysStuck();
     }
 
+    /** Returns true if an isolated member should refuse a unary call, instead of letting it wait for the cluster. */
+    public boolean refusesInIsolation(Call call) {
+        return Referrals.isPersistent(call) || route.staysIsolated();
+    }
+
     /** Returns true if this member's state may be old, and a leader with the current state is within reach. */
     public boolean mayBeStale() {
         return route.isBehind() || isInUse() && route.mayExist() && !route.isLost();

@@ -95,8 +95,8 @@ public final class CallAdmission {
         }
         boolean lacksLeader = !role.hasLeader(status) && needsLeader(call);
         if (consensus.isIsolated() && kind(method, request).needsCluster()) {
-            // These clients repeat the call, so those without another member still wait for the isolation to end.
-            if (Referrals.isPersistent(call) && (!lacksLeader || isRepeatedLogin(method, call))) {
+            // Go clients repeat the call, so those without another member still wait for the isolation to end.
+            if (relay.refusesInIsolation(call) && (!lacksLeader || isRepeatedLogin(method, call))) {
                 refuse(method, call, lacksLeader);
                 return;
             }

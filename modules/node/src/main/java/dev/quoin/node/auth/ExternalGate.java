@@ -319,7 +319,7 @@ public final class ExternalGate implements ApiHandler {
 
         /** Catches up with the sessions and roles of the cluster, and then prepares the account. */
         private void awaitCluster(int bytes, Runnable proceed) {
-            boolean leavesIsolation = consensus.isIsolated() && Referrals.isPersistent(call) && !isSnapshot();
+            boolean leavesIsolation = consensus.isIsolated() && relay.refusesInIsolation(call) && !isSnapshot();
             if (cannotCatchUp() || leavesIsolation && !lacksRequiredLeader(call)) {
                 if (api.method(call.method()) instanceof ApiMethod.Streaming) {
                     Referrals.stream(call);

@@ -84,6 +84,36 @@ class SickMemberTest {
     }
 
     @Test
+    void flappingLinkFailsNoWrite() throws Exception {
+        for (int i = 0; i < 600; i++) {
+            if (i % 30 == 0) {
+                cluster.network.isolate(follower.id(), List.of(leader.id()));
+            } else if (i % 30 == 15) {
+                cluster.network.mend();
+            }
+            puts.add(follower.begin(EtcdMethods.KV_PUT, PUT, Map.of()));
+            cluster.run(Duration.ofMillis(20));
+        }
+
+        assertEachPutAppliedOnce();
+    }
+
+    @Test
+    void followerThatLosesOnlyItsLeaderStopsHoldingCalls() {
+        RecordedCall watch = follower.begin(EtcdMethods.WATCH, WATCH, Map.of());
+        cluster.network.isolate(follower.id(), List.of(leader.id()));
+        cluster.run(Duration.ofSeconds(15));
+
+        assertThat(watch.wasSentAway()).isTrue();
+        assertThat(follower.put("key", "").wasUnprocessed()).isTrue();
+        assertThat(follower.call(EtcdMethods.KV_RANGE, STALE_GET).isOk()).isTrue();
+
+        cluster.network.mend();
+        cluster.run(Duration.ofMillis(200));
+        assertThat(follower.put("key", "").isOk()).isTrue();
+    }
+
+    @Test
     void deposedLeaderProposesItsWritesAgain() throws Exception {
         isolate(leader);
         write(cluster.machines, 4);

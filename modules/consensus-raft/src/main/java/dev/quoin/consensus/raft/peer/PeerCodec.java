@@ -30,7 +30,8 @@ import java.util.List;
  *
  * <p>Earlier releases reject unknown message types and additional fields. A bound proposal therefore has a type of its
  * own, which they cannot mistake for a proposal to forward. A leader announces that it accepts this type by padding the
- * term of its appends and heartbeats, which earlier releases read as the same number.
+ * term of its appends and heartbeats, which earlier releases read as the same number. Padding the commit index of a
+ * heartbeat announces that followers may repeat such proposals.
  */
 public final class PeerCodec {
     /** The first byte of every message. */
@@ -50,8 +51,9 @@ public final class PeerCodec {
      * @param number the unique number of a proposal, used to detect duplicates; 0 for other messages, whose duplicates
      *     are harmless
      * @param acceptsBound true if the sender leads the term of the message, and accepts proposals that are bound to it
+     * @param acceptsRepeats true if that leader also accepts each proposal number at most once
      */
-    public record Numbered(PeerMessage message, long number, boolean acceptsBound) {}
+    public record Numbered(PeerMessage message, long number, boolean acceptsBound, boolean acceptsRepeats) {}
 
     /**
      * Encodes a message as parts to be sent in order. Large payloads are not copied.
@@ -93,7 +95,10 @@ public final class PeerCodec {
                 put(out, m.commit(), m.commitTerm());
             }
             case InstallSnapshot m -> putSnapshot(m.snapshot(), out);
-            case Heartbeat m -> put(out, m.commit(), m.readContext());
+            case Heartbeat m -> {
+                out.paddedVarint(m.commit());
+                out.varint(m.readContext());
+            }
             case HeartbeatResponse m -> put(out, m.readContext());
             case ReadIndex m -> {
                 out.fixed(m.requestId());
@@ -142,17 +147,21 @@ public final class PeerCodec {
         long term = in.varint();
         boolean acceptsBound = isFromLeader(type) && term != 0 && in.wasPadded();
         long number = type == MessageType.PROPOSE ? in.fixed() : 0;
-        PeerMessage message =
-                code == BOUND_PROPOSAL ? new Propose(from, to, entries(in), term) : decode(type, from, to, term, in);
+        long commit = type == MessageType.HEARTBEAT ? in.varint() : 0;
+        boolean acceptsRepeats = commit != 0 && in.wasPadded();
+        PeerMessage message = code == BOUND_PROPOSAL
+                ? new Propose(from, to, entries(in), term)
+                : decode(type, from, to, term, commit, in);
         in.end();
-        return new Numbered(message, number, acceptsBound);
+        return new Numbered(message, number, acceptsBound, acceptsRepeats);
     }
 
     private static boolean isFromLeader(MessageType type) {
         return type == MessageType.APPEND || type == MessageType.HEARTBEAT;
     }
 
-    private static PeerMessage decode(MessageType type, long from, long to, long term, WireReader in) {
+    private static PeerMessage decode(
+            MessageType type, long from, long to, long term, long heartbeatCommit, WireReader in) {
         return switch (type) {
             case PROPOSE -> new Propose(from, to, entries(in));
             case APPEND -> new Append(from, to, term, in.varint(), in.varint(), in.varint(), entries(in), in.flag());
@@ -163,7 +172,7 @@ public final class PeerCodec {
                 new VoteResponse(
                         from, to, term, type == MessageType.PRE_VOTE_RESPONSE, in.flag(), in.varint(), in.varint());
             case SNAPSHOT -> new InstallSnapshot(from, to, term, snapshot(in));
-            case HEARTBEAT -> new Heartbeat(from, to, term, in.varint(), in.varint());
+            case HEARTBEAT -> new Heartbeat(from, to, term, heartbeatCommit, in.varint());
             case HEARTBEAT_RESPONSE -> new HeartbeatResponse(from, to, term, in.varint());
             case TRANSFER_LEADER -> new TransferLeader(from, to, term);
             case TIMEOUT_NOW -> new TimeoutNow(from, to, term);

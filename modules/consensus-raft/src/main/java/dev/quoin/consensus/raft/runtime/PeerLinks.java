@@ -51,7 +51,7 @@ final class PeerLinks implements PeerHandler {
     }
 
     /** A received message, with the fields of {@link PeerCodec.Numbered} and its size on the wire. */
-    record Received(PeerMessage message, long number, boolean acceptsBound, int bytes) {}
+    record Received(PeerMessage message, long number, boolean acceptsBound, boolean acceptsRepeats, int bytes) {}
 
     /**
      * Creates the links.
@@ -84,6 +84,11 @@ final class PeerLinks implements PeerHandler {
 
     /** Sends a message. Returns false if it was definitely dropped. */
     boolean send(PeerMessage message) {
+        return send(message, nextNumber());
+    }
+
+    /** Sends a message with a proposal number from {@link #nextNumber}. */
+    boolean send(PeerMessage message, long number) {
         MessageType type = message.type();
         Lane lane = type == MessageType.APPEND || type == MessageType.PROPOSE ? Lane.BULK : Lane.URGENT;
         if (transport.language(message.to()) == PeerLanguage.ETCD) {
@@ -94,7 +99,11 @@ final class PeerLinks implements PeerHandler {
             List<byte[]> encoded = EtcdCodec.encode(message, entriesForEtcd.apply(message.to()), Entry.NO_DATA);
             return transport.send(message.to(), lane, PeerLanguage.ETCD, encoded);
         }
-        return transport.send(message.to(), lane, PeerCodec.encode(message, numbers.getAndIncrement()));
+        return transport.send(message.to(), lane, PeerCodec.encode(message, number));
+    }
+
+    long nextNumber() {
+        return numbers.getAndIncrement();
     }
 
     @Override
@@ -130,7 +139,8 @@ final class PeerLinks implements PeerHandler {
             return;
         }
         warnedPeers.remove(from);
-        messages.accept(new Received(message, numbered.number(), numbered.acceptsBound(), bytes.remaining()));
+        messages.accept(new Received(
+                message, numbered.number(), numbered.acceptsBound(), numbered.acceptsRepeats(), bytes.remaining()));
     }
 
     /**
@@ -141,7 +151,7 @@ final class PeerLinks implements PeerHandler {
     @SuppressWarnings("ByteBufferBackingArray") // An etcd message always wraps a whole array.
     private PeerCodec.Numbered decode(PeerLanguage language, ByteBuffer bytes) {
         return language == PeerLanguage.ETCD
-                ? new PeerCodec.Numbered(EtcdCodec.decode(bytes.array()), numbers.getAndIncrement(), false)
+                ? new PeerCodec.Numbered(EtcdCodec.decode(bytes.array()), nextNumber(), false, false)
                 : PeerCodec.decode(bytes);
     }
 

@@ -48,6 +48,7 @@ final class RaftDriver {
     private final PeerLinks links;
     private final OutgoingSnapshots snapshots;
     private final Admission admission;
+    private final UnconfirmedProposals unconfirmed;
     private final ReadBarriers reads;
     private final PendingChanges changes;
     private final PendingTransfers transfers;
@@ -71,7 +72,12 @@ final class RaftDriver {
     private @Nullable Snapshot arrived;
 
     /** The trackers of pending requests. */
-    record Trackers(Admission admission, ReadBarriers reads, PendingChanges changes, PendingTransfers transfers) {}
+    record Trackers(
+            Admission admission,
+            UnconfirmedProposals unconfirmed,
+            ReadBarriers reads,
+            PendingChanges changes,
+            PendingTransfers transfers) {}
 
     /** The components that report the member's status, metrics and log lines. */
     record Reporters(PublishedStatus published, WriteStages stages, ElectionLog elections, StallMonitor stalls) {}
@@ -93,6 +99,7 @@ final class RaftDriver {
         this.links = links;
         this.snapshots = snapshots;
         this.admission = trackers.admission;
+        this.unconfirmed = trackers.unconfirmed;
         this.reads = trackers.reads;
         this.changes = trackers.changes;
         this.transfers = trackers.transfers;
@@ -139,6 +146,7 @@ final class RaftDriver {
         if (stalls.isLogWaiting()) {
             acknowledgeDurablePrefix();
         }
+        unconfirmed.tick(node.term());
         reads.tick(node, now);
         changes.tick(now);
         transfers.tick(now);
@@ -210,6 +218,9 @@ final class RaftDriver {
         earlyElection.received(received.message());
         if (contact.isFromLeader(received.message())) {
             admission.heardLeader(received.message().term(), received.acceptsBound());
+            if (received.acceptsRepeats()) {
+                unconfirmed.leaderAcceptsRepeats(received.message().term());
+            }
         }
         if (received.message() instanceof Append && work.isLogFull()) {
             // Drop the append. The leader resends it, as it would if the network had lost it.
@@ -240,6 +251,9 @@ final class RaftDriver {
 
     void unreachable(long peer) {
         node.reportUnreachable(peer);
+        if (peer == node.lead()) {
+            reads.leaderUnreachable();
+        }
     }
 
     /** Offers a received, durable snapshot to the algorithm, and discards it if it is not needed. */
@@ -408,6 +422,7 @@ final class RaftDriver {
             Entry entry = entries.get(i);
             published.appended(entry);
             if (!entry.type().changesMembership()) {
+                unconfirmed.appended(entry.data());
                 machine.appended(entry.index(), entry.data());
             }
         }

@@ -319,6 +319,7 @@ final class RaftThreads {
         boolean isNew = log.isEmpty();
         long applied = context.stateMachine().appliedIndex();
         WriteStages stages = new WriteStages(host.meters());
+        UnconfirmedProposals unconfirmed = new UnconfirmedProposals(links, requestNanos() / 2 / tickNanos());
         RaftDriver begun = new RaftDriver(
                 new RaftNode(config(random, applied)),
                 applied,
@@ -334,10 +335,11 @@ final class RaftThreads {
                                         options.maxUncommittedBytes(),
                                         tuning.writeWindowBytes(),
                                         requestNanos() + electionNanos()),
-                                links::send,
+                                unconfirmed::send,
                                 work::logBacklogBytes,
                                 stages,
                                 host.clock().nanoTime()),
+                        unconfirmed,
                         new ReadBarriers(random.nextLong(), READ_RETRY_NANOS, requestNanos()),
                         new PendingChanges(random.nextLong(), requestNanos()),
                         new PendingTransfers(electionNanos())),

@@ -16,12 +16,16 @@ import java.util.List;
  * thread.
  */
 final class ReadBarriers {
+    /** After the link to the leader has broken, a request is repeated on each of this many ticks. */
+    private static final int QUICK_RETRIES = 30;
+
     private final long retryNanos;
     private final long limitNanos;
     private final Deque<Round> confirmed = new ArrayDeque<>();
     private List<Completion<Long>> waiting = new ArrayList<>();
     private Round inFlight = Round.NONE;
     private long nextId;
+    private int quickRetries;
 
     /** A read that only needs the leader's confirmation, and does not wait for entries to be applied. */
     record Confirmation(Completion<Long> delegate) implements Completion<Long> {
@@ -132,8 +136,13 @@ final class ReadBarriers {
         }
     }
 
+    void leaderUnreachable() {
+        quickRetries = QUICK_RETRIES;
+    }
+
     /** Retries or times out the current round. Must be called periodically. */
     void tick(RaftNode node, long now) {
+        quickRetries = Math.max(0, quickRetries - 1);
         if (inFlight == Round.NONE) {
             return;
         }
@@ -143,7 +152,7 @@ final class ReadBarriers {
             late.fail(
                     node.lead() == 0 ? Reason.NO_LEADER : Reason.TIMEOUT,
                     "no quorum confirmed the leader in time for a read");
-        } else if (now - inFlight.lastSent >= retryNanos) {
+        } else if (quickRetries > 0 || now - inFlight.lastSent >= retryNanos) {
             sendRequest(node, now);
         }
     }

@@ -121,7 +121,22 @@ class PeerCodecTest {
 
         assertThat(PeerCodec.decode(current).acceptsBound()).isTrue();
         assertThat(PeerCodec.decode(earlier))
-                .isEqualTo(new PeerCodec.Numbered(new Heartbeat(A, B, 9, 10, 11), 0, false));
+                .isEqualTo(new PeerCodec.Numbered(new Heartbeat(A, B, 9, 10, 11), 0, false, false));
+    }
+
+    @Test
+    void onlyPaddedCommitIndexAnnouncesRepeatedProposals() {
+        byte[] current = join(PeerCodec.encode(new Heartbeat(A, B, 9, 10, 11), 0));
+
+        assertThat(PeerCodec.decode(current).acceptsRepeats()).isTrue();
+        for (byte commit : new byte[] {0, 10}) {
+            byte[] earlier = ByteBuffer.allocate(22)
+                    .put(current, 0, 20)
+                    .put(new byte[] {commit, 0})
+                    .array();
+            assertThat(PeerCodec.decode(earlier))
+                    .isEqualTo(new PeerCodec.Numbered(new Heartbeat(A, B, 9, commit, 0), 0, true, false));
+        }
     }
 
     @Test
