@@ -102,6 +102,10 @@ final class PeerLinks implements PeerHandler {
         return transport.send(message.to(), lane, PeerCodec.encode(message, number));
     }
 
+    long activeNanos(long member) {
+        return transport.activeNanos(member);
+    }
+
     long nextNumber() {
         return numbers.getAndIncrement();
     }

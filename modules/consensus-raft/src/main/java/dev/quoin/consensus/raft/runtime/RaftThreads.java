@@ -319,7 +319,7 @@ final class RaftThreads {
         boolean isNew = log.isEmpty();
         long applied = context.stateMachine().appliedIndex();
         WriteStages stages = new WriteStages(host.meters());
-        UnconfirmedProposals unconfirmed = new UnconfirmedProposals(links, requestNanos() / 2 / tickNanos());
+        UnconfirmedProposals unconfirmed = new UnconfirmedProposals(links, host.clock(), requestNanos() / 2);
         RaftDriver begun = new RaftDriver(
                 new RaftNode(config(random, applied)),
                 applied,

@@ -1,5 +1,6 @@
 package dev.quoin.consensus.raft.runtime;
 
+import dev.quoin.api.host.Clock;
 import dev.quoin.consensus.raft.algorithm.message.Entry;
 import dev.quoin.consensus.raft.algorithm.message.PeerMessage;
 import dev.quoin.consensus.raft.algorithm.message.Propose;
@@ -8,35 +9,38 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * Sends a forwarded proposal again until it appears in this member's log, so that a broken connection fails no write.
- * Owned by the raft thread.
+ * Sends forwarded proposals again after the link to the leader has reconnected, unless they have appeared in this
+ * member's log. A link that is only slow gets no copies. Owned by the raft thread.
  *
  * <p>A command is never appended twice: every copy has the same number and is bound to the same term, only one process
  * leads that term, and that process has announced that it accepts each number at most once. Forgetting a proposal is
  * always safe. If it was lost, its client gets a timeout.
  */
 final class UnconfirmedProposals {
-    private static final int RESEND_TICKS = 2;
+    private static final int MAX_MESSAGES = 256;
 
-    /** These two limits bound the extra work for a leader that is only slow. */
-    private static final int MAX_MESSAGES = 128;
-
-    private static final long MAX_BYTES = 256 << 10;
+    private static final long MAX_BYTES = 2 << 20;
 
     private final PeerLinks links;
-    private final long lifetimeTicks;
+    private final Clock clock;
+    private final long lifetimeNanos;
     private final List<Sent> sent = new ArrayList<>();
     private long bytes;
-    private long ticks;
+
+    /** The last time at which the link was known to have lost none of the proposals. */
+    private long intactAt;
+
+    private boolean broken;
 
     /** The last term whose leader has announced that it accepts repeated proposals, or 0. */
     private long term;
 
-    private record Sent(Propose message, long number, long bytes, long tick) {}
+    private record Sent(Propose message, long number, long bytes, long nanos) {}
 
-    UnconfirmedProposals(PeerLinks links, long lifetimeTicks) {
+    UnconfirmedProposals(PeerLinks links, Clock clock, long lifetimeNanos) {
         this.links = links;
-        this.lifetimeTicks = lifetimeTicks;
+        this.clock = clock;
+        this.lifetimeNanos = lifetimeNanos;
     }
 
     void leaderAcceptsRepeats(long leaderTerm) {
@@ -46,13 +50,15 @@ final class UnconfirmedProposals {
     /** Sends a message for the first time. Returns false if it was definitely dropped. */
     boolean send(PeerMessage message) {
         long number = links.nextNumber();
-        if (!links.send(message, number)) {
+        long now = clock.nanoTime();
+        // The copies go first, so that a write that its client has given up does not follow the client's next one.
+        if (!repeatIfLost(message.to(), now) || !links.send(message, number)) {
             return false;
         }
         if (message instanceof Propose proposal && term != 0 && proposal.boundTerm() == term) {
             long size = Entry.payloadSize(proposal.entries());
             if (sent.size() < MAX_MESSAGES && bytes + size <= MAX_BYTES) {
-                sent.add(new Sent(proposal, number, size, ticks));
+                sent.add(new Sent(proposal, number, size, now));
                 bytes += size;
             }
         }
@@ -70,16 +76,35 @@ final class UnconfirmedProposals {
     }
 
     void tick(long currentTerm) {
-        ticks++;
+        long now = clock.nanoTime();
         while (!sent.isEmpty()
                 && (sent.getFirst().message.boundTerm() != currentTerm
-                        || ticks - sent.getFirst().tick > lifetimeTicks)) {
+                        || now - sent.getFirst().nanos > lifetimeNanos)) {
             bytes -= sent.removeFirst().bytes;
         }
-        for (Sent proposal : sent) {
-            if (ticks - proposal.tick <= RESEND_TICKS || !links.send(proposal.message, proposal.number)) {
-                return;
+        if (!sent.isEmpty()) {
+            repeatIfLost(sent.getFirst().message.to(), now);
+        }
+    }
+
+    /** Returns false if proposals are still waiting for the link. */
+    private boolean repeatIfLost(long leader, long now) {
+        if (!sent.isEmpty() && sent.getFirst().message.to() != leader) {
+            sent.clear();
+            bytes = 0;
+        }
+        if (!sent.isEmpty()) {
+            long connectedNanos = links.activeNanos(leader);
+            broken |= connectedNanos < now - intactAt;
+            if (connectedNanos < 0) {
+                return false;
+            }
+            if (broken) {
+                sent.forEach(proposal -> links.send(proposal.message, proposal.number));
             }
         }
+        broken = false;
+        intactAt = now;
+        return true;
     }
 }
