@@ -132,9 +132,9 @@ public final class Contenders {
     }
 
     /**
-     * Repeats a deletion until the cluster is within reach, because the client may renew the key's lease elsewhere. No
-     * keys are added meanwhile, which bounds the retries. With etcd members, a late deletion could remove an owner's
-     * key.
+     * Repeats a deletion until the cluster is within reach and not overloaded, because the client may renew the key's
+     * lease elsewhere. No keys are added meanwhile, which bounds the retries. With etcd members, a late deletion could
+     * remove an owner's key.
      */
     private void delete(byte[] deletion, long pauseNanos) {
         proposer.propose(
@@ -142,7 +142,8 @@ public final class Contenders {
                     EtcdError error = outcome.error();
                     if (error != null
                             && error != EtcdError.STOPPED
-                            && CallResponses.code(error) == StatusCode.UNAVAILABLE
+                            && (CallResponses.code(error) == StatusCode.UNAVAILABLE
+                                    || error == EtcdError.REQUEST_TOO_MANY_REQUESTS)
                             && !hasEtcd.getAsBoolean()) {
                         agent.schedule(pauseNanos, () -> delete(deletion, Math.min(2 * pauseNanos, MAX_PAUSE_NANOS)));
                     }
