@@ -16,7 +16,8 @@ import org.jspecify.annotations.Nullable;
  * order. Used by one thread at a time.
  *
  * <p>Values tend to begin alike, so a value is represented by the place at which it departs from the range's first
- * value, and by its next few bytes. Only if those are equal are two values looked up.
+ * value, and by its next few bytes. Rows that are equal in this respect are looked up once, and represented in the same
+ * way against one of them, the pivot. Only if that is not enough does each comparison look up two values.
  */
 final class RowOrder implements Comparator<RowOrder.Row> {
     /** The heap of a row in a tree, apart from the content of its arrays. */
@@ -25,7 +26,9 @@ final class RowOrder implements Comparator<RowOrder.Row> {
     /** The number of bytes that a row keeps of a value. */
     static final int VALUE_BYTES = 128;
 
-    private static final int DIGEST_BYTES = 64;
+    /** The heap of a departure and a digest. */
+    private static final int TIE_BYTES = 96;
+
     private static final int MAX_REFERENCE_BYTES = 8 << 10;
 
     private final StoreView view;
@@ -35,12 +38,25 @@ final class RowOrder implements Comparator<RowOrder.Row> {
     private byte @Nullable [] reference;
     private long lookedUpBytes;
 
+    /**
+     * The place at which a value departs from the pivot's value, and its next 16 bytes, padded with zeros.
+     *
+     * @param pivot the pivot's record or outline
+     * @param distance 0 if the two values are equal
+     */
+    private record Departure(byte[] pivot, int distance, long high, long low) {
+        static final Comparator<Departure> ORDER = Comparator.comparingInt(Departure::distance)
+                .thenComparingLong(departure -> departure.high ^ Long.MIN_VALUE)
+                .thenComparingLong(departure -> departure.low ^ Long.MIN_VALUE);
+    }
+
     /** A record, or its outline, with its sort key. */
     static final class Row {
         private final byte[] record;
         private final long number;
         private final byte[] excerpt;
         private final long position;
+        private @Nullable Departure departure;
         private byte @Nullable [] digest;
 
         private Row(byte[] record, long number, byte[] excerpt, long position) {
@@ -55,7 +71,7 @@ final class RowOrder implements Comparator<RowOrder.Row> {
         }
 
         int heapBytes() {
-            return ROW_BYTES + record.length + (excerpt.length == 0 ? 0 : excerpt.length + DIGEST_BYTES);
+            return ROW_BYTES + record.length + (excerpt.length == 0 ? 0 : excerpt.length + TIE_BYTES);
         }
     }
 
@@ -115,17 +131,44 @@ final class RowOrder implements Comparator<RowOrder.Row> {
         int order = one.number != other.number
                 ? Long.compare(one.number, other.number)
                 : Arrays.compareUnsigned(one.excerpt, other.excerpt);
-        if (order == 0 && one.excerpt.length == VALUE_BYTES && !Arrays.equals(digest(one), digest(other))) {
-            order = Arrays.compareUnsigned(value(one), value(other));
+        if (order == 0 && one.excerpt.length == VALUE_BYTES) {
+            order = compareSimilar(one, other);
         }
         return order == 0 ? Long.compare(one.position, other.position) : descending ? -order : order;
+    }
+
+    private int compareSimilar(Row one, Row other) {
+        Departure known = other.departure != null ? other.departure : one.departure;
+        byte[] pivot = known != null ? known.pivot : other.record;
+        Departure first = departure(one, pivot);
+        int order = Departure.ORDER.compare(first, departure(other, pivot));
+        return order != 0 || first.distance == 0 || Arrays.equals(digest(one), digest(other))
+                ? order
+                : Arrays.compareUnsigned(value(one.record), value(other.record));
+    }
+
+    private Departure departure(Row row, byte[] pivot) {
+        if (row.departure == null || row.departure.pivot != pivot) {
+            row.departure = new Departure(pivot, 0, 0, 0);
+            byte[] value = value(row.record);
+            // The pivot stays in the backend's cache, so reading it again is not counted.
+            ByteBuffer base =
+                    new KvRecord().read(view.withValue(ByteBuffer.wrap(pivot))).valueInPlace();
+            int common = base.mismatch(ByteBuffer.wrap(value));
+            if (common >= 0) {
+                ByteBuffer next = ByteBuffer.wrap(Arrays.copyOfRange(value, common, common + 2 * Long.BYTES));
+                int distance = -Integer.signum(Keys.compare(base, value)) * (Integer.MAX_VALUE - common);
+                row.departure = new Departure(pivot, distance, next.getLong(), next.getLong());
+            }
+        }
+        return row.departure;
     }
 
     /** Returns a hash of the value, so that each of many equal values is looked up only once. */
     private byte[] digest(Row row) {
         try {
             if (row.digest == null) {
-                row.digest = MessageDigest.getInstance("SHA-256").digest(value(row));
+                row.digest = MessageDigest.getInstance("SHA-256").digest(value(row.record));
             }
             return row.digest;
         } catch (NoSuchAlgorithmException e) {
@@ -133,8 +176,9 @@ final class RowOrder implements Comparator<RowOrder.Row> {
         }
     }
 
-    private byte[] value(Row row) {
-        byte[] value = new KvRecord().read(view.withValue(row.record())).value();
+    private byte[] value(byte[] record) {
+        byte[] value =
+                new KvRecord().read(view.withValue(ByteBuffer.wrap(record))).value();
         lookedUpBytes += value.length;
         return value;
     }

@@ -47,8 +47,9 @@ final class SortedRecords implements RangeRecords {
     private long windowBytes = MIN_WINDOW_BYTES;
 
     /**
-     * The size of the rows that a pass may keep even if the budget is full, or 0 before the first {@link #trim}. The
-     * response has begun by then, and must not fail because it gave up its memory. The read's permit covers these rows.
+     * The size of the rows that a pass may keep even if the budget is full, or 0 until the sort first gives up memory.
+     * The response has begun by then, and must not fail because it gave up its memory. The read's permit covers these
+     * rows.
      */
     private long guaranteedBytes;
 
@@ -223,8 +224,7 @@ final class SortedRecords implements RangeRecords {
 
     /** Keeps only the next rows, and returns the whole reservation. A later pass finds the other rows again. */
     void trim() {
-        // The first pass remains subject to the limit.
-        guaranteedBytes = matching < 0 ? 0 : windowBytes;
+        guaranteeWindow();
         if (!hasNextRow()) {
             release();
             return;
@@ -239,8 +239,14 @@ final class SortedRecords implements RangeRecords {
         allowedBytes = UNIT_BYTES;
     }
 
+    private void guaranteeWindow() {
+        // The first pass remains subject to the limit.
+        guaranteedBytes = matching < 0 ? 0 : windowBytes;
+    }
+
     @Override
     public void release() {
+        guaranteeWindow();
         pause();
         pass = null;
         rows.clear();

@@ -3,6 +3,7 @@ package dev.quoin.core.store;
 import dev.quoin.api.storage.Cursor;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -15,6 +16,7 @@ final class DescendingScan implements KeyScan {
 
     private final StoreView owner;
     private final long revision;
+    private final BooleanSupplier mayStep;
     private final Cursor head;
     /** Null if the head table has the scanned revision. */
     private final @Nullable Cursor history;
@@ -27,7 +29,14 @@ final class DescendingScan implements KeyScan {
     private boolean begun;
     private boolean closed;
 
-    DescendingScan(StoreView owner, StoreView.Cursors cursors, KeyRange range, long revision, boolean isHead) {
+    DescendingScan(
+            StoreView owner,
+            StoreView.Cursors cursors,
+            KeyRange range,
+            long revision,
+            boolean isHead,
+            BooleanSupplier mayStep) {
+        this.mayStep = mayStep;
         this.owner = owner;
         this.revision = revision;
         head = cursors.open(Tables.HEAD, range.from(), range.to());
@@ -51,7 +60,7 @@ final class DescendingScan implements KeyScan {
             // Null compares as less than any key.
             int order = Arrays.compareUnsigned(headKey, historyKey);
             isHeadVisited = headKey != null && order >= 0;
-            if (headKey == null && historyKey == null) {
+            if (headKey == null && historyKey == null || !mayStep.getAsBoolean()) {
                 return false;
             }
             ByteBuffer latest = isHeadVisited ? head.value() : null;

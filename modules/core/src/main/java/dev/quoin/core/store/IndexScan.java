@@ -3,6 +3,7 @@ package dev.quoin.core.store;
 import dev.quoin.api.storage.Cursor;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
+import java.util.function.BooleanSupplier;
 
 /** Scans the {@link VersionIndex} in ascending order. It compares the row keys as they are, without decoding them. */
 final class IndexScan implements KeyScan {
@@ -12,6 +13,7 @@ final class IndexScan implements KeyScan {
     private final StoreView owner;
     private final Cursor rows;
     private final long revision;
+    private final BooleanSupplier mayStep;
     private byte[] row = new byte[256];
 
     /** The row of the last version that was visible. The other rows of its key follow, and are skipped. */
@@ -22,7 +24,8 @@ final class IndexScan implements KeyScan {
     private boolean begun;
     private boolean closed;
 
-    IndexScan(StoreView owner, Cursor rows, long revision) {
+    IndexScan(StoreView owner, Cursor rows, long revision, BooleanSupplier mayStep) {
+        this.mayStep = mayStep;
         this.owner = owner;
         this.rows = rows;
         this.revision = revision;
@@ -32,7 +35,7 @@ final class IndexScan implements KeyScan {
     public boolean next() {
         boolean on = begun ? rows.next() : rows.first();
         begun = true;
-        for (int steps = 1; on; steps++) {
+        for (int steps = 1; on && mayStep.getAsBoolean(); steps++) {
             ByteBuffer key = rows.key();
             int keyBytes = key.remaining() - Long.BYTES;
             row = row.length < keyBytes ? new byte[keyBytes] : row;

@@ -10,6 +10,7 @@ import dev.quoin.core.tuning.Tuning;
 import dev.quoin.protocol.error.EtcdError;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /** The store at one point in time, or as an open transaction sees it. Used by one thread at a time. */
@@ -188,19 +189,22 @@ public class StoreView implements AutoCloseable {
      * over many deleted keys, and must not run on an event loop.
      */
     public final KeyScan outlines(KeyRange range, long atRevision, boolean descending, boolean once) {
-        boolean indexed = hasIndex();
-        KeyScan records = scan(range, atRevision, descending, once);
-        return indexed
-                ? new OutlineScan(records, key -> scanIndex(range.beyond(key, descending), atRevision, descending))
-                : records;
+        return hasIndex()
+                ? new OutlineScan(this, range, atRevision, descending, once)
+                : scan(range, atRevision, descending, once);
     }
 
-    private KeyScan scanIndex(KeyRange range, long atRevision, boolean descending) {
+    /** Scans the index. The scan ends early as soon as {@code mayStep} returns false. */
+    final KeyScan scanIndex(KeyRange range, long atRevision, boolean descending, BooleanSupplier mayStep) {
+        if (range.isEmpty()) {
+            return EmptyScan.INSTANCE;
+        }
         Cursors cursors = VersionIndex.cursors(backend());
         KeyRange rows = VersionIndex.rowsOf(range);
-        return descending || range.isEmpty()
-                ? open(cursors, rows, atRevision, descending, false)
-                : opened(new IndexScan(this, cursors.openHistory(rows), atRevision));
+        return opened(
+                descending
+                        ? new DescendingScan(this, cursors, rows, atRevision, false, mayStep)
+                        : new IndexScan(this, cursors.openHistory(rows), atRevision, mayStep));
     }
 
     final boolean hasIndex() {
@@ -232,7 +236,7 @@ public class StoreView implements AutoCloseable {
         }
         KeyScan scan;
         if (descending) {
-            scan = new DescendingScan(this, cursors, range, atRevision, isHead);
+            scan = new DescendingScan(this, cursors, range, atRevision, isHead, () -> true);
         } else if (isHead) {
             scan = new HeadScan(this, cursors.open(Tables.HEAD, range.from(), range.to()));
         } else {

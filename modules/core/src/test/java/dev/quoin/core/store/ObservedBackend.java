@@ -8,6 +8,8 @@ import dev.quoin.api.storage.StorageStats;
 import dev.quoin.api.storage.Table;
 import dev.quoin.api.storage.WriteTxn;
 import dev.quoin.testkit.storage.memory.MemoryBackendProvider;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Proxy;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.Map;
@@ -18,6 +20,7 @@ final class ObservedBackend implements StorageBackend {
     private Runnable beforeBegin = () -> {};
     private Runnable afterCommit = () -> {};
     private int commits;
+    private long reads;
 
     ObservedBackend() {
         MemoryBackendProvider provider = new MemoryBackendProvider();
@@ -35,6 +38,23 @@ final class ObservedBackend implements StorageBackend {
 
     int commits() {
         return commits;
+    }
+
+    /** Returns the number of calls to all views and their cursors. */
+    long reads() {
+        return reads;
+    }
+
+    private <T> T counted(Class<T> type, T target) {
+        return type.cast(Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, (_, method, args) -> {
+            reads++;
+            try {
+                Object result = method.invoke(target, args);
+                return result instanceof Cursor cursor ? counted(Cursor.class, cursor) : result;
+            } catch (InvocationTargetException e) {
+                throw e.getCause();
+            }
+        }));
     }
 
     void replaceWith(ObservedBackend other) {
@@ -99,7 +119,7 @@ final class ObservedBackend implements StorageBackend {
 
     @Override
     public ReadView openView() {
-        return content.openView();
+        return counted(ReadView.class, content.openView());
     }
 
     @Override

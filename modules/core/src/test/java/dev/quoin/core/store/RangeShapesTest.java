@@ -26,6 +26,7 @@ import java.util.Map;
 import java.util.Random;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -97,6 +98,57 @@ class RangeShapesTest {
                                     .sum()
                             / 10);
         }
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void listOfKeysDoesNotVisitEveryDeletedKey(boolean descending) {
+        fill();
+        int deleted = 10_000;
+        for (String prefix : List.of("k2-", "k4-")) {
+            apply(txn -> IntStream.range(0, deleted)
+                    .forEach(i -> txn.put((prefix + i).getBytes(UTF_8), new byte[1], 0, 1, 0)));
+            apply(txn -> txn.delete(KeyRange.ofPrefix(prefix.getBytes(UTF_8)), _ -> {}));
+        }
+        long before = backend.reads();
+        List<ByteString> keys = new ArrayList<>();
+        try (StoreView view = store.openView();
+                KeyScan scan = view.outlines(KeyRange.ofPrefix(new byte[] {'k'}), view.revision(), descending, false)) {
+            assertThat(view.hasIndex()).isTrue();
+            while (scan.next()) {
+                keys.add(ByteString.copyFrom(KvRecord.keyOf(scan.record())));
+            }
+        }
+        assertThat(descending ? keys.reversed() : keys).isEqualTo(List.copyOf(head.keySet()));
+        assertThat(backend.reads() - before).isLessThan(3L * deleted);
+    }
+
+    @Test
+    void sortLooksUpEachOfManySimilarValuesOnlyAFewTimes() {
+        int count = 2000;
+        for (int i = 0; i < count; i++) {
+            byte[] key = ("k" + i).getBytes(UTF_8);
+            byte[] value = new byte[1000];
+            random.nextBytes(value);
+            Arrays.fill(value, 0, i == 0 ? 0 : 200, (byte) 7);
+            apply(txn -> txn.put(key, value, 0, value.length, 0));
+        }
+        RangeQuery query = RangeQuery.of(RangeRequest.newBuilder()
+                .setKey(ByteString.copyFromUtf8("k"))
+                .setRangeEnd(ByteString.copyFromUtf8("l"))
+                .setSortTarget(RangeRequest.SortTarget.VALUE)
+                .setKeysOnly(true)
+                .build());
+        long before = backend.reads();
+        try (StoreView view = store.openView()) {
+            RangeRead read =
+                    new RangeRead(view, query, new WireBuffer(0), ByteBuffer::allocate, new HeapBudget(16 << 20));
+            for (boolean ended = false; !ended; ) {
+                ended = read.step(count, 1 << 20, true);
+            }
+            read.close();
+        }
+        assertThat(backend.reads() - before).isBetween((long) count, 6L * count);
     }
 
     @Test
@@ -213,7 +265,7 @@ class RangeShapesTest {
     /** Returns values that are often equal, or differ only late. */
     private byte[] value() {
         byte[] value = new byte[List.of(0, 5, 130, 4000, 4000, 9000).get(random.nextInt(6))];
-        for (int at : new int[] {1, 129, 3000}) {
+        for (int at : new int[] {1, 129, 3000, 3009, 3500}) {
             if (at < value.length) {
                 value[at] = (byte) (100 * random.nextInt(3));
             }
