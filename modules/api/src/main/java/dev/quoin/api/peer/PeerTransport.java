@@ -12,8 +12,8 @@ import java.util.List;
  * Carries messages, snapshots and RPCs between members. Messages may be lost: the transport drops them rather than
  * wait, because the consensus engine retries. Messages to one member on one {@link Lane} arrive in order, if at all.
  *
- * <p>The transport sends messages to a member only over connections that the transport itself dialed to one of that
- * member's URLs.
+ * <p>The transport dials a member at that member's URLs. If that fails, it may use a connection that the member dials,
+ * with the same certificate checks.
  *
  * <p>An incoming connection may come from a peer that belongs to the same cluster but is unknown to the transport. A
  * peer is unknown if its ID was never passed to {@link #setPeer} or {@link #removePeer}. Such a peer may have joined
@@ -49,8 +49,8 @@ public interface PeerTransport extends AutoCloseable {
 
     /**
      * Adds a member or updates its URLs. May be called before {@link #start}. The transport retries dialing with
-     * jittered, increasing backoff until it succeeds. If the member's URLs change, connections to the old URLs are
-     * closed. Repeating a call with the same URLs has no effect.
+     * jittered, increasing backoff until it succeeds. If the member's URLs change, a working connection should be kept
+     * until its replacement connects. Repeating a call with the same URLs has no effect.
      */
     void setPeer(long memberId, List<URI> urls);
 

@@ -126,6 +126,18 @@ public final class Listener implements AutoCloseable {
         return addresses;
     }
 
+    /**
+     * Serves a connection that this process has dialed, with the limits and checks of an accepted one. Call this on the
+     * connection's event loop, which must be one of the listener's.
+     *
+     * @param requiresTls whether the remote end must begin a TLS handshake; otherwise it may, if TLS is configured
+     */
+    public void adopt(Channel channel, boolean requiresTls) {
+        channel.config().setRecvByteBufAllocator(INPUT);
+        channel.pipeline()
+                .addLast(new ConnectionSetup(requiresTls || settings.tls().isConfigured(), !requiresTls));
+    }
+
     private ServerBootstrap bootstrap(SharedAddresses places, ListenUrl listen) {
         ServerBootstrap bootstrap = new ServerBootstrap()
                 .option(ChannelOption.SO_BACKLOG, settings.limits().backlog())

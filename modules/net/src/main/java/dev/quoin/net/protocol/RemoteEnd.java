@@ -1,6 +1,7 @@
 package dev.quoin.net.protocol;
 
 import io.netty.channel.Channel;
+import io.netty.channel.ChannelHandler;
 import io.netty.handler.ssl.SslHandler;
 import java.net.Inet6Address;
 import java.net.InetSocketAddress;
@@ -8,6 +9,7 @@ import java.security.cert.Certificate;
 import java.security.cert.X509Certificate;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import javax.net.ssl.SSLPeerUnverifiedException;
 
 /** Reads the address and certificates of a channel's remote end. */
@@ -25,7 +27,13 @@ public final class RemoteEnd {
 
     /** Returns the client's verified certificate chain, leaf first, or an empty list for plaintext. */
     public static List<X509Certificate> certificates(Channel channel) {
-        SslHandler tls = channel.pipeline().get(SslHandler.class);
+        // If TLS sessions are nested, the remote end is the client of the innermost one.
+        SslHandler tls = null;
+        for (Map.Entry<String, ChannelHandler> entry : channel.pipeline()) {
+            if (entry.getValue() instanceof SslHandler handler) {
+                tls = handler;
+            }
+        }
         if (tls == null) {
             return List.of();
         }

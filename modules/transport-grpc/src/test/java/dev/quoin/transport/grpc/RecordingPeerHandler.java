@@ -14,6 +14,14 @@ final class RecordingPeerHandler implements PeerHandler {
 
     private final BlockingQueue<String> events = new LinkedBlockingQueue<>();
 
+    boolean hasSeen(String event) {
+        return events.contains(event);
+    }
+
+    boolean hasNext() {
+        return !events.isEmpty();
+    }
+
     /** Returns the next recorded callback. */
     String next() throws InterruptedException {
         return String.valueOf(events.poll(TIMEOUT_SECONDS, TimeUnit.SECONDS));

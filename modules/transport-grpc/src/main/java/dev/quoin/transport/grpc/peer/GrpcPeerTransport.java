@@ -11,6 +11,7 @@ import dev.quoin.api.peer.PeerRequest;
 import dev.quoin.api.peer.PeerResponse;
 import dev.quoin.api.peer.PeerTransport;
 import dev.quoin.api.peer.PeerTransportContext;
+import dev.quoin.api.transport.ListenUrl;
 import dev.quoin.net.client.SharesPort;
 import dev.quoin.net.listen.ListenLimits;
 import dev.quoin.net.listen.Listener;
@@ -20,12 +21,14 @@ import dev.quoin.net.tls.TlsContexts;
 import dev.quoin.transport.grpc.peer.accept.PeerGate;
 import dev.quoin.transport.grpc.peer.accept.PeerProtocol;
 import dev.quoin.transport.grpc.peer.accept.Reception;
+import dev.quoin.transport.grpc.peer.dial.DialBack;
 import dev.quoin.transport.grpc.peer.dial.Dialler;
 import dev.quoin.transport.grpc.peer.dial.GrpcSnapshotSender;
 import dev.quoin.transport.grpc.peer.dial.LinkContext;
 import dev.quoin.transport.grpc.peer.dial.PeerRpcs;
 import dev.quoin.transport.grpc.peer.dial.RemotePeer;
 import dev.quoin.transport.grpc.peer.dial.SnapshotSender;
+import dev.quoin.transport.grpc.peer.dial.UrlWarnings;
 import dev.quoin.transport.grpc.peer.etcd.EtcdClient;
 import dev.quoin.transport.grpc.peer.etcd.EtcdPeer;
 import dev.quoin.transport.grpc.peer.etcd.EtcdProtocol;
@@ -33,6 +36,7 @@ import dev.quoin.transport.grpc.peer.etcd.EtcdReception;
 import dev.quoin.transport.grpc.peer.etcd.EtcdSnapshotSender;
 import dev.quoin.transport.grpc.peer.stream.PeerMetrics;
 import dev.quoin.transport.grpc.peer.stream.PeerSettings;
+import dev.quoin.transport.grpc.peer.stream.ReverseConnections;
 import dev.quoin.transport.grpc.peer.stream.SnapshotIntake;
 import io.netty.channel.EventLoop;
 import java.net.URI;
@@ -41,6 +45,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.RejectedExecutionException;
@@ -77,6 +82,7 @@ public final class GrpcPeerTransport implements PeerTransport, SharesPort {
     private final List<Agent> agents = new CopyOnWriteArrayList<>();
     private final TlsContexts tls;
     private final Dialler dialler;
+    private final ReverseConnections reverse;
     private final PeerRpcs rpcs;
     private final PeerGate gate;
     private final PeerMetrics metrics;
@@ -103,7 +109,9 @@ public final class GrpcPeerTransport implements PeerTransport, SharesPort {
         loop = loops.group().next();
         tls = new TlsContexts(context.authenticator(), Authenticator.Listener.PEER, true);
         dialler = new Dialler(loops, tls, settings);
-        rpcs = new PeerRpcs(dialler, context.identity(), settings, context.maxMessageBytes(), loop);
+        reverse = new ReverseConnections(tls, settings, loop);
+        rpcs = new PeerRpcs(
+                dialler, context.identity(), settings, context.maxMessageBytes(), loop, this::reverseRpcTarget);
         etcdClient = new EtcdClient(
                 dialler,
                 context.identity(),
@@ -129,24 +137,28 @@ public final class GrpcPeerTransport implements PeerTransport, SharesPort {
             throw new IllegalStateException("transport is already started or closed");
         }
         Reception opened = new Reception(
-                handler, gate, this::onUnknownMember, settings, context.maxMessageBytes(), metrics, intake);
+                handler, gate, this::onHandshake, settings, context.maxMessageBytes(), metrics, intake, reverse);
         reception = opened;
+        EtcdReception forEtcds = new EtcdReception(
+                handler, context.identity(), metrics, intake, context.maxMessageBytes(), etcdMembers());
+        PeerProtocol members = new PeerProtocol(settings, opened, alert -> tls.explain(alert, context.advertiseUrls()));
+        Listener listening = newListener(members, new EtcdProtocol(forEtcds));
         shared = new LinkContext(
                 settings,
                 context.identity(),
                 context.advertiseUrls(),
                 dialler,
+                reverse,
+                new DialBack(dialler, listening, context.listenUrls(), loop),
                 context.host().clock(),
                 context.host().random("peer-dial"),
                 context.maxMessageBytes(),
                 handler,
                 opened::hasInlet,
                 metrics);
-        EtcdReception forEtcds = new EtcdReception(
-                handler, context.identity(), metrics, intake, context.maxMessageBytes(), etcdMembers());
-        PeerProtocol members = new PeerProtocol(settings, opened, alert -> tls.explain(alert, context.advertiseUrls()));
-        listener = listen(members, new EtcdProtocol(forEtcds));
-        wanted.forEach(this::begin);
+        listening.bind(context.listenUrls());
+        listener = listening;
+        wanted.forEach(this::register);
     }
 
     @Override
@@ -160,7 +172,7 @@ public final class GrpcPeerTransport implements PeerTransport, SharesPort {
         return new EtcdReception.Members() {
             @Override
             public @Nullable EtcdPeer find(long id, List<URI> urls) {
-                onUnknownMember(id, urls);
+                onHandshake(id, urls);
                 return etcds.get(id);
             }
 
@@ -171,15 +183,13 @@ public final class GrpcPeerTransport implements PeerTransport, SharesPort {
         };
     }
 
-    private Listener listen(PeerProtocol members, EtcdProtocol forEtcds) {
-        List<ConnectionProtocol> protocols = new ArrayList<>(List.of(members, forEtcds));
+    private Listener newListener(PeerProtocol members, EtcdProtocol forEtcds) {
+        List<ConnectionProtocol> protocols = new ArrayList<>(List.of(members, forEtcds, reverse));
         protocols.addAll(guests);
         guests.forEach(guest -> guest.start(loops));
         ListenLimits limits = new ListenLimits(
                 settings.maxConnections(), settings.maxConnections(), BACKLOG, settings.dialTimeout(), REST_WHEN_FULL);
-        Listener listening = new Listener(new Listener.Settings(loops, tls, protocols, limits, members));
-        listening.bind(context.listenUrls());
-        return listening;
+        return new Listener(new Listener.Settings(loops, tls, protocols, limits, members));
     }
 
     @Override
@@ -197,6 +207,10 @@ public final class GrpcPeerTransport implements PeerTransport, SharesPort {
         }
         gate.restored(memberId);
         wanted.put(memberId, List.copyOf(urls));
+        register(memberId, urls);
+    }
+
+    private void register(long memberId, List<URI> urls) {
         begin(memberId, urls);
         RemotePeer known = peers.get(memberId);
         EtcdPeer etcd = etcds.get(memberId);
@@ -212,8 +226,9 @@ public final class GrpcPeerTransport implements PeerTransport, SharesPort {
         LinkContext started = shared;
         if (started != null) {
             peers.computeIfAbsent(memberId, id -> {
-                EtcdPeer etcd = new EtcdPeer(started, id, urls, etcdClient, loop, () -> anyEtcd = true);
-                RemotePeer peer = new RemotePeer(started, id, urls, loop, etcd);
+                UrlWarnings warnings = new UrlWarnings(id);
+                EtcdPeer etcd = new EtcdPeer(started, id, urls, etcdClient, loop, warnings, () -> anyEtcd = true);
+                RemotePeer peer = new RemotePeer(started, id, urls, loop, etcd, warnings);
                 etcd.measure(peer.metrics());
                 etcds.put(id, etcd);
                 peer.start();
@@ -223,12 +238,17 @@ public final class GrpcPeerTransport implements PeerTransport, SharesPort {
     }
 
     /**
-     * Dials back an unknown member. This method runs on an event loop. {@link #close} or {@link #start} may hold the
-     * lock while waiting for that loop. To avoid a deadlock, this method takes no lock, and instead rechecks the state
-     * after dialing.
+     * Records the URLs that a member advertises, and dials them if the member is unknown. This method runs on an event
+     * loop. {@link #close} or {@link #start} may hold the lock while waiting for that loop. To avoid a deadlock, this
+     * method takes no lock, and instead rechecks the state after dialing.
      */
-    private void onUnknownMember(long memberId, List<URI> urls) {
-        if (urls.isEmpty() || peers.containsKey(memberId) || peers.size() >= MAX_PEERS_WITH_UNKNOWN) {
+    private void onHandshake(long memberId, List<URI> urls) {
+        RemotePeer known = peers.get(memberId);
+        if (known != null) {
+            known.advertised(urls);
+            return;
+        }
+        if (urls.isEmpty() || peers.size() >= MAX_PEERS_WITH_UNKNOWN) {
             return;
         }
         begin(memberId, urls);
@@ -333,6 +353,27 @@ public final class GrpcPeerTransport implements PeerTransport, SharesPort {
     @Override
     public void call(URI peer, String method, byte[] request, Completion<byte[]> done) {
         rpcs.call(peer, method, request, done);
+    }
+
+    /**
+     * Returns the member that may receive a URL's RPCs on a reverse connection. An RPC to a TLS URL may carry secrets.
+     * If certificates are not verified against a CA, as with automatic TLS, only the dialed address identifies the
+     * receiver, so such an RPC needs a dialed connection.
+     */
+    private Optional<RemotePeer> reverseRpcTarget(URI url) {
+        for (Map.Entry<Long, List<URI>> member : wanted.entrySet()) {
+            if (member.getValue().contains(url) && (!ListenUrl.isTls(url) || verifiesServers())) {
+                return Optional.ofNullable(peers.get(member.getKey()));
+            }
+        }
+        return Optional.empty();
+    }
+
+    private boolean verifiesServers() {
+        return context.authenticator()
+                .tls(Authenticator.Listener.PEER)
+                .filter(material -> material.servers().getAcceptedIssuers().length > 0)
+                .isPresent();
     }
 
     @Override

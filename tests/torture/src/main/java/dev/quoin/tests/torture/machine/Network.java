@@ -43,10 +43,16 @@ public final class Network {
     private static final int MTU = 16_000;
     private static final int SOURCE_HOST_OFFSET = 15;
     private static final int DESTINATION_HOST_OFFSET = 19;
+    private static final int PROTOCOL_OFFSET = 9;
+    private static final int TCP = 6;
+    private static final int TCP_FLAGS_OFFSET = 13;
+    private static final int SYN = 0x02;
+    private static final int ACK = 0x10;
     private static final long MAX_DELAYED_BYTES = 32 << 20;
 
     private final Map<Integer, Integer> devices = new ConcurrentHashMap<>();
     private final List<Rule> rules = new CopyOnWriteArrayList<>();
+    private final List<Set<Integer>> oneWayGroups = new CopyOnWriteArrayList<>();
     private final Map<Integer, BackgroundCommand> namespaces = new ConcurrentHashMap<>();
     private final AtomicLong delayedBytes = new AtomicLong();
     private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor(
@@ -127,6 +133,22 @@ public final class Network {
         return apply(new Rule(Set.of(host), all, 1, 0), new Rule(all, Set.of(host), 1, 0));
     }
 
+    /**
+     * Lets each of these hosts dial only those of them that have a lower number. Established connections continue, as
+     * behind a stateful firewall. Returns the action that removes the restriction.
+     */
+    public Runnable dialOneWay(Set<Integer> hosts) {
+        oneWayGroups.add(hosts);
+        return () -> oneWayGroups.remove(hosts);
+    }
+
+    private static boolean isDial(MemorySegment packet) {
+        int flags = (packet.get(JAVA_BYTE, 0) & 0xf) * Integer.BYTES + TCP_FLAGS_OFFSET;
+        return packet.get(JAVA_BYTE, PROTOCOL_OFFSET) == TCP
+                && flags < packet.byteSize()
+                && (packet.get(JAVA_BYTE, flags) & (SYN | ACK)) == SYN;
+    }
+
     private static String deviceName(int host) {
         return "torture" + host;
     }
@@ -163,6 +185,9 @@ public final class Network {
     private void forward(MemorySegment packet) {
         int from = Byte.toUnsignedInt(packet.get(JAVA_BYTE, SOURCE_HOST_OFFSET));
         int to = Byte.toUnsignedInt(packet.get(JAVA_BYTE, DESTINATION_HOST_OFFSET));
+        if (from < to && isDial(packet) && oneWayGroups.stream().anyMatch(group -> group.contains(from) && group.contains(to))) {
+            return;
+        }
         long delayMillis = 0;
         for (Rule rule : rules) {
             if (rule.from.contains(from) && rule.to.contains(to)) {

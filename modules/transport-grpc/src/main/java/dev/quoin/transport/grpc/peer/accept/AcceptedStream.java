@@ -1,5 +1,6 @@
 package dev.quoin.transport.grpc.peer.accept;
 
+import java.util.Objects;
 import dev.quoin.compress.Chunks;
 import dev.quoin.transport.grpc.peer.stream.Grpc;
 import dev.quoin.transport.grpc.peer.stream.Grpc.Ending;
@@ -25,6 +26,9 @@ final class AcceptedStream extends StreamEnd {
 
     /** The handler for one kind of stream. */
     interface Purpose {
+        /** Called when both ends use the stream's final framing, so that this end may write messages. */
+        default void ready() {}
+
         void message(byte[] message);
 
         /** Called after the available input has been processed, even if that input did not complete a message. */
@@ -98,6 +102,7 @@ final class AcceptedStream extends StreamEnd {
             inlet.takeOver(stream.parent());
         } else {
             stream.writeAndFlush(new DefaultHttp2HeadersFrame(response));
+            Objects.requireNonNull(accepted).ready();
         }
     }
 

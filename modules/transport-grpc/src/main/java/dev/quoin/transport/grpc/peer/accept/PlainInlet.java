@@ -30,7 +30,10 @@ final class PlainInlet extends PlainEnd {
 
     @Override
     protected void read(ByteBuf bytes) throws IOException {
-        left = left || marker.found(bytes);
+        if (!left && marker.found(bytes)) {
+            left = true;
+            purpose.ready();
+        }
         if (left) {
             super.read(bytes);
         }

@@ -1,5 +1,6 @@
 package dev.quoin.transport.grpc.peer.accept;
 
+import dev.quoin.api.peer.PeerTransport.Lane;
 import dev.quoin.api.peer.ClusterException;
 import dev.quoin.api.peer.Completion;
 import dev.quoin.api.peer.PeerHandler;
@@ -8,6 +9,7 @@ import dev.quoin.transport.grpc.peer.stream.Grpc.Ending;
 import dev.quoin.transport.grpc.peer.stream.Hello;
 import dev.quoin.transport.grpc.peer.stream.PeerMetrics;
 import dev.quoin.transport.grpc.peer.stream.PeerSettings;
+import dev.quoin.transport.grpc.peer.stream.ReverseConnections;
 import dev.quoin.transport.grpc.peer.stream.SnapshotIntake;
 import io.netty.channel.Channel;
 import io.netty.handler.codec.http2.DefaultHttp2DataFrame;
@@ -22,27 +24,30 @@ public final class Reception {
     private final PeerGate gate;
     private final Inlets inlets;
     private final IncomingSnapshots snapshots;
-    private final UnknownMemberListener unknownMembers;
+    private final HandshakeListener handshakes;
+    private final ReverseConnections reverse;
     private final PeerSettings settings;
     private final int maxMessageBytes;
 
     /** Notified of every member that opens a message stream. */
-    public interface UnknownMemberListener {
-        void onUnknownMember(long member, List<URI> urls);
+    public interface HandshakeListener {
+        void onHandshake(long member, List<URI> urls);
     }
 
     public Reception(
             PeerHandler handler,
             PeerGate gate,
-            UnknownMemberListener unknownMembers,
+            HandshakeListener handshakes,
             PeerSettings settings,
             int maxMessageBytes,
             PeerMetrics metrics,
-            SnapshotIntake intake) {
+            SnapshotIntake intake,
+            ReverseConnections reverse) {
+        this.reverse = reverse;
         this.settings = settings;
         this.handler = handler;
         this.gate = gate;
-        this.unknownMembers = unknownMembers;
+        this.handshakes = handshakes;
         this.inlets = new Inlets(handler, metrics);
         this.snapshots = new IncomingSnapshots(handler, intake);
         this.maxMessageBytes = maxMessageBytes;
@@ -91,8 +96,15 @@ public final class Reception {
         }
         Channel whole = leavesHttp2(hello) ? stream.parent() : stream;
         Inlets.Inlet inlet = inlets.open(hello.from(), hello.lane(), whole);
-        unknownMembers.onUnknownMember(hello.from(), hello.urls());
+        handshakes.onHandshake(hello.from(), hello.urls());
         return new AcceptedStream.Purpose() {
+            @Override
+            public void ready() {
+                if (hello.dialBack() && hello.lane() == Lane.URGENT && settings.dialBack()) {
+                    reverse.offered(hello.from(), whole);
+                }
+            }
+
             @Override
             public void message(byte[] message) {
                 inlet.received(message);

@@ -43,7 +43,7 @@ import java.util.function.Consumer;
  * Thread-safe.
  */
 public final class Dialler implements AutoCloseable {
-    private static final List<String> HTTP2 = List.of("h2");
+    static final List<String> HTTP2 = List.of("h2");
     private static final int RESOLVERS = 4;
     private static final int MAX_LOOKUPS = 256;
     private static final int RESOLVER_IDLE_SECONDS = 10;
@@ -91,6 +91,9 @@ public final class Dialler implements AutoCloseable {
         Setup setup = new Setup(url, protocols, handlers);
         if (isClosed(done)) {
             return done;
+        }
+        if (ListenUrl.isTls(url) && !tls.isConfigured()) {
+            return done.setFailure(new IOException("no peer certificate is configured"));
         }
         if (ListenUrl.isUnix(url)) {
             connect(setup, unix(url), loop, done);
@@ -232,7 +235,7 @@ public final class Dialler implements AutoCloseable {
             if (ListenUrl.isTls(url)) {
                 SslHandler handler = tls.dialling(channel, url, protocols);
                 handler.setHandshakeTimeout(settings.dialTimeout().toNanos(), TimeUnit.NANOSECONDS);
-                channel.pipeline().addLast("tls", handler);
+                channel.pipeline().addLast(handler);
             }
             handlers.accept(channel);
         }

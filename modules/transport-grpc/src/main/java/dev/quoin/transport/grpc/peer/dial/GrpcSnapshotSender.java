@@ -47,7 +47,7 @@ public final class GrpcSnapshotSender extends SnapshotSender {
         Dialled dialled = connect(
                 peer.urls(),
                 peer.lastOpenedUrl(),
-                url -> shared.dialler().dial(url, loop),
+                peer::connect,
                 shared.settings().dialTimeout());
         Channel connection = dialled.connection();
         try {

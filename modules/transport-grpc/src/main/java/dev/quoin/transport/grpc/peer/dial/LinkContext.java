@@ -5,6 +5,7 @@ import dev.quoin.api.peer.MemberIdentity;
 import dev.quoin.api.peer.PeerHandler;
 import dev.quoin.transport.grpc.peer.stream.PeerMetrics;
 import dev.quoin.transport.grpc.peer.stream.PeerSettings;
+import dev.quoin.transport.grpc.peer.stream.ReverseConnections;
 import java.net.URI;
 import java.util.List;
 import java.util.function.LongPredicate;
@@ -23,6 +24,8 @@ public record LinkContext(
         MemberIdentity identity,
         List<URI> ownUrls,
         Dialler dialler,
+        ReverseConnections reverse,
+        DialBack dialBack,
         Clock clock,
         RandomGenerator random,
         int maxMessageBytes,

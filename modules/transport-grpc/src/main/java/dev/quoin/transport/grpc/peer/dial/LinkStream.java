@@ -5,7 +5,6 @@ import dev.quoin.transport.grpc.peer.stream.Hello;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.handler.codec.http2.Http2Headers;
-import java.net.URI;
 import java.time.Duration;
 
 /**
@@ -14,14 +13,16 @@ import java.time.Duration;
  */
 final class LinkStream extends ClientStream {
     private final PeerLink link;
+    private final PeerLink.Connection connection;
 
-    LinkStream(PeerLink link, URI url, int maxBytes) {
-        super(url, maxBytes);
+    LinkStream(PeerLink link, PeerLink.Connection connection, int maxBytes) {
+        super(connection.url(), maxBytes);
+        this.connection = connection;
         this.link = link;
     }
 
-    void open(Channel connection, Hello hello, Duration acceptWithin) {
-        open(connection, Grpc.MESSAGES, hello, acceptWithin);
+    void open(Channel channel, Hello hello, Duration acceptWithin) {
+        open(channel, Grpc.MESSAGES, hello, acceptWithin);
     }
 
     @Override
@@ -30,15 +31,15 @@ final class LinkStream extends ClientStream {
         if (Grpc.isPlain(response)) {
             // The switch to plain framing ends this stream, which is not a failure.
             end();
-            link.leaveHttp2(url(), stream.parent());
+            link.leaveHttp2(connection);
         } else {
-            link.opened(url(), stream);
+            link.opened(connection, stream);
         }
     }
 
     @Override
     protected void message(ChannelHandlerContext context, byte[] message) {
-        // The peer sends no messages in this direction.
+        link.received(connection, message);
     }
 
     @Override
@@ -50,14 +51,15 @@ final class LinkStream extends ClientStream {
 
     @Override
     void ended(Grpc.Ending ending) {
-        if (ending.reason().equals(Grpc.Ending.REMOVED)) {
+        // A peer that has removed this member does not dial back to it.
+        if (ending.reason().equals(Grpc.Ending.REMOVED) && !connection.isReverse()) {
             link.removed();
         }
-        link.failed(url(), "refused: " + ending.message());
+        link.failed(connection, "refused: " + ending.message());
     }
 
     @Override
     void broke(String why) {
-        link.failed(url(), why);
+        link.failed(connection, why);
     }
 }

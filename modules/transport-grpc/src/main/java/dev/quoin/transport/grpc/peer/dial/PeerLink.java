@@ -19,6 +19,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * The outbound link that carries one lane to one member. The link dials, performs the handshake, sends messages and
  * reconnects. {@link #send} may be called on any thread; everything else runs on one event loop.
+ *
+ * <p>The link keeps dialing until it has a dialed connection to a current URL. In the meantime, it sends on its
+ * connection to a former URL, or else on a reverse connection.
  */
 final class PeerLink {
     /**
@@ -43,9 +46,24 @@ final class PeerLink {
     private int nextUrl;
     private int attempts;
     private boolean plain;
-    private @Nullable Channel connection;
+    /** True from the scheduling of a dial until it opens or fails, so that only one is in progress. */
+    private boolean dialling = true;
+    /** Whether the member was connected when the latest dial began. Otherwise, it may only have started since. */
+    private boolean wasHeard;
+    /** The number of consecutive dials that failed while the member was connected. */
+    private int failuresWhileHeard;
+    /** True if a new dial to the URL of the current connection has failed, as after a change of a firewall. */
+    private boolean doubted;
+    /** The connection that is in its handshake. */
+    private @Nullable Connection pending;
+    /** The connection that carries {@link #stream}. */
+    private @Nullable Connection current;
+
     private volatile @Nullable Channel stream;
     private volatile boolean closed;
+
+    /** A connection to the member, which was dialed to the URL or, if it is reverse, verified against it. */
+    record Connection(URI url, Channel channel, boolean isReverse) {}
 
     PeerLink(LinkContext shared, RemotePeer peer, Lane lane, EventLoop loop, List<URI> urls) {
         this.shared = shared;
@@ -64,17 +82,43 @@ final class PeerLink {
         loop.execute(this::dial);
     }
 
-    /** Replaces the URLs and closes the current connection. */
-    void urls(List<URI> newUrls) {
+    /**
+     * Replaces the URLs.
+     *
+     * @param keep whether a connection to a former URL stays in use until its replacement connects
+     */
+    void urls(List<URI> newUrls, boolean keep) {
         loop.execute(() -> {
             urls = newUrls;
             nextUrl = 0;
             attempts = 0;
-            Channel old = connection;
-            if (old != null) {
-                old.close();
+            failuresWhileHeard = 0;
+            wasHeard = false;
+            if (pending != null && !urls.contains(pending.url)) {
+                pending.channel.close();
             }
+            if (current != null && !keep && !isSettled()) {
+                lost(current, "the URL is not registered for this member");
+            }
+            dialLater();
         });
+    }
+
+    private boolean isSettled() {
+        return current != null && !current.isReverse && !doubted && urls.contains(current.url);
+    }
+
+    /** Called if a dial for a snapshot or an RPC has failed. If this link uses that URL, it resumes dialing. */
+    void doubt(URI url) {
+        if (current != null && current.url.equals(url)) {
+            doubted = true;
+            dialLater();
+        }
+    }
+
+    /** Returns true if all URLs have failed although the member is connected. */
+    boolean isUndialable() {
+        return failuresWhileHeard >= urls.size();
     }
 
     /** Queues a message. Returns false if it was dropped. */
@@ -126,8 +170,21 @@ final class PeerLink {
         }
     }
 
+    private void dialLater() {
+        if (!dialling && !closed && !isSettled()) {
+            dialling = true;
+            loop.schedule(this::dial, pause(), TimeUnit.NANOSECONDS);
+        }
+    }
+
+    private void dialEnded() {
+        dialling = false;
+        dialLater();
+    }
+
     private void dial() {
-        if (closed) {
+        if (closed || isSettled()) {
+            dialEnded();
             return;
         }
         if (peer.other().isInUse()) {
@@ -135,15 +192,28 @@ final class PeerLink {
             return;
         }
         URI url = urls.get(nextUrl++ % urls.size());
+        wasHeard = peer.isHeard();
         Future<Channel> dialled = shared.dialler().dial(url, loop);
         dialled.addListener(result -> {
             if (result.isSuccess()) {
-                connected(url, dialled.getNow());
+                connected(new Connection(url, dialled.getNow(), false));
             } else {
-                failed(url, TlsFailure.text(result.cause()));
-                if (!closed && isRefusal(result.cause()) && !shared.hasInlet().test(peer.id())) {
+                dialFailed(url, TlsFailure.text(result.cause()), false);
+                if (!closed && isRefusal(result.cause()) && !peer.isHeard()) {
                     shared.handler().exited(peer.id());
                 }
+            }
+        });
+    }
+
+    private void requestDialBack(URI url) {
+        Future<Channel> reverse = peer.reverse(url);
+        reverse.addListener(result -> {
+            if (result.isSuccess()) {
+                connected(new Connection(url, reverse.getNow(), true));
+            } else {
+                peer.reverseFailed(url, TlsFailure.text(result.cause()));
+                dialEnded();
             }
         });
     }
@@ -154,34 +224,59 @@ final class PeerLink {
                 && String.valueOf(cause.getMessage()).contains("refused");
     }
 
-    private void connected(URI url, Channel channel) {
-        if (closed) {
+    private void connected(Connection connection) {
+        Channel channel = connection.channel;
+        if (closed || !urls.contains(connection.url)) {
             channel.close();
+            dialEnded();
             return;
         }
-        connection = channel;
+        pending = connection;
         if (lane == Lane.URGENT) {
             RoundTrips.measure(channel, peer.metrics().roundTrips());
         }
-        LinkStream handler = new LinkStream(this, url, shared.maxMessageBytes());
+        LinkStream handler = new LinkStream(this, connection, shared.maxMessageBytes());
         Hello hello = Hello.of(
-                shared.identity().clusterId(), shared.identity().memberId(), peer.id(), lane, shared.ownUrls(), plain);
+                shared.identity().clusterId(),
+                shared.identity().memberId(),
+                peer.id(),
+                lane,
+                shared.ownUrls(),
+                plain,
+                offersDialBack(connection));
         handler.open(channel, hello, shared.settings().dialTimeout());
+    }
+
+    private boolean offersDialBack(Connection connection) {
+        return lane == Lane.URGENT && !connection.isReverse && shared.settings().dialBack();
+    }
+
+    /** Called for a message from the accepting side, which sends only dial-back requests. */
+    void received(Connection connection, byte[] request) {
+        if (!closed && offersDialBack(connection)) {
+            shared.dialBack().requested(connection.url, request);
+        }
     }
 
     /** Called when the peer has accepted the handshake of a new connection. */
     void accepted(boolean permitsCompression) {
+        // The URL works, even if the switch to plain framing fails.
+        wasHeard = false;
+        if (current != null) {
+            // The peer now discards the messages that are still in flight on the previous connection.
+            lost(current, "switching to a new connection");
+        }
         queue.startStream(permitsCompression && shared.settings().compresses());
     }
 
     /** Switches to plain framing after the peer has agreed to it in the handshake. */
-    void leaveHttp2(URI url, Channel left) {
+    void leaveHttp2(Connection connection) {
         new PlainLane(
                         this,
-                        url,
+                        connection,
                         shared.settings().idleTimeout(),
                         lane == Lane.URGENT ? peer.metrics().roundTrips() : null)
-                .takeOver(left);
+                .takeOver(connection.channel);
     }
 
     /**
@@ -193,13 +288,21 @@ final class PeerLink {
     }
 
     /** Called when the stream is ready for messages. */
-    void opened(URI url, Channel opened) {
-        if (closed) {
+    void opened(Connection connection, Channel opened) {
+        if (closed || !connection.equals(pending)) {
             return;
         }
-        attempts = 0;
+        pending = null;
+        current = connection;
+        doubted = false;
         stream = opened;
-        peer.opened(lane, url);
+        if (!connection.isReverse) {
+            attempts = 0;
+            failuresWhileHeard = 0;
+            peer.warnings().dialSucceeded();
+        }
+        peer.opened(lane, connection.url);
+        dialEnded();
         drain();
     }
 
@@ -214,34 +317,61 @@ final class PeerLink {
     }
 
     /** Called if the stream broke or could not be opened. Schedules a retry. */
-    void failed(URI url, String why) {
-        boolean wasOpen = stream != null;
-        stream = null;
-        Channel old = connection;
-        connection = null;
-        if (old != null) {
-            old.close();
+    void failed(Connection connection, String why) {
+        if (connection.equals(current)) {
+            plain = shared.settings().plain();
+            lost(connection, why);
+        } else if (connection.equals(pending)) {
+            pending = null;
+            connection.channel.close();
+            if (connection.isReverse) {
+                peer.reverseFailed(connection.url, why);
+                dialEnded();
+            } else {
+                dialFailed(connection.url, shared.dialler().tls().explain(why, shared.ownUrls()), true);
+            }
         }
+    }
+
+    private void lost(Connection connection, String why) {
+        stream = null;
+        current = null;
+        connection.channel.close();
         queue.clear();
         dropping.set(false);
-        if (closed) {
-            return;
-        }
-        boolean mayBeOther = old != null && !wasOpen;
-        if (mayBeOther) {
-            peer.other().suspected();
-        }
-        // Do not report the first failure if the peer may run etcd. A probe checks for etcd before the next attempt.
-        if (!mayBeOther || attempts > 0) {
-            peer.failed(lane, url, mayBeOther ? shared.dialler().tls().explain(why, shared.ownUrls()) : why);
-        }
-        if (wasOpen) {
+        if (!closed) {
+            peer.failed(lane, connection.url, why);
             peer.metrics().failures().increment();
             backoff.linkBroke();
             attempts = 0;
-            plain = shared.settings().plain();
+            dialLater();
         }
-        loop.schedule(this::dial, pause(), TimeUnit.NANOSECONDS);
+    }
+
+    private void dialFailed(URI url, String why, boolean inHandshake) {
+        if (closed) {
+            return;
+        }
+        failuresWhileHeard = wasHeard && peer.isHeard() ? Math.min(failuresWhileHeard + 1, urls.size()) : 0;
+        if (isUndialable()) {
+            peer.warnings().dialFailed(urls, why);
+        }
+        if (current != null) {
+            dialEnded();
+            return;
+        }
+        if (inHandshake) {
+            peer.other().suspected();
+        }
+        // Do not report the first failure if the peer may run etcd. A probe checks for etcd before the next attempt.
+        if (!inHandshake || attempts > 0) {
+            peer.failed(lane, url, why);
+        }
+        if (isUndialable() && peer.dialsBack()) {
+            requestDialBack(url);
+        } else {
+            dialEnded();
+        }
     }
 
     /** Returns the next exponential backoff delay. Jitter keeps members from dialing in lockstep. */
@@ -252,13 +382,13 @@ final class PeerLink {
     void close() {
         closed = true;
         loop.execute(() -> {
-            Channel old = connection;
-            stream = null;
-            connection = null;
-            queue.clear();
-            if (old != null) {
-                old.close();
+            if (pending != null) {
+                pending.channel.close();
             }
+            if (current != null) {
+                lost(current, "the link is closed");
+            }
+            queue.clear();
         });
     }
 }

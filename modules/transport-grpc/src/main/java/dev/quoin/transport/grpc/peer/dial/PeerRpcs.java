@@ -17,7 +17,9 @@ import io.netty.util.concurrent.Future;
 import java.net.URI;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -32,11 +34,30 @@ public final class PeerRpcs {
     private final PeerSettings settings;
     private final int maxMessageBytes;
     private final EventLoop loop;
-    private final Map<URI, Future<Channel>> connections = new HashMap<>();
+    private final Function<URI, Optional<RemotePeer>> owners;
+    private final Map<Route, Future<Channel>> connections = new HashMap<>();
     private int underWay;
 
+    /**
+     * The key of a connection. It includes the member, because a URL can pass to another member.
+     *
+     * @param reverse the member that dials back, or null for a dialed connection
+     */
+    private record Route(URI url, @Nullable RemotePeer reverse) {}
+
+    /**
+     * Creates a client without connections.
+     *
+     * @param owners returns the member that may receive a URL's RPCs on a reverse connection
+     */
     public PeerRpcs(
-            Dialler dialler, MemberIdentity identity, PeerSettings settings, int maxMessageBytes, EventLoop loop) {
+            Dialler dialler,
+            MemberIdentity identity,
+            PeerSettings settings,
+            int maxMessageBytes,
+            EventLoop loop,
+            Function<URI, Optional<RemotePeer>> owners) {
+        this.owners = owners;
         this.dialler = dialler;
         this.identity = identity;
         this.settings = settings;
@@ -56,7 +77,9 @@ public final class PeerRpcs {
         underWay++;
         PeerRpc rpc = new PeerRpc(url, request, done);
         rpc.timer = loop.schedule(rpc::tooLate, settings.callTimeout().toNanos(), TimeUnit.NANOSECONDS);
-        Future<Channel> connection = connection(url);
+        RemotePeer owner = owners.apply(url).orElse(null);
+        Route route = new Route(url, owner != null && owner.needsReverse() ? owner : null);
+        Future<Channel> connection = connection(route, owner);
         connection.addListener(dialled -> {
             if (dialled.isSuccess()) {
                 rpc.open(
@@ -65,15 +88,15 @@ public final class PeerRpcs {
                         Hello.of(identity.clusterId(), identity.memberId(), 0),
                         settings.callTimeout());
             } else {
-                connections.remove(url, connection);
+                connections.remove(route, connection);
                 rpc.broke(TlsFailure.text(dialled.cause()));
             }
         });
     }
 
-    private Future<Channel> connection(URI url) {
-        Future<Channel> known = connections.get(url);
-        if (known != null && !(known.isSuccess() && !known.getNow().isActive())) {
+    private Future<Channel> connection(Route route, @Nullable RemotePeer owner) {
+        Future<Channel> known = connections.get(route);
+        if (known != null && (!known.isSuccess() || known.getNow().isActive())) {
             return known;
         }
         if (connections.size() >= MAX_CONNECTIONS) {
@@ -86,8 +109,13 @@ public final class PeerRpcs {
                     }));
             connections.clear();
         }
-        Future<Channel> dialled = dialler.dial(url, loop);
-        connections.put(url, dialled);
+        Future<Channel> dialled;
+        if (route.reverse != null) {
+            dialled = route.reverse.reverse(route.url);
+        } else {
+            dialled = owner == null ? dialler.dial(route.url, loop) : owner.dial(route.url);
+        }
+        connections.put(route, dialled);
         return dialled;
     }
 

@@ -3,9 +3,9 @@ package dev.quoin.transport.grpc.peer.dial;
 import dev.quoin.api.host.Meters;
 import dev.quoin.transport.grpc.peer.plain.Marker;
 import dev.quoin.transport.grpc.peer.plain.PlainEnd;
+import dev.quoin.transport.grpc.peer.stream.ReversePreface;
 import io.netty.channel.ChannelHandlerContext;
 import java.io.IOException;
-import java.net.URI;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class PlainLane extends PlainEnd {
     private final PeerLink link;
-    private final URI url;
+    private final PeerLink.Connection connection;
     private final Meters.@Nullable Histogram roundTrips;
     private @Nullable ChannelHandlerContext context;
     private boolean open;
@@ -27,10 +27,10 @@ final class PlainLane extends PlainEnd {
      *
      * @param roundTrips records ping round-trip times, or null
      */
-    PlainLane(PeerLink link, URI url, Duration idle, Meters.@Nullable Histogram roundTrips) {
-        super(0, idle);
+    PlainLane(PeerLink link, PeerLink.Connection connection, Duration idle, Meters.@Nullable Histogram roundTrips) {
+        super(ReversePreface.REQUEST_BYTES, idle);
         this.link = link;
-        this.url = url;
+        this.connection = connection;
         this.roundTrips = roundTrips;
     }
 
@@ -40,7 +40,10 @@ final class PlainLane extends PlainEnd {
         begun.write(Marker.bytes());
     }
 
-    /** Sends a ping unless one is outstanding. Ping acknowledgments are the only inbound traffic on this connection. */
+    /**
+     * Sends a ping unless one is outstanding. Ping acknowledgments are the only regular inbound traffic on this
+     * connection.
+     */
     @Override
     protected void tick(ChannelHandlerContext lane) {
         if (!pingPending) {
@@ -61,13 +64,13 @@ final class PlainLane extends PlainEnd {
         }
         if (!open) {
             open = true;
-            link.opened(url, context.channel());
+            link.opened(connection, context.channel());
         }
     }
 
     @Override
     public void message(byte[] message) {
-        // The peer sends no messages in this direction.
+        link.received(connection, message);
     }
 
     @Override
@@ -81,10 +84,10 @@ final class PlainLane extends PlainEnd {
     @Override
     protected void lost(String why) {
         if (open) {
-            link.failed(url, why);
+            link.failed(connection, why);
         } else {
             link.stayWithHttp2();
-            link.failed(url, "peer agreed to plain framing but did not switch: " + why);
+            link.failed(connection, "peer agreed to plain framing but did not switch: " + why);
         }
     }
 }

@@ -3,7 +3,11 @@ package dev.quoin.transport.grpc.peer.dial;
 import dev.quoin.api.peer.PeerTransport.Lane;
 import dev.quoin.transport.grpc.peer.stream.EtcdLogLines;
 import dev.quoin.transport.grpc.peer.stream.PeerMetrics;
+import io.netty.channel.Channel;
 import io.netty.channel.EventLoop;
+import io.netty.util.concurrent.Future;
+import io.netty.util.concurrent.Promise;
+import io.netty.util.concurrent.PromiseNotifier;
 import java.net.URI;
 import java.util.EnumMap;
 import java.util.EnumSet;
@@ -19,7 +23,7 @@ import org.slf4j.event.Level;
 
 /**
  * The state of the outbound links to another member. Each state change is logged once and reported to the handler once.
- * Thread-safe.
+ * Thread-safe, unless a method says otherwise.
  */
 public final class RemotePeer {
     private static final Logger LOG = LoggerFactory.getLogger(RemotePeer.class);
@@ -35,7 +39,13 @@ public final class RemotePeer {
     private final AlternativeProtocol other;
     private final Map<Lane, PeerLink> links = new EnumMap<>(Lane.class);
     private final Set<Lane> open = EnumSet.noneOf(Lane.class);
+    private final EventLoop loop;
+    private final UrlWarnings warnings;
     private List<URI> urls;
+    /** False while the URLs are only those that an unknown member has claimed in its handshake. */
+    private boolean registered;
+
+    private boolean reverseFailureLogged;
     private @Nullable URI lastOpenedUrl;
     private String lastReported = "";
     private boolean active;
@@ -50,7 +60,15 @@ public final class RemotePeer {
      *
      * @param other the alternative protocol by which the member may be reached
      */
-    public RemotePeer(LinkContext shared, long id, List<URI> urls, EventLoop loop, AlternativeProtocol other) {
+    public RemotePeer(
+            LinkContext shared,
+            long id,
+            List<URI> urls,
+            EventLoop loop,
+            AlternativeProtocol other,
+            UrlWarnings warnings) {
+        this.loop = loop;
+        this.warnings = warnings;
         this.shared = shared;
         this.id = id;
         this.createdAt = shared.clock().nanoTime();
@@ -92,14 +110,74 @@ public final class RemotePeer {
         return lastOpenedUrl;
     }
 
+    /** Sets the URLs that the cluster has registered for the member. */
     public void setUrls(List<URI> newUrls) {
+        boolean wasRegistered;
         synchronized (this) {
+            wasRegistered = registered;
+            registered = true;
             if (urls.equals(newUrls)) {
                 return;
             }
             urls = List.copyOf(newUrls);
         }
-        links.values().forEach(link -> link.urls(urls()));
+        links.values().forEach(link -> link.urls(urls(), wasRegistered));
+    }
+
+    /** Records the URLs in the member's handshake. Event loop only. */
+    public void advertised(List<URI> advertised) {
+        warnings.advertised(advertised);
+    }
+
+    UrlWarnings warnings() {
+        return warnings;
+    }
+
+    /** Returns true if a message stream to or from the member is open, or it has been found to run etcd. */
+    synchronized boolean isHeard() {
+        return !open.isEmpty() || shared.hasInlet().test(id) || other.isInUse();
+    }
+
+    /** Returns true if the member may be asked to dial back. Event loop only. */
+    synchronized boolean dialsBack() {
+        return registered && shared.reverse().isOffered(id);
+    }
+
+    /** Returns true if snapshots and RPCs use reverse connections, because all URLs have failed. Event loop only. */
+    boolean needsReverse() {
+        return Objects.requireNonNull(links.get(Lane.URGENT)).isUndialable() && dialsBack();
+    }
+
+    /** Dials a URL for a snapshot or for RPCs. Event loop only. */
+    Future<Channel> dial(URI url) {
+        return shared.dialler().dial(url, loop).addListener(result -> {
+            if (!result.isSuccess()) {
+                Objects.requireNonNull(links.get(Lane.URGENT)).doubt(url);
+            }
+        });
+    }
+
+    /** Opens a reverse connection in place of a dial to the URL. Event loop only. */
+    Future<Channel> reverse(URI url) {
+        return shared.reverse().open(id, url);
+    }
+
+    /** Opens a connection to a URL of the member, or a reverse connection if no URL can be dialed. */
+    Future<Channel> connect(URI url) {
+        Promise<Channel> done = loop.newPromise();
+        loop.execute(() -> PromiseNotifier.cascade(needsReverse() ? reverse(url) : dial(url), done));
+        return done;
+    }
+
+    synchronized void reverseFailed(URI url, String why) {
+        if (!reverseFailureLogged && !closed) {
+            reverseFailureLogged = true;
+            LOG.atWarn()
+                    .addKeyValue("remote-peer-id", Long.toHexString(id))
+                    .addKeyValue("url", url)
+                    .addKeyValue("error", why)
+                    .log("failed to reach peer over a reverse connection");
+        }
     }
 
     public boolean send(Lane lane, List<byte[]> message) {
@@ -119,6 +197,7 @@ public final class RemotePeer {
             mayBeStarting = false;
             activeSince = shared.clock().nanoTime();
             lastReported = "";
+            reverseFailureLogged = false;
             LOG.atInfo()
                     .addKeyValue("remote-peer-id", Long.toHexString(id))
                     .addKeyValue("url", url)

@@ -7,6 +7,7 @@ import dev.quoin.api.peer.PeerRequest;
 import dev.quoin.api.peer.PeerResponse;
 import dev.quoin.transport.grpc.peer.dial.AlternativeProtocol;
 import dev.quoin.transport.grpc.peer.dial.LinkContext;
+import dev.quoin.transport.grpc.peer.dial.UrlWarnings;
 import dev.quoin.transport.grpc.peer.stream.EtcdLogLines;
 import dev.quoin.transport.grpc.peer.stream.PeerMetrics;
 import io.netty.channel.Channel;
@@ -43,6 +44,7 @@ public final class EtcdPeer implements AlternativeProtocol, Outlet.Owner, Inlet.
     private final long id;
     private final EtcdClient client;
     private final Runnable found;
+    private final UrlWarnings warnings;
     private final EventLoop loop;
     private final Outlet messages;
     private final Outlet appends;
@@ -64,7 +66,15 @@ public final class EtcdPeer implements AlternativeProtocol, Outlet.Owner, Inlet.
      *
      * @param found runs when the member is recognized as etcd, before {@link #isInUse} returns true
      */
-    public EtcdPeer(LinkContext shared, long id, List<URI> urls, EtcdClient client, EventLoop loop, Runnable found) {
+    public EtcdPeer(
+            LinkContext shared,
+            long id,
+            List<URI> urls,
+            EtcdClient client,
+            EventLoop loop,
+            UrlWarnings warnings,
+            Runnable found) {
+        this.warnings = warnings;
         this.found = found;
         this.shared = shared;
         this.id = id;
@@ -140,7 +150,13 @@ public final class EtcdPeer implements AlternativeProtocol, Outlet.Owner, Inlet.
         if (probing || closed) {
             return;
         }
+        if (shared.hasInlet().test(id) && !messages.isOpen()) {
+            // The member has dialed with Quoin's protocol. Its URL may be unreachable, or lead to another server.
+            responded(false);
+            return;
+        }
         probing = true;
+        boolean wasHeard = messages.isOpen();
         client.sendRequest(url(), PROBE, new Completion<>() {
             @Override
             public void done(PeerResponse page) {
@@ -152,6 +168,9 @@ public final class EtcdPeer implements AlternativeProtocol, Outlet.Owner, Inlet.
             public void failed(ClusterException cause) {
                 probing = false;
                 turn.incrementAndGet();
+                if (wasHeard && messages.isOpen() && attempts > urls.size()) {
+                    warnings.dialFailed(urls, String.valueOf(cause.getMessage()));
+                }
                 if (inUse) {
                     logOnce(String.valueOf(cause.getMessage()));
                     later();
@@ -163,7 +182,12 @@ public final class EtcdPeer implements AlternativeProtocol, Outlet.Owner, Inlet.
     private void responded(boolean etcd) {
         if (etcd) {
             attempts = 0;
+            warnings.dialSucceeded();
             speak();
+        } else if (messages.isOpen() && !shared.hasInlet().test(id)) {
+            // The member still reads its etcd stream, so the response may be that of another server.
+            turn.incrementAndGet();
+            later();
         } else if (inUse) {
             inUse = false;
             LOG.atInfo()

@@ -23,6 +23,7 @@ import org.jspecify.annotations.Nullable;
  * @param lane the lane of a message stream, or else null
  * @param urls the caller's peer URLs; may be empty
  * @param plain whether the caller offers to switch to plain framing once it is admitted
+ * @param dialBack whether the caller accepts dial-back requests on this stream
  */
 public record Hello(
         int version,
@@ -31,7 +32,8 @@ public record Hello(
         long to,
         @Nullable Lane lane,
         List<URI> urls,
-        boolean plain) {
+        boolean plain,
+        boolean dialBack) {
     /**
      * The peer protocol version of this build. A member that supports a later version must fall back to this version
      * when it talks to a member that runs this build.
@@ -44,15 +46,17 @@ public record Hello(
     private static final AsciiString TO = AsciiString.cached("quoin-to");
     private static final AsciiString LANE = AsciiString.cached("quoin-lane");
     private static final AsciiString URLS = AsciiString.cached("quoin-from-urls");
+    private static final AsciiString DIAL_BACK = AsciiString.cached("quoin-dial-back");
 
     /** Returns the handshake for a peer RPC or a snapshot. */
     public static Hello of(long clusterId, long from, long to) {
-        return new Hello(VERSION, clusterId, from, to, null, List.of(), false);
+        return new Hello(VERSION, clusterId, from, to, null, List.of(), false, false);
     }
 
     /** Returns the handshake for a message stream. */
-    public static Hello of(long clusterId, long from, long to, Lane lane, List<URI> urls, boolean plain) {
-        return new Hello(VERSION, clusterId, from, to, lane, urls, plain);
+    public static Hello of(
+            long clusterId, long from, long to, Lane lane, List<URI> urls, boolean plain, boolean dialBack) {
+        return new Hello(VERSION, clusterId, from, to, lane, urls, plain, dialBack);
     }
 
     /** Returns the headers of a request to a path. */
@@ -77,6 +81,9 @@ public record Hello(
         if (plain) {
             Grpc.setPlain(headers);
         }
+        if (dialBack) {
+            headers.set(DIAL_BACK, "1");
+        }
         return headers;
     }
 
@@ -95,7 +102,8 @@ public record Hello(
                     Long.parseUnsignedLong(text(headers, TO), 16),
                     lane == null ? null : Lane.valueOf(lane.toString().toUpperCase(Locale.ROOT)),
                     urls(headers.get(URLS)),
-                    Grpc.isPlain(headers));
+                    Grpc.isPlain(headers),
+                    headers.contains(DIAL_BACK, "1"));
         } catch (IllegalArgumentException e) {
             throw new IOException("invalid peer handshake: " + e.getMessage(), e);
         }

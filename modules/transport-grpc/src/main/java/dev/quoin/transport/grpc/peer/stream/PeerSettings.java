@@ -20,6 +20,7 @@ import java.util.List;
  * @param maxConnections the maximum number of inbound peer connections
  * @param plain whether message connections switch from HTTP/2 to plain framing after the handshake
  * @param compresses whether messages are compressed if the other member supports that
+ * @param dialBack whether this member requests and offers reverse connections
  */
 public record PeerSettings(
         int queueMessages,
@@ -29,7 +30,8 @@ public record PeerSettings(
         Duration idleTimeout,
         int maxConnections,
         boolean plain,
-        boolean compresses) {
+        boolean compresses,
+        boolean dialBack) {
     private static final String QUEUE_MESSAGES = "peer-queue-messages";
     private static final String QUEUE_BYTES = "peer-queue-bytes";
     private static final String DIAL_TIMEOUT = "peer-dial-timeout";
@@ -40,6 +42,7 @@ public record PeerSettings(
     private static final String PLAIN = "plain";
     private static final String COMPRESSION = "peer-compression";
     private static final String ZSTD = "zstd";
+    private static final String DIAL_BACK = "peer-dial-back";
 
     /** Reads the settings from configuration values. */
     public static PeerSettings of(ConfigValues values) {
@@ -51,7 +54,8 @@ public record PeerSettings(
                 values.duration(IDLE_TIMEOUT),
                 (int) values.number(MAX_CONNECTIONS),
                 values.text(FRAMING).equals(PLAIN),
-                values.text(COMPRESSION).equals(ZSTD));
+                values.text(COMPRESSION).equals(ZSTD),
+                values.flag(DIAL_BACK));
     }
 
     /** Returns the specification of the configuration keys. */
@@ -100,6 +104,11 @@ public record PeerSettings(
                         "Framing of messages after the handshake between members. plain costs less, proxies may"
                                 + " need http2.")
                 .choice(COMPRESSION, ZSTD, List.of(ZSTD, "none"), "Compression of messages between members.")
+                .key(
+                        DIAL_BACK,
+                        ConfigType.FLAG,
+                        "true",
+                        "Reach a member that cannot be dialed by asking it to dial back.")
                 .build();
     }
 }
