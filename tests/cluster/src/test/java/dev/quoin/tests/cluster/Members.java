@@ -21,12 +21,6 @@ import java.util.stream.Stream;
 
 /** A cluster on the loopback interface, with a {@link PeerGate} in front of each member. */
 final class Members implements AutoCloseable {
-    /**
-     * Off in these clusters, because a reverse connection would bypass a cut gate. It is a variable, because etcd and
-     * earlier releases would reject the flag.
-     */
-    static final String DIAL_BACK = "QUOIN_GRPC_PEER_DIAL_BACK";
-
     private final Path directory;
     private final List<Member> members = new CopyOnWriteArrayList<>();
     private final List<Member> gone = new ArrayList<>();
@@ -76,7 +70,6 @@ final class Members implements AutoCloseable {
         Ports ports = Ports.free();
         PeerGate gate = new PeerGate(ports.peer());
         NodeSpec spec = NodeSpec.on(ports, program, directory.resolve(name))
-                .environment(DIAL_BACK, "false")
                 .flag("--name", name)
                 .flag("--initial-advertise-peer-urls", gate.url());
         return new Member(name, spec, gate);

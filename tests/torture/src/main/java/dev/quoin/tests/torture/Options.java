@@ -134,6 +134,9 @@ final class Options {
     @Option(names = "--vacuum-soak", description = "Runs only puts and VACUUM FREEZE, and prints size and latency.")
     boolean vacuumSoak;
 
+    @Option(names = "--one-way-dialing", description = "Lets only one member of each pair dial the other.")
+    boolean oneWayDialing;
+
     @Option(names = "--encrypted", description = "Encrypts the members' data.")
     boolean encrypted;
 
@@ -340,6 +343,9 @@ final class Options {
         require(
                 etcdMembers >= 0 && etcdMembers < members,
                 "--etcd-members must be 0 to " + (members - 1) + ", not " + etcdMembers);
+        require(
+                !oneWayDialing || !(hasDrills() || hasScript() || etcdValidator || etcdMembers > 0 || previous != null),
+                "--one-way-dialing needs the usual traffic, and excludes --etcd-members and --upgrade-from");
         require(etcdMembers == 0 || previous == null, "--etcd-members and --upgrade-from exclude each other");
         require(
                 auth || !given.hasMatchedOption("--traffic") || !traffic.contains(Workload.USERS),

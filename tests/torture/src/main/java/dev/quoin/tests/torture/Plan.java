@@ -44,6 +44,9 @@ final class Plan {
                 options.log() != Setup.Log.POSTGRES || PostgresPrograms.find().isPresent(), PostgresPrograms.missing());
         Options.require(
                 options.skipFsync == null || SkippedFsync.isSupported(), "--skip-fsync needs a C compiler (cc)");
+        Options.require(
+                !options.oneWayDialing || network,
+                "--one-way-dialing needs root, iproute2, util-linux and /dev/net/tun");
         replicated = options.postgres != Setup.Topology.SINGLE;
         Options.require(
                 !replicated || (network && volumes),
@@ -108,7 +111,7 @@ final class Plan {
                 options.tls,
                 flags,
                 options.javaOptions,
-                power || needs(Fault.Need.LINKS, Fault.Need.PEER_LINKS),
+                power || options.oneWayDialing || needs(Fault.Need.LINKS, Fault.Need.PEER_LINKS),
                 power || needs(Fault.Need.VOLUMES) ? options.volumeMegabytes : 0,
                 needs(Fault.Need.CLOCKS),
                 options.skipFsync);
@@ -131,6 +134,10 @@ final class Plan {
         if (options.etcdValidator && options.log().isShared() && fault.changesMembership()) {
             // The dump of a shared log cannot tell which records come from a removed member.
             return Optional.of("a run without --etcd-validator");
+        }
+        if (options.oneWayDialing && fault.changesMembership()) {
+            // A joining member must dial another one, which the first machine cannot.
+            return Optional.of("a run without --one-way-dialing");
         }
         if (etcd != null && fault == Fault.FULL_DISK) {
             // etcd exits if its disk is full.

@@ -141,7 +141,11 @@ final class Run {
 
     private void test(Cluster cluster) {
         SplittableRandom seed = new SplittableRandom(options.seed);
-        cluster.start();
+        cluster.createMachines();
+        if (options.oneWayDialing) {
+            cluster.machines().forEach(machine -> cluster.network().dialOneWay(machine.host()));
+        }
+        cluster.bootstrap();
         Traffic traffic = new Traffic(cluster, journal);
         Health health = traffic.health(options.availability);
         Operator operator = new Operator(cluster, journal);

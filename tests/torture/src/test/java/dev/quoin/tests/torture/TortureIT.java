@@ -74,6 +74,17 @@ class TortureIT {
     }
 
     @Test
+    void membersServeIfOnlyOneOfEachPairCanDial() {
+        assumeTrue(Sandbox.isSupported() && Network.isSupported(), "requires root");
+
+        CommandResult result = torture("--one-way-dialing --faults kill --duration 0s --pause 0s --rate 50"
+                + " --traffic keys,leases --seed 1");
+
+        assertThat(result.expectSuccess().text()).contains("fault kill", "no violation");
+        assertThat(directory.resolve("m1.log")).content().contains("cannot be dialed");
+    }
+
+    @Test
     void rejectsFaultThatIsImpossible() {
         CommandResult result = torture("--members 1 --faults kill,flipped-bytes");
 

@@ -52,7 +52,7 @@ public final class Network {
 
     private final Map<Integer, Integer> devices = new ConcurrentHashMap<>();
     private final List<Rule> rules = new CopyOnWriteArrayList<>();
-    private final List<Set<Integer>> oneWayGroups = new CopyOnWriteArrayList<>();
+    private final Set<Integer> oneWayHosts = ConcurrentHashMap.newKeySet();
     private final Map<Integer, BackgroundCommand> namespaces = new ConcurrentHashMap<>();
     private final AtomicLong delayedBytes = new AtomicLong();
     private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor(
@@ -133,13 +133,9 @@ public final class Network {
         return apply(new Rule(Set.of(host), all, 1, 0), new Rule(all, Set.of(host), 1, 0));
     }
 
-    /**
-     * Lets each of these hosts dial only those of them that have a lower number. Established connections continue, as
-     * behind a stateful firewall. Returns the action that removes the restriction.
-     */
-    public Runnable dialOneWay(Set<Integer> hosts) {
-        oneWayGroups.add(hosts);
-        return () -> oneWayGroups.remove(hosts);
+    /** Adds a host to the group in which a host can dial only the hosts with a lower number. */
+    public void dialOneWay(int host) {
+        oneWayHosts.add(host);
     }
 
     private static boolean isDial(MemorySegment packet) {
@@ -185,7 +181,7 @@ public final class Network {
     private void forward(MemorySegment packet) {
         int from = Byte.toUnsignedInt(packet.get(JAVA_BYTE, SOURCE_HOST_OFFSET));
         int to = Byte.toUnsignedInt(packet.get(JAVA_BYTE, DESTINATION_HOST_OFFSET));
-        if (from < to && isDial(packet) && oneWayGroups.stream().anyMatch(group -> group.contains(from) && group.contains(to))) {
+        if (from < to && oneWayHosts.contains(from) && oneWayHosts.contains(to) && isDial(packet)) {
             return;
         }
         long delayMillis = 0;
