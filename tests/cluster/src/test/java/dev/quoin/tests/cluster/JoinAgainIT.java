@@ -14,7 +14,8 @@ class JoinAgainIT {
     /** At the time of the crash, the data directory has the member's own ID but no peers. */
     @Test
     void joinsAfterCrashBeforeLearningMembership() {
-        try (Members members = Members.start(directory, SIZE)) {
+        try (Members members =
+                Members.initialMembers(directory, SIZE).withoutDialBack().start()) {
             members.leader();
             Member joining = new Membership(members).add(false);
             members.joined(joining);
@@ -32,7 +33,8 @@ class JoinAgainIT {
 
     @Test
     void joiningMemberWaitsForSlowPeers() {
-        try (Members members = Members.start(directory, SIZE)) {
+        try (Members members =
+                Members.initialMembers(directory, SIZE).withoutDialBack().start()) {
             members.leader();
             Member joining = new Membership(members).add(false);
             members.joined(joining);

@@ -60,6 +60,14 @@ final class Members implements AutoCloseable {
         return this;
     }
 
+    /**
+     * Disables reverse connections, which would bypass a cut gate. This sets a variable, because etcd and earlier
+     * releases would reject the flag.
+     */
+    Members withoutDialBack() {
+        return each(spec -> spec.environment("QUOIN_GRPC_PEER_DIAL_BACK", "false"));
+    }
+
     /** Creates a member without starting it or adding it to the cluster. */
     Member make() {
         return make(ServerProgram.underTest());

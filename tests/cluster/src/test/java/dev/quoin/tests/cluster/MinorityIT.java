@@ -38,7 +38,8 @@ class MinorityIT {
 
     @Test
     void isolatedMembersServeOnlySerializableReads() {
-        try (Members members = Members.start(directory, 5)) {
+        try (Members members =
+                Members.initialMembers(directory, 5).withoutDialBack().start()) {
             putBefore(members);
             Member leader = members.leader();
             Member follower = members.others(leader).getFirst();
@@ -54,7 +55,8 @@ class MinorityIT {
 
     @Test
     void lastOfThreeServesOnlySerializableReads() {
-        try (Members members = Members.start(directory, 3)) {
+        try (Members members =
+                Members.initialMembers(directory, 3).withoutDialBack().start()) {
             long revision = putBefore(members);
             Member last = members.others(members.leader()).getFirst();
             members.others(last).forEach(Member::kill);
@@ -72,7 +74,8 @@ class MinorityIT {
 
     @Test
     void isolatedMembersCatchUpUnderLoad() {
-        try (Members members = Members.start(directory, 3);
+        try (Members members =
+                        Members.initialMembers(directory, 3).withoutDialBack().start();
                 Load load = Load.on(members)) {
             load.awaitPuts(PUTS);
             Member leader = members.leader();

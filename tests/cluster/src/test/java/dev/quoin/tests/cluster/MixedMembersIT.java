@@ -48,6 +48,7 @@ class MixedMembersIT {
                 .mapToObj(kind -> kind == 'e' ? peer.server() : ServerProgram.underTest())
                 .toList();
         try (Members members = Members.initialMembers(directory, programs)
+                        .withoutDialBack()
                         .each(spec -> spec.flag("--snapshot-count", Integer.toString(Faults.LOG_ENTRIES))
                                 .flag(peer.flag("--snapshot-catchup-entries"), Integer.toString(Faults.LOG_ENTRIES))
                                 .flag(peer.flag("--corrupt-check-time"), CHECK_SECONDS + "s"))

@@ -6,7 +6,6 @@ import com.google.protobuf.Message;
 import dev.quoin.protocol.method.EtcdMethods;
 import dev.quoin.protocol.rpc.MemberUpdateRequest;
 import dev.quoin.testkit.auth.Authority;
-import dev.quoin.tests.harness.Sampled;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -14,7 +13,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Enables peer TLS in the order of some etcd guides: all URL updates first, and then the restarts. */
-@Sampled
 class PeerUrlUpdateIT {
     @TempDir
     Path directory;
@@ -25,8 +23,7 @@ class PeerUrlUpdateIT {
         Files.writeString(directory.resolve("ca.crt"), authority.pem());
         authority.certificate("member").hosts("127.0.0.1").issue().write(directory, "member");
         try (Members members = Members.initialMembers(directory, 3)) {
-            members.each(spec -> spec.environment(Members.DIAL_BACK, "true")
-                            .flag(
+            members.each(spec -> spec.flag(
                                     "--peer-cert-file",
                                     directory.resolve("member.crt").toString())
                             .flag(

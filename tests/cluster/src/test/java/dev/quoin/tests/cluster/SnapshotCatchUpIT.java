@@ -113,6 +113,7 @@ class SnapshotCatchUpIT {
 
     private Members members() {
         return Members.initialMembers(directory, 3)
+                .withoutDialBack()
                 .each(spec -> spec.flag("--snapshot-count", Integer.toString(LOG_ENTRIES))
                         .flag("--snapshot-catchup-entries", Integer.toString(LOG_ENTRIES))
                         .flag("--raft-segment-bytes", "64KiB")

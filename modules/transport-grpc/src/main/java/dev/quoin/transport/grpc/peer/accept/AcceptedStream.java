@@ -1,6 +1,5 @@
 package dev.quoin.transport.grpc.peer.accept;
 
-import java.util.Objects;
 import dev.quoin.compress.Chunks;
 import dev.quoin.transport.grpc.peer.stream.Grpc;
 import dev.quoin.transport.grpc.peer.stream.Grpc.Ending;
@@ -13,6 +12,7 @@ import io.netty.handler.codec.http2.Http2Headers;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.SocketAddress;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**

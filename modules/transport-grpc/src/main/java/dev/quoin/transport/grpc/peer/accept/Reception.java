@@ -1,9 +1,9 @@
 package dev.quoin.transport.grpc.peer.accept;
 
-import dev.quoin.api.peer.PeerTransport.Lane;
 import dev.quoin.api.peer.ClusterException;
 import dev.quoin.api.peer.Completion;
 import dev.quoin.api.peer.PeerHandler;
+import dev.quoin.api.peer.PeerTransport.Lane;
 import dev.quoin.transport.grpc.peer.stream.Grpc;
 import dev.quoin.transport.grpc.peer.stream.Grpc.Ending;
 import dev.quoin.transport.grpc.peer.stream.Hello;
