@@ -67,6 +67,8 @@
     <module>modules/cli</module>
     <module>modules/ctl</module>
     <module>modules/server</module>
+    <module>modules/utl</module>
+    <module>modules/assemble</module>
     <module>modules/embedded</module>
     <module>modules/junit</module>
     <module>modules/training</module>
@@ -391,6 +393,16 @@
       <dependency>
         <groupId>dev.quoin</groupId>
         <artifactId>quoin-server</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.quoin</groupId>
+        <artifactId>quoin-utl</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.quoin</groupId>
+        <artifactId>quoin-assemble</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

@@ -97,6 +97,11 @@
       <scope>test</scope>
     </dependency>
     <dependency>
+      <groupId>dev.quoin</groupId>
+      <artifactId>quoin-utl</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
       <!-- certificates -->
       <groupId>dev.quoin</groupId>
       <artifactId>quoin-testkit</artifactId>

@@ -13,7 +13,7 @@
 
   <artifactId>quoin-server</artifactId>
   <name>Quoin: server</name>
-  <description>The program around the core: configuration, plugin loading, data directory, logs, metrics, and offline tools.</description>
+  <description>The program around the core: configuration, plugin loading, data directory, logs and metrics.</description>
 
   <dependencies>
     <dependency>

@@ -192,6 +192,16 @@
       <scope>test</scope>
     </dependency>
     <dependency>
+      <groupId>dev.quoin</groupId>
+      <artifactId>quoin-utl</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>dev.quoin</groupId>
+      <artifactId>quoin-assemble</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
       <!-- Starts the member whose paths and metrics the tests list. -->
       <groupId>dev.quoin</groupId>
       <artifactId>quoin-tests-harness</artifactId>

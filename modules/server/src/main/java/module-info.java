@@ -2,7 +2,7 @@
  * The server around the core: configuration, plugin loading and logging. Programs that embed a node use this module's
  * name in JVM options such as {@code --enable-native-access}.
  */
-@SuppressWarnings("module") // an export target is built later
+@SuppressWarnings("module") // the export targets are built later
 module dev.quoin.distribution {
     requires static org.jspecify;
     // The launcher provides these. An embedding application has its own logging.
@@ -32,10 +32,27 @@ module dev.quoin.distribution {
     requires org.slf4j;
     requires org.snakeyaml.engine;
 
+    exports dev.quoin.server.config to
+            dev.quoin.server.assemble,
+            dev.quoin.server.utl;
+    exports dev.quoin.server.data to
+            dev.quoin.server.assemble,
+            dev.quoin.server.utl;
+    exports dev.quoin.server.host to
+            dev.quoin.server.utl;
     exports dev.quoin.server.log to
+            dev.quoin.server.assemble,
+            dev.quoin.server.utl,
             org.slf4j;
     exports dev.quoin.server.node to
-            dev.quoin.embedded;
+            dev.quoin.embedded,
+            dev.quoin.server.utl;
+    exports dev.quoin.server.plugin to
+            dev.quoin.server.assemble,
+            dev.quoin.server.utl;
+    exports dev.quoin.server.tool to
+            dev.quoin.server.assemble,
+            dev.quoin.server.utl;
 
     uses dev.quoin.api.archive.ArchiveProvider;
     uses dev.quoin.api.auth.AuthProvider;
@@ -46,6 +63,7 @@ module dev.quoin.distribution {
     uses dev.quoin.api.transport.ClientTransportProvider;
     uses dev.quoin.api.transport.PagesProvider;
     uses dev.quoin.api.peer.PeerTransportProvider;
+    uses dev.quoin.server.tool.Subcommand;
     uses java.util.spi.ToolProvider;
 
     provides System.LoggerFinder with

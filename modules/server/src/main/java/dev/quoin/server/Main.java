@@ -3,7 +3,6 @@ package dev.quoin.server;
 import dev.quoin.api.config.ConfigException;
 import dev.quoin.api.peer.ClusterException;
 import dev.quoin.api.storage.StorageException;
-import dev.quoin.server.assemble.Assembly;
 import dev.quoin.server.config.DistributionDefaults;
 import dev.quoin.server.config.FlagTable;
 import dev.quoin.server.config.Help;
@@ -19,7 +18,7 @@ import dev.quoin.server.plugin.PluginCatalog;
 import dev.quoin.server.plugin.PluginDirectories;
 import dev.quoin.server.plugin.PluginWarnings;
 import dev.quoin.server.plugin.PluginsCommand;
-import dev.quoin.server.utl.Utl;
+import dev.quoin.server.tool.Subcommand;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
 import java.io.PrintStream;
@@ -89,8 +88,7 @@ public final class Main {
             case "plugins" -> () -> PluginsCommand.run(words, plugins, home, out());
             case "config" -> () -> ConfigCommand.run(arguments, System.getenv(), plugins, out());
             case "recover-log" -> () -> RecoverLogCommand.run(arguments, System.getenv(), plugins, out());
-            case "assemble" -> () -> Assembly.run(words, home, plugins, out());
-            case "utl" -> () -> Utl.run(words, plugins, out());
+            case "assemble", "utl" -> () -> Subcommand.load(name).run(words, home, plugins, out());
             default -> null;
         };
         if (command == null) {

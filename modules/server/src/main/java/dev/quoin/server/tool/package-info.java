@@ -1,4 +1,4 @@
-/** Argument parsing and usage errors for {@code quoin assemble} and {@code quoin utl}. */
+/** The entry point, argument parsing and usage errors for {@code quoin assemble} and {@code quoin utl}. */
 @NullMarked
 package dev.quoin.server.tool;
 

@@ -48,7 +48,9 @@ enum Part {
     CLI("dev.quoin.cli", 30, API),
     CTL("dev.quoin.ctl", 180, API, CLI, PROTOCOL, SEAL),
     TRAINING("dev.quoin.training", 9, CTL, PROTOCOL),
-    SERVER("dev.quoin.server", 200, API, CLI, CORE, CONTROL, BACKUP, NODE, ETCD_FILES, BACKEND_SUPPORT, NET, SEAL),
+    SERVER("dev.quoin.server", 180, API, CLI, CORE, CONTROL, BACKUP, NODE, ETCD_FILES, BACKEND_SUPPORT, NET, SEAL),
+    UTL("dev.quoin.server.utl", 35, API, CLI, CORE, BACKUP, NODE, SEAL, SERVER),
+    ASSEMBLE("dev.quoin.server.assemble", 22, API, CLI, NET, SERVER),
     EMBEDDED("dev.quoin.embedded", 27, API, PROTOCOL, SERVER),
     JUNIT("dev.quoin.junit", 12, API, TESTKIT, EMBEDDED);
 
@@ -113,7 +115,14 @@ enum Part {
         return this == SERVER ? "dev.quoin.distribution" : root;
     }
 
+    /** Returns true if the package belongs to this module. If two root packages contain it, the longer one counts. */
     boolean owns(String packageName) {
+        return contains(packageName)
+                && Arrays.stream(values())
+                        .noneMatch(other -> other.root.length() > root.length() && other.contains(packageName));
+    }
+
+    private boolean contains(String packageName) {
         return packageName.equals(root) || packageName.startsWith(root + ".");
     }
 

@@ -35,8 +35,8 @@ class WhoKnowsWhomTest {
     @ParameterizedTest
     @EnumSource
     void dependsOnlyOnAllowedModules(Part part) {
-        ProductionClasses.check(
-                noClasses().that().resideInAPackage(part.packages()).should().dependOnClassesThat(areBeyond(part)));
+        DescribedPredicate<JavaClass> inPart = describe("belong to " + part, type -> part.owns(type.getPackageName()));
+        ProductionClasses.check(noClasses().that(inPart).should().dependOnClassesThat(areBeyond(part)));
     }
 
     @Test
