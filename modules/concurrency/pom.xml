@@ -12,21 +12,13 @@
   </parent>
 
   <artifactId>quoin-concurrency</artifactId>
+  <packaging>pom</packaging>
   <name>Quoin: concurrency</name>
-  <description>The lock and election services.</description>
+  <description>Redirects released coordinates to quoin-core, which has the lock and election services.</description>
 
-  <dependencies>
-    <dependency>
-      <groupId>dev.quoin</groupId>
-      <artifactId>quoin-api</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>dev.quoin</groupId>
-      <artifactId>quoin-protocol</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>dev.quoin</groupId>
+  <distributionManagement>
+    <relocation>
       <artifactId>quoin-core</artifactId>
-    </dependency>
-  </dependencies>
+    </relocation>
+  </distributionManagement>
 </project>

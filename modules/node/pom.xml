@@ -42,10 +42,6 @@
       <artifactId>quoin-backup</artifactId>
     </dependency>
     <dependency>
-      <groupId>dev.quoin</groupId>
-      <artifactId>quoin-concurrency</artifactId>
-    </dependency>
-    <dependency>
       <groupId>org.slf4j</groupId>
       <artifactId>slf4j-api</artifactId>
     </dependency>

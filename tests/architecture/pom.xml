@@ -48,11 +48,6 @@
     </dependency>
     <dependency>
       <groupId>dev.quoin</groupId>
-      <artifactId>quoin-concurrency</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>dev.quoin</groupId>
       <artifactId>quoin-node</artifactId>
       <scope>test</scope>
     </dependency>

@@ -43,12 +43,15 @@ module dev.quoin.core {
             dev.quoin.node;
     exports dev.quoin.core.auth.token to
             dev.quoin.node;
+    exports dev.quoin.core.concurrency to
+            dev.quoin.node;
+    exports dev.quoin.core.externalauth to
+            dev.quoin.node;
     exports dev.quoin.core.kv to
             dev.quoin.node;
     exports dev.quoin.core.memory to
             dev.quoin.node;
     exports dev.quoin.core.propose to
-            dev.quoin.concurrency,
             dev.quoin.control,
             dev.quoin.node;
     exports dev.quoin.core.read to
@@ -57,16 +60,13 @@ module dev.quoin.core {
     exports dev.quoin.core.recording to
             dev.quoin.node;
     exports dev.quoin.core.relay to
-            dev.quoin.concurrency,
             dev.quoin.node;
     exports dev.quoin.core.response to
-            dev.quoin.concurrency,
             dev.quoin.control,
             dev.quoin.node;
     exports dev.quoin.core.sort to
             dev.quoin.node;
     exports dev.quoin.core.store to
-            dev.quoin.concurrency,
             dev.quoin.backup,
             dev.quoin.control,
             dev.quoin.node;

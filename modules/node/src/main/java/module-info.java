@@ -6,7 +6,6 @@ module dev.quoin.node {
     requires transitive dev.quoin.control;
     requires transitive dev.quoin.core;
     requires com.google.protobuf;
-    requires dev.quoin.concurrency;
     requires org.slf4j;
 
     exports dev.quoin.node;

@@ -15,7 +15,6 @@ final class Layers {
             new Rule("dev.quoin.consensus.raft.algorithm", "consensus: algorithm"),
             new Rule("dev.quoin.consensus", "consensus: log and runtime"),
             new Rule("dev.quoin.control", "control"),
-            new Rule("dev.quoin.concurrency", "concurrency"),
             new Rule("dev.quoin.backup", "backup"),
             new Rule("dev.quoin.node", "node"),
             new Rule("dev.quoin.backend", "backend"),

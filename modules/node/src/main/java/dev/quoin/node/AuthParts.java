@@ -10,9 +10,9 @@ import dev.quoin.core.auth.state.AuthRows;
 import dev.quoin.core.auth.state.LiveRules;
 import dev.quoin.core.auth.token.Tokens;
 import dev.quoin.core.cluster.StateRules;
+import dev.quoin.core.externalauth.ExternalUsers;
+import dev.quoin.core.externalauth.Sessions;
 import dev.quoin.core.snapshot.ReplaceableBackend;
-import dev.quoin.node.auth.ExternalUsers;
-import dev.quoin.node.auth.Sessions;
 import java.time.Duration;
 
 /** The authentication and authorization components of a member. */

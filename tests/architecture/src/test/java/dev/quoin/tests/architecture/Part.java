@@ -20,8 +20,7 @@ enum Part {
     CORE("dev.quoin.core", 450, API, PROTOCOL, ETCD_FILES),
     CONTROL("dev.quoin.control", 90, API, PROTOCOL, CORE),
     BACKUP("dev.quoin.backup", 50, API, PROTOCOL, CORE),
-    CONCURRENCY("dev.quoin.concurrency", 10, API, PROTOCOL, CORE),
-    NODE("dev.quoin.node", 12, API, PROTOCOL, CORE, CONTROL, BACKUP, CONCURRENCY),
+    NODE("dev.quoin.node", 12, API, PROTOCOL, CORE, CONTROL, BACKUP),
     COMPRESS("dev.quoin.compress", 4),
     CONSENSUS_RAFT("dev.quoin.consensus.raft", 180, API, COMPRESS),
     CONSENSUS_SHARED_LOG("dev.quoin.consensus.sharedlog", 60, API),
@@ -79,7 +78,7 @@ enum Part {
      * The modules that a simulator runs in virtual time. They get time, threads, randomness and files from their host.
      */
     static final Set<Part> DETERMINISTIC =
-            EnumSet.of(CORE, CONTROL, BACKUP, CONCURRENCY, NODE, CONSENSUS_RAFT, CONSENSUS_SHARED_LOG);
+            EnumSet.of(CORE, CONTROL, BACKUP, NODE, CONSENSUS_RAFT, CONSENSUS_SHARED_LOG);
 
     /** The root package. */
     final String root;

@@ -14,7 +14,6 @@ final class BuggyMembers {
     private static final List<String> RELOADED_PACKAGES = List.of(
             "dev.quoin.core.",
             "dev.quoin.control.",
-            "dev.quoin.concurrency.",
             "dev.quoin.backup.",
             "dev.quoin.node.",
             "dev.quoin.consensus.",

@@ -44,7 +44,7 @@ final class PlantedBug {
     }
 
     PlantedBug inConcurrency(String file, String fragment, String replacement) {
-        return in("concurrency", "dev/quoin/concurrency/" + file, fragment, replacement);
+        return inCore("concurrency/" + file, fragment, replacement);
     }
 
     PlantedBug inNode(String file, String fragment, String replacement) {

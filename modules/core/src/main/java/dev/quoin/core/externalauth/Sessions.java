@@ -1,4 +1,4 @@
-package dev.quoin.node.auth;
+package dev.quoin.core.externalauth;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.quoin.api.auth.Identity;

@@ -1,4 +1,4 @@
-package dev.quoin.concurrency;
+package dev.quoin.core.concurrency;
 
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.MessageLite;

@@ -1,4 +1,4 @@
-package dev.quoin.node.auth;
+package dev.quoin.core.externalauth;
 
 import dev.quoin.api.auth.Identity;
 import dev.quoin.api.transport.Call;

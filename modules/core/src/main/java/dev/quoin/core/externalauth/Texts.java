@@ -1,4 +1,4 @@
-package dev.quoin.node.auth;
+package dev.quoin.core.externalauth;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 

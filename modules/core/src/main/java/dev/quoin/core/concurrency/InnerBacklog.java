@@ -1,4 +1,4 @@
-package dev.quoin.concurrency;
+package dev.quoin.core.concurrency;
 
 import java.util.LinkedHashSet;
 import java.util.List;

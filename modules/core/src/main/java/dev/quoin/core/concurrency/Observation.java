@@ -1,4 +1,4 @@
-package dev.quoin.concurrency;
+package dev.quoin.core.concurrency;
 
 import com.google.protobuf.ByteString;
 import dev.quoin.api.transport.Call;

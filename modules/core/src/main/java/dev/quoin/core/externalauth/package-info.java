@@ -1,5 +1,5 @@
 /** Admits external users, whose passwords, tokens and groups come from an authentication provider. */
 @NullMarked
-package dev.quoin.node.auth;
+package dev.quoin.core.externalauth;
 
 import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,4 @@
-package dev.quoin.node.auth;
+package dev.quoin.core.externalauth;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.MessageLite;

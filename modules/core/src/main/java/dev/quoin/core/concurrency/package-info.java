@@ -3,6 +3,6 @@
  * operations use this member's own API on behalf of the client.
  */
 @NullMarked
-package dev.quoin.concurrency;
+package dev.quoin.core.concurrency;
 
 import org.jspecify.annotations.NullMarked;

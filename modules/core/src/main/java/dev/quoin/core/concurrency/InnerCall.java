@@ -1,4 +1,4 @@
-package dev.quoin.concurrency;
+package dev.quoin.core.concurrency;
 
 import dev.quoin.api.auth.Identity;
 import dev.quoin.api.support.InProcessCall;
