@@ -87,7 +87,7 @@
     <module>tests/security</module>
     <module>tests/scale</module>
     <module>tests/torture</module>
-    <module>tests/metamorphic</module>
+    <module>tests/simulated</module>
     <module>tests/kits</module>
     <module>tests/simulation</module>
     <module>tests/fuzz</module>

@@ -77,12 +77,12 @@
         <artifactId>maven-jar-plugin</artifactId>
         <executions>
           <execution>
-            <!-- modules/node and tests/metamorphic use the same fixtures. -->
+            <!-- tests/simulated uses the same fixtures. -->
             <goals>
               <goal>test-jar</goal>
             </goals>
             <configuration>
-              <!-- Maven resolves the test dependencies of modules/node even in a build without tests. -->
+              <!-- Maven resolves the test dependencies of tests/simulated even in a build without tests. -->
               <skip>false</skip>
               <skipIfEmpty>false</skipIfEmpty>
               <includes>

@@ -15,11 +15,6 @@
   <name>Quoin: node</name>
   <description>Assembles a member from the core, cluster control and backup. Depends on no plugin.</description>
 
-  <properties>
-    <!-- Enable both JIT compilers (C1 and C2), because these tests run whole members. -->
-    <quoin.test.compiler/>
-  </properties>
-
   <dependencies>
     <dependency>
       <groupId>dev.quoin</groupId>
@@ -47,34 +42,7 @@
     </dependency>
     <dependency>
       <groupId>dev.quoin</groupId>
-      <artifactId>quoin-core</artifactId>
-      <version>${project.version}</version>
-      <type>test-jar</type>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>dev.quoin</groupId>
       <artifactId>quoin-testkit</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>dev.quoin</groupId>
-      <artifactId>quoin-transport-grpc</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>dev.quoin</groupId>
-      <artifactId>quoin-transport-grpcjava</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>dev.quoin</groupId>
-      <artifactId>quoin-transport-http</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>dev.quoin</groupId>
-      <artifactId>quoin-tests-harness</artifactId>
       <scope>test</scope>
     </dependency>
     <dependency>
@@ -82,32 +50,5 @@
       <artifactId>logback-classic</artifactId>
       <scope>test</scope>
     </dependency>
-    <dependency>
-      <groupId>com.google.errorprone</groupId>
-      <artifactId>error_prone_annotations</artifactId>
-      <scope>provided</scope>
-    </dependency>
   </dependencies>
-
-  <build>
-    <plugins>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-jar-plugin</artifactId>
-        <executions>
-          <execution>
-            <!-- tests/metamorphic runs its members with the same fixture. -->
-            <goals>
-              <goal>test-jar</goal>
-            </goals>
-            <configuration>
-              <includes>
-                <include>dev/quoin/node/fixture/**</include>
-              </includes>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
-    </plugins>
-  </build>
 </project>

@@ -1,6 +1,5 @@
 /** Assembles a member from the core, cluster control and backup. Depends on no plugin. */
 module dev.quoin.node {
-    requires static com.google.errorprone.annotations;
     requires static org.jspecify;
     requires transitive dev.quoin.backup;
     requires transitive dev.quoin.control;

@@ -1,0 +1,170 @@
+package dev.quoin.tests.simulated.backup;
+
+import com.google.protobuf.ByteString;
+import com.google.protobuf.Message;
+import dev.quoin.api.archive.Archive;
+import dev.quoin.api.consensus.MemberChange;
+import dev.quoin.api.host.DiskFile;
+import dev.quoin.api.host.Sealing;
+import dev.quoin.api.storage.StorageBackend;
+import dev.quoin.api.storage.StorageBackendContext;
+import dev.quoin.backup.ObjectStore;
+import dev.quoin.backup.StateHash;
+import dev.quoin.backup.upload.BackupOptions;
+import dev.quoin.core.audit.AuditHook;
+import dev.quoin.core.cluster.MemberInfo;
+import dev.quoin.core.peer.PeerHub;
+import dev.quoin.core.snapshot.BackendHome;
+import dev.quoin.core.store.Store;
+import dev.quoin.core.store.StoreView;
+import dev.quoin.node.FeatureOptions;
+import dev.quoin.node.Node;
+import dev.quoin.node.NodeConfig;
+import dev.quoin.node.NodeEnvironment;
+import dev.quoin.protocol.method.EtcdMethods;
+import dev.quoin.protocol.rpc.PutRequest;
+import dev.quoin.testkit.host.SimHost;
+import dev.quoin.testkit.host.Simulation;
+import dev.quoin.testkit.sim.SimNetwork;
+import dev.quoin.testkit.storage.memory.MemoryBackendProvider;
+import dev.quoin.tests.simulated.fixture.NodeFixture;
+import dev.quoin.tests.simulated.fixture.ScriptedLog;
+import dev.quoin.tests.simulated.fixture.SimulatedNode;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.URI;
+import java.nio.ByteBuffer;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.function.UnaryOperator;
+
+/** A single-member cluster with continuous backup, in virtual time. All instances have the same cluster ID. */
+final class BackupMember implements BackendHome {
+    static final Duration BASE_INTERVAL = Duration.ofMinutes(1);
+    static final Duration RETENTION = Duration.ofMinutes(3);
+    static final int BUFFER_BYTES = 64 << 10;
+    static final Path DIRECTORY = Path.of("/member");
+
+    final SimHost host;
+    final StorageBackend backend;
+    private final SimulatedNode node;
+    private ScriptedLog log;
+
+    BackupMember(Simulation simulation, String name, Archive archive) {
+        this(simulation, name, archive, 1);
+    }
+
+    /** Founds a cluster. Clusters with the same data directory ID look like copies of each other. */
+    BackupMember(Simulation simulation, String name, Archive archive, long directoryId) {
+        this(newHost(simulation, name), emptyBackend(), archive, directoryId, 1);
+    }
+
+    private BackupMember(SimHost host, StorageBackend backend, Archive archive, long directoryId, long location) {
+        this.host = host;
+        this.backend = backend;
+        MemberInfo info =
+                new MemberInfo(NodeFixture.IDENTITY, "default", List.of("http://localhost:2379"), "3.7.1", directoryId);
+        List<MemberChange> founders = backend.appliedIndex() == 0 ? NodeFixture.FOUNDERS.changes() : List.of();
+        long id = NodeFixture.IDENTITY.memberId();
+        BackupOptions options = new BackupOptions(
+                new ObjectStore(archive, Sealing.NONE),
+                host,
+                Duration.ofSeconds(1),
+                BASE_INTERVAL,
+                RETENTION,
+                BUFFER_BYTES,
+                DIRECTORY,
+                location,
+                URI.create("memory:/"));
+        PeerHub peers = new PeerHub(new SimNetwork(host.simulation()).connect(id));
+        node = new SimulatedNode(
+                host,
+                new Node(
+                        new NodeConfig(info, FeatureOptions.DEFAULT),
+                        new NodeEnvironment(host, this, peers, List.of(), AuditHook.NONE, null, options),
+                        machine -> log = new ScriptedLog(host, machine, id, founders)));
+        node.awaitReady();
+    }
+
+    private static SimHost newHost(Simulation simulation, String name) {
+        SimHost host = new SimHost(simulation, name);
+        try {
+            host.disk().createDirectories(DIRECTORY);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        return host;
+    }
+
+    /** Kills the member, and starts it with all applied entries in its store. Its files pass through a function. */
+    BackupMember restart(Archive archive, UnaryOperator<byte[]> change) throws IOException {
+        return restartAt(1, archive, change);
+    }
+
+    /** Restarts the member. With another location, it runs on a copy of its data directory. */
+    BackupMember restartAt(long location, Archive archive, UnaryOperator<byte[]> change) throws IOException {
+        host.kill();
+        SimHost next = newHost(host.simulation(), host.name() + "'");
+        next.disk().setSealing(host.disk().sealing());
+        for (Path path : host.disk().list(DIRECTORY)) {
+            try (DiskFile file = next.disk().open(path)) {
+                file.write(ByteBuffer.wrap(change.apply(host.disk().content(path))), 0);
+            }
+        }
+        return new BackupMember(next, backend, archive, 1, location);
+    }
+
+    static StorageBackend emptyBackend() {
+        MemoryBackendProvider provider = new MemoryBackendProvider();
+        return provider.open(
+                provider.configSpec().read(Map.of()), new StorageBackendContext(Path.of("data"), Node.tables()));
+    }
+
+    @Override
+    public StorageBackend open() {
+        return backend;
+    }
+
+    @Override
+    public Staged stage() {
+        throw new UnsupportedOperationException("a single member receives no snapshots");
+    }
+
+    void close() {
+        node.close();
+    }
+
+    ScriptedLog log() {
+        return log;
+    }
+
+    void call(EtcdMethods method, Message request) {
+        node.call(method, request, Map.of()).response();
+    }
+
+    void put(String key, String value) {
+        call(
+                EtcdMethods.KV_PUT,
+                PutRequest.newBuilder()
+                        .setKey(ByteString.copyFromUtf8(key))
+                        .setValue(ByteString.copyFromUtf8(value))
+                        .build());
+    }
+
+    /** Puts one key per second, and then waits for the upload. */
+    void write(int seconds) {
+        for (int i = 0; i < seconds; i++) {
+            put(host.name() + i % 7, "value" + i);
+            host.simulation().runFor(Duration.ofSeconds(1));
+        }
+        host.simulation().runFor(Duration.ofSeconds(6));
+    }
+
+    static StateHash hash(StorageBackend backend) {
+        try (StoreView view = Store.open(backend).openView()) {
+            return StateHash.of(view, () -> false);
+        }
+    }
+}

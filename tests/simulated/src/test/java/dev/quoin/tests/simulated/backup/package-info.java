@@ -1,0 +1,2 @@
+/** Tests of continuous backup and restore. */
+package dev.quoin.tests.simulated.backup;

@@ -1,0 +1,2 @@
+/** Tests of the handling of calls and streams: decoding, waiting and memory limits. */
+package dev.quoin.tests.simulated.calls;

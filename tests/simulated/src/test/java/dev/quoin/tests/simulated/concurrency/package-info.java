@@ -1,0 +1,2 @@
+/** Tests of locks and elections. */
+package dev.quoin.tests.simulated.concurrency;

@@ -1,0 +1,2 @@
+/** Tests of leases. */
+package dev.quoin.tests.simulated.lease;

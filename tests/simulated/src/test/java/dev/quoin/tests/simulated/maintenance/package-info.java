@@ -1,0 +1,2 @@
+/** Tests of compaction, defragmentation, snapshots and syncing. */
+package dev.quoin.tests.simulated.maintenance;

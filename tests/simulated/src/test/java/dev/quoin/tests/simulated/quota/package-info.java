@@ -1,0 +1,2 @@
+/** Tests of quotas and full volumes. */
+package dev.quoin.tests.simulated.quota;

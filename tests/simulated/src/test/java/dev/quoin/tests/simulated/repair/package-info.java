@@ -1,0 +1,2 @@
+/** Tests of corruption checks and automatic repair. */
+package dev.quoin.tests.simulated.repair;
