@@ -75,24 +75,17 @@
     <module>modules/resolver</module>
     <module>distribution</module>
     <module>tests/harness</module>
-    <!-- The longest tests come first, so that a parallel build does not end with one of them alone. -->
-    <module>tests/cluster</module>
-    <module>tests/architecture</module>
-    <module>tests/robustness</module>
-    <module>tests/deployment</module>
-    <module>tests/compat</module>
-    <module>distribution/packages</module>
-    <module>tests/distribution</module>
-    <module>tests/console</module>
-    <module>tests/security</module>
-    <module>tests/scale</module>
     <module>tests/torture</module>
+    <module>tests/architecture</module>
+    <module>distribution/packages</module>
     <module>tests/simulated</module>
     <module>tests/kits</module>
     <module>tests/simulation</module>
     <module>tests/fuzz</module>
     <module>benchmarks</module>
     <module>tools</module>
+    <!-- Comes last, because it runs two JVMs in the gate, and so needs no other module to keep two cores busy. -->
+    <module>tests/system</module>
   </modules>
 
   <properties>

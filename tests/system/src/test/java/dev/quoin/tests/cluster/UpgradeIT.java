@@ -1,0 +1,211 @@
+package dev.quoin.tests.cluster;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.google.protobuf.ByteString;
+import dev.quoin.tests.harness.Command;
+import dev.quoin.tests.harness.CommandResult;
+import dev.quoin.tests.harness.ServerProgram;
+import java.io.File;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Assumptions;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/**
+ * Runs a rolling upgrade from earlier versions under write load.
+ *
+ * <p>{@code -Dquoin.former=…} lists distributions built by {@code tests/system/former}, separated like {@code PATH}
+ * entries. {@code -Dquoin.former.backends=…} selects the backends.
+ */
+@Tag("gate")
+class UpgradeIT {
+    static final List<Path> PREVIOUS = Arrays.stream(
+                    System.getProperty("quoin.former", "").split(File.pathSeparator))
+            .filter(text -> !text.isEmpty())
+            .map(Path::of)
+            .toList();
+    private static final List<String> BACKENDS =
+            List.of(System.getProperty("quoin.former.backends", "rocksdb").split(","));
+    private static final int SIZE = 3;
+    private static final int PUTS = 200;
+    private static final int LOG_FORMAT_AT = 8;
+    private static final int COMPRESSED_LOG = 3;
+    private static final Duration TIMEOUT = Duration.ofMinutes(1);
+
+    @TempDir
+    Path directory;
+
+    @Test
+    void previousDistributionsExist() {
+        Assumptions.assumeFalse(
+                PREVIOUS.isEmpty(),
+                "no former distribution: build one with tests/system/former, and name it with" + " -Dquoin.former");
+        assertThat(PREVIOUS)
+                .allSatisfy(path -> assertThat(path.resolve("bin/quoin")).isExecutable());
+    }
+
+    @ParameterizedTest(allowZeroInvocations = true)
+    @MethodSource("cases")
+    void rollingUpgradeLosesNoWrites(Path previous, String backend) {
+        ServerProgram current = ServerProgram.underTest();
+        BackupArchive archive = BackupArchive.in(directory);
+        boolean backsUp = hasBackup(previous);
+        try (Members members = Members.initialMembers(directory, SIZE)
+                        .each(spec ->
+                                spec.program(ServerProgram.quoin(previous)).flag("--backend", backend))
+                        .each(spec -> {
+                            if (backsUp) {
+                                archive.enable(spec).flag("--backup-interval", "100ms");
+                            }
+                        })
+                        .start();
+                Load load = Load.on(members, members.get(0).revision())) {
+            for (Member member : members.all()) {
+                if (backsUp) {
+                    // The next leader can continue the timeline only if it has applied its last write since it started.
+                    BackupArchive.awaitCurrent(members.leader().spec());
+                }
+                replace(member, current, load);
+                members.requireEqualHashes(member.revision());
+            }
+            load.verify();
+            if (backsUp) {
+                BackupArchive.awaitCurrent(members.leader().spec());
+                requireNoGap(archive);
+            }
+            // Only this old version must reject the upgraded data. Later releases can read table format 3.
+            if (previous.toString().contains("2faccaae")) {
+                isRefusedBy(previous, members.get(0));
+            }
+        }
+    }
+
+    /** Log format 3 must wait for the last member, even while that member is down. Turning it off is the way back. */
+    @ParameterizedTest(allowZeroInvocations = true)
+    @MethodSource("lastWithoutCompressedLog")
+    void logIsCompressedOnlyAfterAllMembersAreUpgraded(Path previous) {
+        ServerProgram old = ServerProgram.quoin(previous);
+        try (Members members = Members.initialMembers(
+                        directory, List.of(ServerProgram.underTest(), ServerProgram.underTest(), old))
+                .start()) {
+            Member first = members.get(0);
+            Member last = members.get(2);
+            putText(first);
+            last.stop();
+            restart(first, ServerProgram.underTest());
+            putText(first);
+            restart(first, old);
+            restart(first, ServerProgram.underTest());
+            last.spec().program(ServerProgram.underTest());
+            last.start();
+            Eventually.until("the log is compressed", () -> {
+                putText(first);
+                return newestLogFormat(first) == COMPRESSED_LOG;
+            });
+            members.requireEqualHashes(first.revision());
+            first.stop();
+            CommandResult refused = first.spec().program(old).command().run("", TIMEOUT);
+            assertThat(refused.exitCode()).isEqualTo(1);
+            assertThat(refused.errors()).contains("format version 3");
+
+            first.spec().program(ServerProgram.underTest()).flag("--raft-log-compression", "none");
+            first.start();
+            putText(first);
+            first.spec().without("--raft-log-compression");
+            restart(first, old);
+            members.requireEqualHashes(first.revision());
+        }
+    }
+
+    private static void restart(Member member, ServerProgram as) {
+        member.stop();
+        member.spec().program(as);
+        member.start();
+    }
+
+    /** Writes more than the size at which a member closes an uncompressed segment. */
+    private static void putText(Member member) {
+        try (MemberClient client = member.client(TIMEOUT)) {
+            Eventually.until("the cluster has a leader", member::readsLinearizably);
+            for (int i = 0; i < 6; i++) {
+                client.put(ByteString.copyFromUtf8("text"), ByteString.copyFromUtf8("text".repeat(250_000)));
+            }
+        }
+    }
+
+    private static int newestLogFormat(Member member) {
+        try (Stream<Path> files = Files.list(member.spec().dataDir().resolve("member/wal"))) {
+            Path newest = files.filter(file -> file.toString().endsWith(".log"))
+                    .max(Comparator.naturalOrder())
+                    .orElseThrow();
+            try (InputStream header = Files.newInputStream(newest)) {
+                return header.readNBytes(LOG_FORMAT_AT + 1)[LOG_FORMAT_AT];
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    static Stream<Path> lastWithoutCompressedLog() {
+        return PREVIOUS.stream().filter(previous -> previous.toString().contains("f7727043"));
+    }
+
+    private static boolean hasBackup(Path distribution) {
+        CommandResult help =
+                new Command(List.of(distribution.resolve("bin/quoin").toString(), "--help")).run("", TIMEOUT);
+        return (help.text() + help.errors()).contains("--backup-url");
+    }
+
+    /** A gap would show as a second timeline, or as a second row of the first. */
+    private static void requireNoGap(BackupArchive archive) {
+        String list = archive.run("quoinutl", "backup", "list").expectSuccess().text();
+        assertThat(list.lines().filter(line -> line.matches(".*[0-9]{8}T[0-9]{6}Z-.*")))
+                .as(list)
+                .hasSize(1);
+        archive.run("quoinutl", "backup", "verify").expectSuccess();
+    }
+
+    /**
+     * Checks that the old version refuses to open the upgraded data. If it opened the data, it would process it by
+     * outdated rules.
+     */
+    private static void isRefusedBy(Path previous, Member member) {
+        Eventually.until(
+                "the cluster upgrades its data format",
+                () -> member.node().log().soFar().stream()
+                        .anyMatch(line -> line.contains("earlier versions of Quoin cannot open its data")));
+        member.stop();
+        CommandResult start =
+                member.spec().program(ServerProgram.quoin(previous)).command().run("", TIMEOUT);
+        assertThat(start.exitCode()).isEqualTo(1);
+        assertThat(start.errors()).contains("the data has format 3, but this version reads format 2");
+    }
+
+    private static void replace(Member member, ServerProgram by, Load load) {
+        load.gap("upgrade of " + member);
+        member.stop();
+        load.awaitGapEnd();
+        load.awaitPuts(PUTS);
+        member.spec().program(by);
+        member.start();
+        load.awaitPuts(PUTS);
+    }
+
+    static Stream<Arguments> cases() {
+        return PREVIOUS.stream().flatMap(previous -> BACKENDS.stream().map(backend -> Arguments.of(previous, backend)));
+    }
+}
