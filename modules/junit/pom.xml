@@ -53,6 +53,16 @@
     </dependency>
 
     <dependency>
+      <groupId>dev.quoin</groupId>
+      <artifactId>quoin-consensus-shared-log</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>dev.quoin</groupId>
+      <artifactId>quoin-log-folder</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
       <groupId>org.junit.platform</groupId>
       <artifactId>junit-platform-launcher</artifactId>
       <scope>test</scope>

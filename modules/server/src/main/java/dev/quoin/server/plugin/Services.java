@@ -75,7 +75,8 @@ final class Services {
 
     private static FoundProvider describe(Kind kind, Provider provider, Path source) {
         Module module = provider.getClass().getModule();
-        if (module.isNamed()) {
+        // The module of a proxy class has a name, but no layer.
+        if (module.getLayer() != null) {
             ResolvedModule resolved = module.getLayer()
                     .configuration()
                     .findModule(module.getName())

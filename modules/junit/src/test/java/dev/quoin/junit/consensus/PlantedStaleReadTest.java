@@ -1,0 +1,73 @@
+package dev.quoin.junit.consensus;
+
+import static org.assertj.core.api.Assertions.assertThatCode;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.quoin.api.consensus.ConsensusContext;
+import dev.quoin.api.consensus.ConsensusNode;
+import dev.quoin.api.consensus.ConsensusProvider;
+import dev.quoin.api.peer.Completion;
+import dev.quoin.server.host.ThreadHost;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** Tests the kit on an engine that takes no thread, clock or file from its member's host. */
+@Tag("full")
+class PlantedStaleReadTest {
+    @Test
+    void passesWithoutFault() {
+        assertThatCode(kit("")::laggingMemberServesNoStaleRead).doesNotThrowAnyException();
+    }
+
+    @Test
+    void findsEachWayToReadStaleData() {
+        for (String method : List.of("readBarrier", "readIndex", "isReadSafeNow")) {
+            assertThatThrownBy(kit(method)::laggingMemberServesNoStaleRead)
+                    .hasMessageStartingWith("stale read: " + method);
+        }
+    }
+
+    @Test
+    void findsLeaderThatReadsWithoutQuorum() {
+        assertThatThrownBy(kit("readBarrier")::partitionedLeaderServesNothing)
+                .message()
+                .containsAnyOf("a read without a quorum succeeded", "stale read");
+    }
+
+    private static RealTimeConformance kit(String faultyMethod) {
+        return new RaftInRealTimeTest() {
+            @Override
+            protected ConsensusProvider provider() {
+                return Interceptor.wrap(ConsensusProvider.class, super.provider(), (method, arguments, call) -> {
+                    if (!method.equals("open")) {
+                        return call.proceed();
+                    }
+                    ConsensusContext given = (ConsensusContext) arguments[1];
+                    arguments[1] = new ConsensusContext(
+                            new ThreadHost(),
+                            given.directory(),
+                            given.identity(),
+                            given.bootstrap(),
+                            given.stateMachine(),
+                            given.peers());
+                    return plant((ConsensusNode) call.proceed(), faultyMethod);
+                });
+            }
+        };
+    }
+
+    /** Makes one method trust the local state. */
+    @SuppressWarnings("unchecked")
+    private static ConsensusNode plant(ConsensusNode node, String faultyMethod) {
+        return Interceptor.wrap(ConsensusNode.class, node, (method, arguments, call) -> {
+            if (!method.equals(faultyMethod)) {
+                return call.proceed();
+            }
+            if (arguments != null) {
+                ((Completion<Long>) arguments[0]).done(node.status().appliedIndex());
+            }
+            return true;
+        });
+    }
+}
