@@ -10,6 +10,7 @@ import japicmp.model.JApiClass;
 import japicmp.model.JApiCompatibility;
 import japicmp.model.JApiCompatibilityChange;
 import japicmp.model.JApiParameter;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -25,19 +26,20 @@ final class ApiComparison {
      * with japicmp's name for its kind. A change that affects only a method's generic types has no label, because
      * japicmp has no name for it.
      */
-    static List<String> breaks(Path released, Path today) {
+    static List<String> breaks(Path released, Path today) throws IOException {
         JarArchiveComparatorOptions options = new JarArchiveComparatorOptions();
         options.setClassPathMode(JarArchiveComparatorOptions.ClassPathMode.TWO_SEPARATE_CLASSPATHS);
         ClassFilter descriptor = type -> type.getName().equals("module-info");
         options.getFilters().getExcludes().add(descriptor);
         JApiCmpArchive before = new JApiCmpArchive(released.toFile(), "released");
         JApiCmpArchive after = new JApiCmpArchive(today.toFile(), "today");
-        return new JarArchiveComparator(options)
+        Stream<String> signatures = new JarArchiveComparator(options)
                 .compare(before, after).stream()
                         .filter(type -> type.getChangeStatus() != JApiChangeStatus.NEW)
-                        .flatMap(ApiComparison::breaks)
-                        .sorted()
-                        .toList();
+                        .flatMap(ApiComparison::breaks);
+        return Stream.concat(signatures, RecordComponents.breaks(released, today))
+                .sorted()
+                .toList();
     }
 
     private static Stream<String> breaks(JApiClass type) {
