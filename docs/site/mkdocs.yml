@@ -3,7 +3,7 @@ site_name: Quoin
 docs_dir: ../../target/site-build/static
 site_dir: ../../target/site
 use_directory_urls: false
-hooks: [hooks.py]
+hooks: [hooks.py, search.py]
 extra_css: [style.css]
 
 strict: true
@@ -12,6 +12,12 @@ validation:
   anchors: warn
   unrecognized_links: warn
   omitted_files: ignore
+
+plugins:
+  - search:
+      # Splits at punctuation, as query.js does. Stop words stay, because messages such as "no leader" need them.
+      separator: '&\w+;|[^\w&*]+'
+      pipeline: []
 
 theme:
   name: material
