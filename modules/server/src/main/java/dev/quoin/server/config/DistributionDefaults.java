@@ -2,6 +2,7 @@ package dev.quoin.server.config;
 
 import dev.quoin.api.config.ConfigException;
 import dev.quoin.api.config.ConfigType;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -29,6 +30,23 @@ public final class DistributionDefaults {
     public static final String TRAINING = "_QUOIN_TRAINING";
 
     private DistributionDefaults() {}
+
+    /**
+     * Returns the defaults for {@link NodeKeys}. A training member ignores a transport's default URLs, which a real
+     * member may be using, so it also omits that transport if it has another.
+     */
+    public static Map<String, String> selection(Map<String, String> all, Map<String, String> variables) {
+        if (!variables.containsKey(TRAINING)) {
+            return all;
+        }
+        List<String> transports =
+                new ArrayList<>(List.of(all.getOrDefault("transport", "").split(",")));
+        Map<String, String> selection = new TreeMap<>(all);
+        if (transports.removeIf(name -> all.containsKey(name + "-listen-urls")) && !transports.isEmpty()) {
+            selection.put("transport", String.join(",", transports));
+        }
+        return selection;
+    }
 
     /** Returns the defaults that {@link NodeKeys} does not take. */
     public static Map<String, String> settings(Map<String, String> all) {

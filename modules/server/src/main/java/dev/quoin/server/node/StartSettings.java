@@ -32,10 +32,11 @@ public final class StartSettings {
             // A flag's type decides whether its default applies, and only its plugin knows the type.
             DistributionDefaults.settings(plugins.defaults()).keySet().forEach(plugins::loadOwner);
         }
+        Map<String, String> selection = DistributionDefaults.selection(plugins.defaults(), variables);
         while (true) {
             Settings settings;
             try {
-                settings = Settings.read(arguments, variables, NodeKeys.spec(plugins.defaults()), owners(plugins));
+                settings = Settings.read(arguments, variables, NodeKeys.spec(selection), owners(plugins));
                 settings = settings.withDefaults(
                         DistributionDefaults.settings(plugins.defaults(), variables, settings.table()));
             } catch (UsageException | ConfigException e) {

@@ -44,6 +44,14 @@ class DistributionDefaultsTest {
                 .isEqualTo("folder");
     }
 
+    @Test
+    void trainingMembersOmitTransportWithOwnPort() {
+        Map<String, String> all = Map.of("transport", "grpc,resp,http", "resp-listen-urls", "http://127.0.0.1:6379");
+        assertThat(DistributionDefaults.selection(all, Map.of())).isEqualTo(all);
+        assertThat(DistributionDefaults.selection(all, Map.of("_QUOIN_TRAINING", "true")))
+                .containsEntry("transport", "grpc,http");
+    }
+
     private record Plugin(String name, String description, ConfigSpec configSpec) implements Provider {}
 
     @Test
