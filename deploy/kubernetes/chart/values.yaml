@@ -61,6 +61,8 @@ backup:
 postgres:
   # For example postgresql://quoin@db1,db2,db3/quoin?sslmode=verify-full. If empty, the members run Raft.
   url: ""
+  # Makes an empty url an error. "quoin assemble" sets it if the distribution uses PostgreSQL by default.
+  urlRequired: false
   # Each cluster needs its own table, and a restored cluster needs a new one.
   table: quoin_log
   # A secret with the entry "password".
@@ -78,3 +80,14 @@ serviceAccountName: ""
 
 # Additional flags for each member, such as --auto-compaction-retention=8h. "quoin --help all" lists them.
 flags: []
+
+# The next four lists serve plugins and key files. See docs/helm.md.
+# Additional environment variables of the member's container, in the format of a container's "env".
+extraEnv: []
+
+# Additional volumes of the pods, and their mounts in the member's container, in Kubernetes' formats.
+extraVolumes: []
+extraVolumeMounts: []
+
+# Additional ports of the member's container and of the service, such as { name: redis, containerPort: 6379 }.
+extraPorts: []

@@ -12,3 +12,8 @@ spec:
     - { name: client, port: 2379 }
     - { name: peer, port: 2380 }
     - { name: metrics, port: 2381 }
+    {{- range .Values.extraPorts }}
+    - name: {{ required "Each entry of extraPorts needs a name" .name | quote }}
+      port: {{ required "Each entry of extraPorts needs a containerPort" .containerPort }}
+      protocol: {{ .protocol | default "TCP" }}
+    {{- end }}

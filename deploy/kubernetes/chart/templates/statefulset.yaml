@@ -9,6 +9,9 @@
 {{- include "quoin.checkUpgrade" . }}
 {{- $directory := .Values.storage.directory | default "data" }}
 {{- $postgres := .Values.postgres | default dict }}
+{{- if and $postgres.urlRequired (not $postgres.url) }}
+{{- fail "This distribution keeps its log in PostgreSQL. Set postgres.url and postgres.table" }}
+{{- end }}
 apiVersion: apps/v1
 kind: StatefulSet
 metadata:
@@ -98,6 +101,9 @@ spec:
             - { name: QUOIN_BACKUP_KEY_FILE, value: /etc/quoin/backup/keys }
             {{- end }}
             {{- end }}
+            {{- with .Values.extraEnv }}
+            {{- toYaml . | nindent 12 }}
+            {{- end }}
           {{- with $backup.credentialsSecret }}
           envFrom:
             - secretRef: { name: {{ . }} }
@@ -165,6 +171,9 @@ spec:
             - { name: client, containerPort: 2379 }
             - { name: peer, containerPort: 2380 }
             - { name: metrics, containerPort: 2381 }
+            {{- with .Values.extraPorts }}
+            {{- toYaml . | nindent 12 }}
+            {{- end }}
           resources:
             {{- toYaml .Values.resources | nindent 12 }}
           # A member does not listen while it waits for a repair or for other founders, and a restart would only delay it.
@@ -194,6 +203,9 @@ spec:
             {{- if $postgres.caSecret }}
             - { name: postgres-ca, mountPath: /etc/quoin/postgres-ca, readOnly: true }
             {{- end }}
+            {{- with .Values.extraVolumeMounts }}
+            {{- toYaml . | nindent 12 }}
+            {{- end }}
       volumes:
         {{- with $postgres.passwordSecret }}
         - name: postgres
@@ -209,6 +221,9 @@ spec:
         {{- end }}
         - name: tls
           secret: { secretName: {{ .Release.Name }}-tls }
+        {{- with .Values.extraVolumes }}
+        {{- toYaml . | nindent 8 }}
+        {{- end }}
   volumeClaimTemplates:
     - metadata:
         name: data

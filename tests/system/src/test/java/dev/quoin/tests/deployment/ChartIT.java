@@ -107,6 +107,34 @@ class ChartIT {
         assertThat(render("--set=postgres=null")).isEqualTo(render());
     }
 
+    @Test
+    void chartAddsVariablesVolumesAndPorts() {
+        String rendered = render(
+                "--set=extraEnv[0].name=QUOIN_LDAP_CA_FILE,extraEnv[0].value=/ldap/ca.crt",
+                "--set=extraVolumes[0].name=ldap,extraVolumes[0].secret.secretName=ca",
+                "--set=extraVolumeMounts[0].name=ldap,extraVolumeMounts[0].mountPath=/ldap",
+                "--set=extraPorts[0].name=redis,extraPorts[0].containerPort=6379");
+        assertThat(Manifest.documents(rendered).toString())
+                .contains(
+                        "tls.key}, {name=QUOIN_LDAP_CA_FILE, value=/ldap/ca.crt}], command=[quoin,",
+                        "quoin-tls}}, {name=ldap, secret={secretName=ca}}]",
+                        "readOnly=true}, {mountPath=/ldap, name=ldap}]",
+                        "2381}, {containerPort=6379, name=redis}]",
+                        "2381}, {name=redis, port=6379, protocol=TCP}]");
+        assertThat(template("--set=extraPorts[0].name=redis,extraPorts[0].port=6379")
+                        .errors())
+                .contains("needs a containerPort");
+        assertThat(render("--set=extraEnv=null,extraVolumes=null,extraVolumeMounts=null,extraPorts=null"))
+                .isEqualTo(render());
+    }
+
+    @Test
+    void postgresDistributionNeedsUrl() {
+        assertThat(template("--set=postgres.urlRequired=true").errors()).contains("Set postgres.url");
+        assertThat(render("--set=postgres.urlRequired=true,postgres.url=postgresql://db/q"))
+                .contains("--log=postgres");
+    }
+
     /** The API server rejects an upgrade that changes these fields. */
     @Test
     void immutableFieldsMatchReleasedChart() throws IOException {
