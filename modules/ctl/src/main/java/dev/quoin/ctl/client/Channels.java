@@ -11,6 +11,7 @@ import io.netty.channel.socket.nio.NioDomainSocketChannel;
 import io.netty.channel.socket.nio.NioSocketChannel;
 import io.netty.util.concurrent.DefaultThreadFactory;
 import java.util.List;
+import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
@@ -72,6 +73,11 @@ final class Channels {
     /** Runs a task on the event loop. The task must not block. */
     static void onLoop(Runnable task) {
         Loop.GROUP.execute(task);
+    }
+
+    /** Runs a task on the event loop periodically. The task must not block. */
+    static Future<?> repeat(Runnable task, long seconds) {
+        return Loop.GROUP.scheduleWithFixedDelay(task, seconds, seconds, TimeUnit.SECONDS);
     }
 
     /**

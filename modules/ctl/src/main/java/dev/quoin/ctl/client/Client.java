@@ -15,6 +15,7 @@ import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.grpc.stub.ClientCalls;
 import java.util.Map;
+import java.util.concurrent.Future;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 
@@ -33,12 +34,16 @@ public final class Client implements AutoCloseable {
 
     private final ClientConfig config;
     private final ManagedChannel channel;
+    private final HandshakeWarning warning;
+    private final Future<?> watching;
     private volatile String token = "";
     private volatile boolean hasDialed;
 
     private Client(ClientConfig config, ManagedChannel channel) {
         this.config = config;
         this.channel = channel;
+        warning = new HandshakeWarning(channel, config.endpoints());
+        watching = warning.watch();
     }
 
     private static Metadata.Key<String> key(String name) {
@@ -222,6 +227,8 @@ public final class Client implements AutoCloseable {
 
     @Override
     public void close() {
+        watching.cancel(false);
+        warning.printIfFailing();
         channel.shutdownNow();
     }
 }

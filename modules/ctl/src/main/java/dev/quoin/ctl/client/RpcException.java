@@ -92,6 +92,12 @@ public final class RpcException extends Exception {
         return code == Status.Code.DEADLINE_EXCEEDED;
     }
 
+    /** Returns true if the call timed out after a failed TLS handshake, which grpc-java quotes in the description. */
+    public boolean isAfterTlsFailure() {
+        return isTimeout()
+                && (description.contains("javax.net.ssl.SSL") || description.contains("NotSslRecordException"));
+    }
+
     /** Returns true if a retry, possibly on another member, may succeed. */
     boolean isUnavailable() {
         return code == Status.Code.UNAVAILABLE;

@@ -41,6 +41,10 @@ final class Hints {
     private Hints() {}
 
     static String after(RpcException failure, ClientConfig config) {
+        if (failure.isAfterTlsFailure()) {
+            // The client prints the handshake's error.
+            return "";
+        }
         if (failure.isTimeout()) {
             StringBuilder lines = new StringBuilder();
             config.endpoints().forEach(each -> lines.append("\n").append(probe(Endpoint.of(each))));

@@ -154,7 +154,7 @@ class QuoinctlIT {
                 words.addAll(wrong);
                 Outcome refused = Outcome.of(quoinctl(words.toArray(String[]::new)));
                 assertThat(refused.exitCode()).as(refused.toString()).isEqualTo(1);
-                assertThat(refused.errors()).startsWith("Error: ");
+                assertThat(refused.errors()).containsPattern("^(Warning: TLS handshake .*\n)?Error: ");
             }
         } finally {
             secure.destroyForcibly().waitFor();
