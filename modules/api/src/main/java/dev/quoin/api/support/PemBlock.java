@@ -55,7 +55,16 @@ public record PemBlock(String label, boolean encrypted, byte[] bytes) {
     /** Decodes the content as a certificate. */
     public X509Certificate certificate() throws CertificateException {
         CertificateFactory factory = CertificateFactory.getInstance("X.509");
-        return (X509Certificate) factory.generateCertificate(new ByteArrayInputStream(bytes));
+        try {
+            return (X509Certificate) factory.generateCertificate(new ByteArrayInputStream(bytes));
+        } catch (CertificateException e) {
+            String reason = String.valueOf(e.getMessage());
+            if (reason.contains("Empty issuer DN") || reason.contains("subject field is empty")) {
+                throw new CertificateException(
+                        reason + "; issue the certificate and its CA with a subject, such as a common name", e);
+            }
+            throw e;
+        }
     }
 
     /** Omits the bytes, which may be secret. */

@@ -48,7 +48,7 @@ final class Pem {
         try {
             return block.certificate();
         } catch (GeneralSecurityException e) {
-            throw new TlsException("x509: malformed certificate in " + file);
+            throw new TlsException("x509: malformed certificate in " + file + ": " + e.getMessage());
         }
     }
 

@@ -1,15 +1,14 @@
 package dev.quoin.ctl.client;
 
 import dev.quoin.api.auth.CertifiedKey;
-import dev.quoin.api.support.HostNameTrust;
+import dev.quoin.api.auth.Trust;
+import dev.quoin.api.support.EtcdTrust;
 import dev.quoin.ctl.text.Reason;
 import io.grpc.netty.GrpcSslContexts;
 import io.netty.handler.ssl.SslContext;
 import io.netty.handler.ssl.SslContextBuilder;
 import io.netty.handler.ssl.SslProvider;
 import java.io.IOException;
-import java.security.GeneralSecurityException;
-import java.security.KeyStore;
 import java.security.PrivateKey;
 import java.security.cert.X509Certificate;
 import java.util.List;
@@ -25,7 +24,7 @@ final class Tls {
         try {
             SslContextBuilder builder = GrpcSslContexts.configure(SslContextBuilder.forClient(), SslProvider.JDK);
             return builder.keyManager(keys(config)).trustManager(trust(config)).build();
-        } catch (IOException | GeneralSecurityException e) {
+        } catch (IOException e) {
             throw new TlsException("tls: " + Reason.of(e));
         }
     }
@@ -50,19 +49,13 @@ final class Tls {
         return new CertifiedKey(chain, key).keyManagers();
     }
 
-    static TrustManager trust(TlsConfig config) throws TlsException, IOException, GeneralSecurityException {
+    static TrustManager trust(TlsConfig config) throws TlsException {
         if (config.skipVerify()) {
             return new InsecureTrustManager();
         }
-        if (config.caFile().isEmpty()) {
-            return HostNameTrust.of(null);
-        }
-        KeyStore store = KeyStore.getInstance(KeyStore.getDefaultType());
-        store.load(null, null);
-        int number = 0;
-        for (X509Certificate certificate : Pem.certificates(config.caFile())) {
-            store.setCertificateEntry("ca" + number++, certificate);
-        }
-        return HostNameTrust.of(store);
+        return new EtcdTrust(
+                config.caFile().isEmpty()
+                        ? List.of(Trust.system().getAcceptedIssuers())
+                        : Pem.certificates(config.caFile()));
     }
 }

@@ -47,8 +47,8 @@ final class JavaTlsFallback {
                 if (!isClosed(cause)) {
                     ends.remove(end, false);
                 }
-            } else if (isClosed(cause) || isUntaken(cause)) {
-                ends.putIfAbsent(end, false);
+            } else if (isClosed(cause) || isUntaken(cause) || isKeyUsage(cause)) {
+                ends.merge(end, isKeyUsage(cause), Boolean::logicalOr);
                 if (ends.size() > MAX_ENTRIES) {
                     ends.pollFirstEntry();
                 }
@@ -80,6 +80,15 @@ final class JavaTlsFallback {
         return cause instanceof IOException
                 && (!(cause instanceof SSLException)
                         || String.valueOf(cause.getMessage()).contains("closed"));
+    }
+
+    /**
+     * Returns true if the remote certificate lacks the {@code digitalSignature} usage, which etcd does not require.
+     * This failure is remembered at once. Otherwise, two members could take turns at falling back and never connect.
+     */
+    private static boolean isKeyUsage(@Nullable Throwable cause) {
+        return cause instanceof SSLException
+                && String.valueOf(cause.getMessage()).contains("KEY_USAGE_BIT_INCORRECT");
     }
 
     private static boolean isUntaken(@Nullable Throwable cause) {

@@ -74,6 +74,10 @@ public final class TlsFailure {
             return "tls: client didn't provide a certificate, or has one that only Java's TLS supports;"
                     + " its next connection will use Java's TLS";
         }
+        if (message.contains("KEY_USAGE_BIT_INCORRECT")) {
+            return "tls: the certificate's key usage lacks digitalSignature, which only Java's TLS supports;"
+                    + " the next connection will use Java's TLS";
+        }
         Matcher alert = ALERT.matcher(message);
         if (alert.find()) {
             return "remote error: tls: "

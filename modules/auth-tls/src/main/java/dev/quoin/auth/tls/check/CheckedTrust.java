@@ -1,9 +1,10 @@
 package dev.quoin.auth.tls.check;
 
-import dev.quoin.api.support.HostNameTrust;
+import dev.quoin.api.support.EtcdTrust;
 import java.net.Socket;
 import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
+import java.util.List;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.X509ExtendedTrustManager;
 
@@ -12,54 +13,45 @@ public final class CheckedTrust extends X509ExtendedTrustManager {
     private final X509ExtendedTrustManager authorities;
     private final CertificateRules rules;
 
-    public CheckedTrust(X509ExtendedTrustManager authorities, CertificateRules rules) {
-        this.authorities = new HostNameTrust(authorities);
+    public CheckedTrust(List<X509Certificate> authorities, CertificateRules rules) {
+        this.authorities = new EtcdTrust(authorities);
         this.rules = rules;
     }
 
     @Override
     public void checkClientTrusted(X509Certificate[] chain, String type) throws CertificateException {
-        judge(chain, () -> authorities.checkClientTrusted(chain, type));
+        authorities.checkClientTrusted(chain, type);
+        rules.check(chain);
     }
 
     @Override
     public void checkServerTrusted(X509Certificate[] chain, String type) throws CertificateException {
-        judge(chain, () -> authorities.checkServerTrusted(chain, type));
+        authorities.checkServerTrusted(chain, type);
+        rules.check(chain);
     }
 
     @Override
     public void checkClientTrusted(X509Certificate[] chain, String type, Socket socket) throws CertificateException {
-        judge(chain, () -> authorities.checkClientTrusted(chain, type, socket));
+        authorities.checkClientTrusted(chain, type, socket);
+        rules.check(chain);
     }
 
     @Override
     public void checkServerTrusted(X509Certificate[] chain, String type, Socket socket) throws CertificateException {
-        judge(chain, () -> authorities.checkServerTrusted(chain, type, socket));
+        authorities.checkServerTrusted(chain, type, socket);
+        rules.check(chain);
     }
 
     @Override
     public void checkClientTrusted(X509Certificate[] chain, String type, SSLEngine engine) throws CertificateException {
-        judge(chain, () -> authorities.checkClientTrusted(chain, type, engine));
+        authorities.checkClientTrusted(chain, type, engine);
+        rules.check(chain);
     }
 
     @Override
     public void checkServerTrusted(X509Certificate[] chain, String type, SSLEngine engine) throws CertificateException {
-        judge(chain, () -> authorities.checkServerTrusted(chain, type, engine));
-    }
-
-    private void judge(X509Certificate[] chain, ChainValidation authority) throws CertificateException {
-        try {
-            authority.speak();
-        } catch (CertificateException e) {
-            throw GoErrorMessages.of(e, chain);
-        }
+        authorities.checkServerTrusted(chain, type, engine);
         rules.check(chain);
-    }
-
-    /** A chain validation, which throws if the chain is not trusted. */
-    @FunctionalInterface
-    private interface ChainValidation {
-        void speak() throws CertificateException;
     }
 
     @Override

@@ -5,7 +5,6 @@ import dev.quoin.api.auth.TlsMaterial;
 import dev.quoin.api.auth.TlsRules;
 import dev.quoin.api.auth.Trust;
 import dev.quoin.auth.tls.check.AnyServer;
-import dev.quoin.auth.tls.check.Authorities;
 import dev.quoin.auth.tls.check.CertificateRules;
 import dev.quoin.auth.tls.check.CheckedTrust;
 import dev.quoin.auth.tls.config.Side;
@@ -27,8 +26,7 @@ import javax.net.ssl.X509ExtendedTrustManager;
  * TLS material together with the file contents from which it was built.
  *
  * @param authorities all CAs in the CA file, including those outside their validity period
- * @param valid the CAs that were valid when the material was built; only these are trusted, because chain validation
- *     does not check the validity period of a trust anchor
+ * @param valid the CAs that were valid when the material was built; only these are trusted
  */
 record LoadedMaterial(
         TlsMaterial material, FileSet files, List<X509Certificate> authorities, List<X509Certificate> valid) {
@@ -50,7 +48,7 @@ record LoadedMaterial(
         CertificateRules limits = new CertificateRules(side.commonNames(), side.hostNames(), revoked(side, files));
         X509ExtendedTrustManager trust = side.auto()
                 ? new AnyServer()
-                : new CheckedTrust(new Authorities(valid.isEmpty() ? Trust.system() : Trust.in(valid)), limits);
+                : new CheckedTrust(valid.isEmpty() ? List.of(Trust.system().getAcceptedIssuers()) : valid, limits);
         return new LoadedMaterial(
                 new TlsMaterial(own, dialling, side.wanted(), trust, trust, rules, version), files, authorities, valid);
     }

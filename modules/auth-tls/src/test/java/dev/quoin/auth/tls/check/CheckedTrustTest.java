@@ -3,7 +3,6 @@ package dev.quoin.auth.tls.check;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.quoin.api.auth.Trust;
 import dev.quoin.testkit.auth.Authority;
 import dev.quoin.testkit.auth.IssuedCertificate;
 import java.security.cert.CertificateException;
@@ -12,17 +11,17 @@ import java.util.List;
 import java.util.Set;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLEngine;
+import javax.net.ssl.SSLParameters;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests that the extended key usage is enforced along the whole chain. */
-final class AuthoritiesTest {
+final class CheckedTrustTest {
     private final Authority top = Authority.named("top");
 
     private static CheckedTrust in(X509Certificate... authorities) {
-        return new CheckedTrust(
-                new Authorities(Trust.in(List.of(authorities))), new CertificateRules(List.of(), List.of(), Set.of()));
+        return new CheckedTrust(List.of(authorities), new CertificateRules(List.of(), List.of(), Set.of()));
     }
 
     @Test
@@ -84,6 +83,9 @@ final class AuthoritiesTest {
     void verifiesChainAndNameOfHostsThatJdkRejects(String host) throws Exception {
         String[] names = {"app_etcd", "etcd.1", "*.app_net"};
         SSLEngine engine = SSLContext.getDefault().createSSLEngine(host, 2379);
+        SSLParameters parameters = new SSLParameters();
+        parameters.setEndpointIdentificationAlgorithm("HTTPS");
+        engine.setSSLParameters(parameters);
         CheckedTrust trust = in(top.certificate());
         X509Certificate[] otherName =
                 top.certificate("app_etcd").hosts("app-etcd", "app_net").issue().chain();
