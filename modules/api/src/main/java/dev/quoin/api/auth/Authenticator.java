@@ -18,6 +18,14 @@ public interface Authenticator extends AutoCloseable {
     Optional<TlsMaterial> tls(Listener listener);
 
     /**
+     * Receives the check for reloaded TLS material. An authenticator that reloads material should keep the previous
+     * material until the new one has passed this check.
+     *
+     * <p>Thread: the one that opened the authenticator, at most once, before the transports start. Blocks: never.
+     */
+    default void checkReloadsWith(TlsCheck check) {}
+
+    /**
      * Returns the user identified by the credentials, or {@link Identity#anonymous} if they are unrecognized or
      * malformed.
      *

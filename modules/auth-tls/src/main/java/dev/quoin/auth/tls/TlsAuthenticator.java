@@ -3,6 +3,7 @@ package dev.quoin.auth.tls;
 import dev.quoin.api.auth.Authenticator;
 import dev.quoin.api.auth.Credentials;
 import dev.quoin.api.auth.Identity;
+import dev.quoin.api.auth.TlsCheck;
 import dev.quoin.api.auth.TlsMaterial;
 import dev.quoin.api.host.Host;
 import dev.quoin.auth.tls.check.CommonName;
@@ -53,6 +54,16 @@ final class TlsAuthenticator implements Authenticator {
     public Optional<TlsMaterial> tls(Listener listener) {
         MaterialSource source = listener == Listener.PEER ? peers : clients;
         return source == null ? Optional.empty() : Optional.of(source.current());
+    }
+
+    @Override
+    public void checkReloadsWith(TlsCheck check) {
+        if (clients != null) {
+            clients.checkReloadsWith(check, List.of(Listener.CLIENT, Listener.METRICS));
+        }
+        if (peers != null) {
+            peers.checkReloadsWith(check, List.of(Listener.PEER));
+        }
     }
 
     /** Identifies a user by certificate. As in etcd, this happens only if {@code --client-cert-auth} is set. */

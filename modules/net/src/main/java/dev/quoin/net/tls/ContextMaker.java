@@ -25,6 +25,7 @@ import java.security.SecureRandom;
 import java.security.cert.X509Certificate;
 import java.security.interfaces.ECPublicKey;
 import java.security.interfaces.EdECPublicKey;
+import java.security.interfaces.RSAPublicKey;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
@@ -68,6 +69,10 @@ final class ContextMaker {
                 .clientAuth(clientAuth(material.certificates()))
                 .sessionTimeout(SESSION.toSeconds());
         SslContext context = build(builder, material, protocols, java);
+        if (!CipherSuites.isAnyLeft(material.rules(), context.cipherSuites())) {
+            throw new SSLException("none of the cipher suites is supported: "
+                    + String.join(", ", material.rules().cipherSuites()));
+        }
         if (context instanceof OpenSslServerContext openSsl) {
             // OpenSSL issues no session tickets here without explicit keys.
             openSsl.sessionContext().setTicketKeys(ticketKey());
@@ -138,12 +143,28 @@ final class ContextMaker {
                 .build();
     }
 
-    private static boolean isNative(TlsMaterial material) {
+    static boolean isNative(TlsMaterial material) {
         return NativeTls.isAvailable()
-                && isNative(material.own().chain().getFirst())
-                && isNative(material.dialling().chain().getFirst())
+                && suitsNative(material.own(), material)
+                && suitsNative(material.dialling(), material)
                 // A CA with an unsupported key type probably issues certificates of that type too.
                 && Arrays.stream(material.clients().getAcceptedIssuers()).allMatch(ContextMaker::isNative);
+    }
+
+    /**
+     * Checks the key usage {@code digitalSignature}, the first bit. Without it, BoringSSL presents only an RSA
+     * certificate, and accepts none. The remote ends' certificates probably come from the same template as ours.
+     */
+    private static boolean suitsNative(CertifiedKey key, TlsMaterial material) {
+        X509Certificate leaf = key.chain().getFirst();
+        boolean[] usage = leaf.getKeyUsage();
+        if (usage == null || usage[0]) {
+            return isNative(leaf);
+        }
+        // Java's TLS has no RSA key exchange.
+        boolean needed = material.rules().cipherSuites().stream().anyMatch(suite -> suite.startsWith("TLS_RSA_"));
+        boolean verifies = material.certificates() != ClientCertificates.NONE;
+        return leaf.getPublicKey() instanceof RSAPublicKey && (needed || !verifies);
     }
 
     /** Returns true if the native library supports the certificate's key type for both clients and servers. */

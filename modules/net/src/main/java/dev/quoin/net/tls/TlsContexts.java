@@ -127,12 +127,7 @@ public final class TlsContexts {
     }
 
     private SslContext usable(TlsMaterial material, List<String> protocols, boolean java) throws SSLException {
-        SslContext context = ContextMaker.server(material, protocols, java, side == Authenticator.Listener.PEER);
-        if (!CipherSuites.isAnyLeft(material.rules(), context.cipherSuites())) {
-            throw new SSLException("none of the cipher suites is supported: "
-                    + String.join(", ", material.rules().cipherSuites()));
-        }
-        return context;
+        return ContextMaker.server(material, protocols, java, side == Authenticator.Listener.PEER);
     }
 
     /**

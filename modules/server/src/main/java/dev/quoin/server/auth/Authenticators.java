@@ -7,6 +7,7 @@ import dev.quoin.api.auth.Authenticator;
 import dev.quoin.api.auth.Credentials;
 import dev.quoin.api.auth.Identity;
 import dev.quoin.api.auth.PasswordCheck;
+import dev.quoin.api.auth.TlsCheck;
 import dev.quoin.api.auth.TlsMaterial;
 import dev.quoin.api.auth.TokenCheck;
 import dev.quoin.api.config.ConfigException;
@@ -139,6 +140,13 @@ public final class Authenticators implements Authenticator {
             }
         }
         return Optional.empty();
+    }
+
+    @Override
+    public void checkReloadsWith(TlsCheck check) {
+        for (Authenticator one : inOrder) {
+            one.checkReloadsWith(check);
+        }
     }
 
     @Override

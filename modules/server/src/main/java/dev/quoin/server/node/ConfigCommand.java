@@ -61,7 +61,9 @@ public final class ConfigCommand {
             MemoryBudget.ofLauncher().check(complete.node());
             PluginDirectories.requireSeen(complete.node());
             if (arguments.contains(CHECK)) {
-                new StartCheck(options, complete, providers).run();
+                new StartCheck(options, complete, providers)
+                        .run()
+                        .forEach(warning -> System.err.println("quoin: warning: " + warning));
                 out.println("configuration is valid");
             } else {
                 show(options, complete, providers.all(), arguments, out);

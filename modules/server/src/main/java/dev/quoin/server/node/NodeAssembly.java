@@ -239,7 +239,9 @@ final class NodeAssembly implements AutoCloseable {
                 Stream.concat(options.urls().listenClient().stream(), providers.transportUrls(settings).stream())
                         .toList(),
                 options.urls().listenPeer());
-        return Authenticators.open(providers.auth(), settings::of, context);
+        Authenticator opened = Authenticators.open(providers.auth(), settings::of, context);
+        opened.checkReloadsWith(new ListenerTlsCheck(options, settings, providers));
+        return opened;
     }
 
     /**

@@ -23,11 +23,13 @@ import dev.quoin.server.metrics.PrometheusMeters;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 
 /**
  * Runs the startup checks in the same order and with the same messages as a real start. It reads the configured files
- * and the data directory, but does not write to them or use the network.
+ * and the data directory, but does not write to them or use the network. It also completes TLS handshakes in memory,
+ * which a start omits to save time.
  */
 final class StartCheck {
     private final NodeOptions options;
@@ -41,11 +43,11 @@ final class StartCheck {
     }
 
     /**
-     * Runs the checks.
+     * Runs the checks, and returns the warnings.
      *
      * @throws ConfigException with the message that startup would fail with
      */
-    void run() {
+    List<String> run() {
         ConfigValues values = settings.node();
         Logging.check(values);
         ThreadHost host = new ThreadHost(new PrometheusMeters(false), new FileDisk(true, EncryptionKeys.read(values)));
@@ -53,7 +55,7 @@ final class StartCheck {
         if (audit != null) {
             AuditLog.check(audit);
         }
-        certificates(host);
+        List<String> warnings = certificates(host);
         data();
         options.auth().check(host);
         ArchiveChoice archive = providers.archive();
@@ -61,10 +63,11 @@ final class StartCheck {
             BackupKeys.sealing(values, host.disk().sealing());
             archive.open(settings).close();
         }
+        return warnings;
     }
 
     /** Checks the certificates. If a provider generates certificates, they are written to a temporary directory. */
-    private void certificates(ThreadHost host) {
+    private List<String> certificates(ThreadHost host) {
         Path dir = null;
         try {
             dir = Files.createTempDirectory("quoin-check");
@@ -73,6 +76,7 @@ final class StartCheck {
             Authenticator authenticator = Authenticators.open(providers.auth(), settings::of, context);
             try {
                 NodeAssembly.requireTls(options.urls(), providers.transportUrls(settings), authenticator);
+                return new ListenerTlsCheck(options, settings, providers).checkAll(authenticator);
             } finally {
                 authenticator.close();
             }

@@ -1,5 +1,7 @@
 package dev.quoin.auth.tls.material;
 
+import dev.quoin.api.auth.Authenticator.Listener;
+import dev.quoin.api.auth.TlsCheck;
 import dev.quoin.api.auth.TlsMaterial;
 import dev.quoin.api.auth.TlsRules;
 import dev.quoin.api.host.Clock;
@@ -11,6 +13,7 @@ import dev.quoin.auth.tls.pem.BadFileException;
 import java.security.cert.X509Certificate;
 import java.time.Instant;
 import java.util.List;
+import javax.net.ssl.SSLException;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -20,7 +23,8 @@ import org.slf4j.LoggerFactory;
  * Calls to {@link #poll} must not overlap.
  *
  * <p>The files are not replaced atomically. New material is therefore loaded only if two consecutive polls find the
- * same contents and those contents are complete and consistent. Until then, the old material stays in use.
+ * same contents, those contents are complete and consistent, and a handshake with them succeeds. Until then, the old
+ * material stays in use.
  */
 public final class MaterialSource {
     private static final Logger LOG = LoggerFactory.getLogger(MaterialSource.class);
@@ -33,6 +37,10 @@ public final class MaterialSource {
     private volatile LoadedMaterial current;
     private volatile @Nullable String fault;
     private @Nullable FileSet seen;
+    private volatile @Nullable Trial trial;
+
+    /** The member's check, and the listeners that serve this material. */
+    private record Trial(TlsCheck check, List<Listener> listeners) {}
 
     /**
      * Loads the initial material.
@@ -66,6 +74,11 @@ public final class MaterialSource {
     /** Returns the material that listeners currently use. */
     public TlsMaterial current() {
         return current.material();
+    }
+
+    /** Requires changed files to pass a check for each of the listeners. Any thread may call this method. */
+    public void checkReloadsWith(TlsCheck check, List<Listener> listeners) {
+        trial = new Trial(check, listeners);
     }
 
     /** Polls the files. Returns true if they are changing and should be polled again soon. */
@@ -110,6 +123,9 @@ public final class MaterialSource {
         if (!sameFiles && !LoadedMaterial.isValid(own, now())) {
             throw new BadFileException(side.own().certificate(), LoadedMaterial.expiryMessage(own));
         }
+        if (!sameFiles) {
+            requireHandshake(fresh.material());
+        }
         current = fresh;
         fault = null;
         reloads.increment();
@@ -120,6 +136,20 @@ public final class MaterialSource {
                 .addKeyValue("not-after", own.getNotAfter().toInstant())
                 .addKeyValue("version", fresh.material().version())
                 .log("loaded new TLS certificates; open connections keep the previous ones");
+    }
+
+    private void requireHandshake(TlsMaterial material) throws BadFileException {
+        Trial required = trial;
+        if (required == null) {
+            return;
+        }
+        try {
+            for (Listener listener : required.listeners()) {
+                required.check().verify(listener, material);
+            }
+        } catch (SSLException e) {
+            throw new BadFileException(side.own().certificate(), String.valueOf(e.getMessage()));
+        }
     }
 
     /** Logs an error, unless it is the same as the previous one. */

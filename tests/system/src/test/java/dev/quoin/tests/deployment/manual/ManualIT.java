@@ -90,7 +90,13 @@ class ManualIT {
 
     @Test
     void newTlsCluster() throws IOException {
-        run(Page.of("security"), "Create certificates", "Start a new cluster with TLS", "Connect a client");
+        run(
+                Page.of("security"),
+                "Create certificates",
+                "Start a new cluster with TLS",
+                "Connect a client",
+                "Renew certificates",
+                "Rotate the CA");
     }
 
     @Test

@@ -1,0 +1,135 @@
+package dev.quoin.server.node;
+
+import dev.quoin.api.auth.Authenticator;
+import dev.quoin.api.auth.Authenticator.Listener;
+import dev.quoin.api.auth.ClientCertificates;
+import dev.quoin.api.auth.TlsCheck;
+import dev.quoin.api.auth.TlsMaterial;
+import dev.quoin.api.config.ConfigException;
+import dev.quoin.api.support.HostNames;
+import dev.quoin.api.transport.ListenUrl;
+import dev.quoin.api.transport.UrlAuthority;
+import dev.quoin.net.client.NetOptions;
+import dev.quoin.net.tls.TlsFailure;
+import dev.quoin.net.tls.TrialHandshake;
+import dev.quoin.server.config.ListenUrls;
+import dev.quoin.server.config.NodeOptions;
+import dev.quoin.server.config.Settings;
+import java.net.URI;
+import java.security.cert.CertificateException;
+import java.security.cert.X509Certificate;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.stream.Stream;
+import javax.net.ssl.SSLException;
+import org.slf4j.LoggerFactory;
+
+/** Tests the TLS material of the listeners that have a TLS URL, for reloads and for {@code config --check}. */
+final class ListenerTlsCheck implements TlsCheck {
+    private final NodeOptions options;
+    private final Settings settings;
+    private final Providers providers;
+
+    ListenerTlsCheck(NodeOptions options, Settings settings, Providers providers) {
+        this.options = options;
+        this.settings = settings;
+        this.providers = providers;
+    }
+
+    @Override
+    public void verify(Listener listener, TlsMaterial material) throws SSLException {
+        Optional<String> warning = check(listener, material);
+        if (warning.isPresent()) {
+            LoggerFactory.getLogger(ListenerTlsCheck.class).warn("{}", warning.get());
+        }
+    }
+
+    /**
+     * Tests the current material of all listeners, and returns the warnings.
+     *
+     * @throws ConfigException if a listener that the member needs cannot complete a handshake
+     */
+    List<String> checkAll(Authenticator authenticator) {
+        List<String> warnings = new ArrayList<>();
+        for (Listener listener : Listener.values()) {
+            Optional<TlsMaterial> material = authenticator.tls(listener);
+            try {
+                if (material.isPresent()) {
+                    check(listener, material.get()).ifPresent(warnings::add);
+                }
+            } catch (SSLException e) {
+                String reason = String.valueOf(e.getMessage());
+                // A single member works without its peer port.
+                if (listener != Listener.PEER
+                        || options.joining().cluster().texts().size() > 1) {
+                    throw new ConfigException(reason);
+                }
+                warnings.add(reason);
+            }
+        }
+        return warnings;
+    }
+
+    private Optional<String> check(Listener listener, TlsMaterial material) throws SSLException {
+        if (urls(listener).noneMatch(ListenUrl::isTls)) {
+            return Optional.empty();
+        }
+        boolean peer = listener == Listener.PEER;
+        try {
+            TrialHandshake.run(
+                    listener,
+                    material,
+                    peer || NetOptions.of(settings.of(NetOptions.KEYS)).nativeTls());
+        } catch (SSLException e) {
+            throw new SSLException(
+                    "the " + listener.name().toLowerCase(Locale.ROOT) + " port cannot complete a handshake with its "
+                            + material.key().getAlgorithm() + " certificate: " + e.getMessage()
+                            + (material.rules().cipherSuites().isEmpty()
+                                    ? ""
+                                    : "; check that --cipher-suites fits this key type"),
+                    e);
+        }
+        return peer ? peerRejection(material) : Optional.empty();
+    }
+
+    /** A rejection is only a warning, because the other members may have other CAs or allow other names. */
+    private Optional<String> peerRejection(TlsMaterial material) {
+        try {
+            material.servers().checkServerTrusted(material.own().chain().toArray(X509Certificate[]::new), "UNKNOWN");
+            // Without CAs, as with --peer-auto-tls, members verify no host names.
+            if (material.servers().getAcceptedIssuers().length > 0) {
+                requireAdvertisedHosts(HostNames.of(material.own().chain().getFirst()));
+            }
+            if (material.certificates() != ClientCertificates.NONE) {
+                material.clients()
+                        .checkClientTrusted(material.dialling().chain().toArray(X509Certificate[]::new), "UNKNOWN");
+            }
+            return Optional.empty();
+        } catch (CertificateException | RuntimeException e) {
+            return Optional.of("members with the same TLS settings will reject this member's peer certificate: "
+                    + TlsFailure.text(e)
+                    + "; issue it again, or add its issuer to --peer-trusted-ca-file if that is unknown");
+        }
+    }
+
+    private void requireAdvertisedHosts(HostNames hosts) throws CertificateException {
+        for (URI url : options.urls().advertisePeer()) {
+            if (ListenUrl.isTls(url) && !ListenUrl.isUnix(url) && !hosts.cover(UrlAuthority.host(url))) {
+                throw new CertificateException("its subject alternative names do not cover " + url);
+            }
+        }
+    }
+
+    private Stream<URI> urls(Listener listener) {
+        ListenUrls urls = options.urls();
+        return switch (listener) {
+            case CLIENT ->
+                Stream.of(urls.listenClient(), urls.clientHttp(), providers.transportUrls(settings))
+                        .flatMap(List::stream);
+            case PEER -> urls.listenPeer().stream();
+            case METRICS -> urls.metrics().stream();
+        };
+    }
+}
