@@ -132,6 +132,7 @@ final class Services {
                         limits,
                         authorizer,
                         storage.auth.arriving,
+                        cluster.proposer::countRefusal,
                         host.clock()),
                 authorizer,
                 storage.auth.arriving,

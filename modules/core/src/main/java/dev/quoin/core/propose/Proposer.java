@@ -171,6 +171,13 @@ public final class Proposer {
         return failed.sum() + pending.failed();
     }
 
+    /**
+     * Counts a write that a sick member has refused. On etcd, it would have failed as a proposal, and raised an alert.
+     */
+    public void countRefusal() {
+        failed.increment();
+    }
+
     private void offer(long id, byte[] command, Priority priority, Caller caller, boolean waitsForLeader) {
         Offer offer = new Offer(id, command, priority, caller, waitsForLeader);
         if (consensus.reportsTerms()) {

@@ -54,6 +54,7 @@ public final class CallAdmission {
     private final Authorizer authorizer;
     private final PendingLogins logins;
     private final RepeatedRefusals refusals;
+    private final Runnable onRefusedWrite;
 
     /**
      * Creates the check.
@@ -70,7 +71,9 @@ public final class CallAdmission {
             RequestOptions limits,
             Authorizer authorizer,
             PendingLogins logins,
+            Runnable onRefusedWrite,
             Clock clock) {
+        this.onRefusedWrite = onRefusedWrite;
         this.refusals = new RepeatedRefusals(clock);
         this.relay = relay;
         this.limits = limits;
@@ -97,7 +100,7 @@ public final class CallAdmission {
         if (consensus.isIsolated() && kind(method, request).needsCluster()) {
             // Go clients repeat the call, so those without another member still wait for the isolation to end.
             if (relay.refusesInIsolation(call) && (!lacksLeader || isRepeatedLogin(method, call))) {
-                refuse(method, call, lacksLeader);
+                refuse(method, kind(method, request), call, lacksLeader);
                 return;
             }
             call.preferOtherMembers();
@@ -116,7 +119,7 @@ public final class CallAdmission {
             if (kind == CallKind.LOCAL && (isUnable || mustFailHealthCheck(rules))) {
                 call.fail(StatusCode.UNAVAILABLE, Referrals.STUCK);
             } else if (isUnable) {
-                refuse(method, call, relay.staysStuck());
+                refuse(method, kind, call, relay.staysStuck());
             } else {
                 local.handle(call, message);
             }
@@ -148,7 +151,10 @@ public final class CallAdmission {
         return method == EtcdMethods.AUTHENTICATE && call.header(TOKEN) != null;
     }
 
-    private void refuse(EtcdMethods method, Call call, boolean mayBeFinal) {
+    private void refuse(EtcdMethods method, CallKind kind, Call call, boolean mayBeFinal) {
+        if (!kind.isRead()) {
+            onRefusedWrite.run();
+        }
         // A login on any other member would have replaced the token.
         if (mayBeFinal
                 && isRepeatedLogin(method, call)

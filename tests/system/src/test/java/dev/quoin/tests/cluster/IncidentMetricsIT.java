@@ -57,7 +57,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Puts an etcd cluster and a Quoin cluster through the same incidents. Both must show exactly the same
- * {@link Symptom}s, except that a slow disk must not delay Quoin's calls.
+ * {@link Symptom}s, except that a slow disk or a lasting isolation must not delay Quoin's calls.
  *
  * <p>Alerts fire on lasting conditions, so the test scrapes repeatedly until one interval shows the expected symptoms.
  * {@code -Dquoin.incidents.seconds=60} makes the intervals long enough to include periodic work.
@@ -74,7 +74,7 @@ class IncidentMetricsIT {
     private static final Set<Symptom> WRITING = with(
             IDLE, CALLS, CLIENT_BYTES_IN, CLIENT_BYTES_OUT, COMMITTED_PROPOSALS, APPLIED_PROPOSALS, FSYNCS, COMMITS);
     private static final Set<Symptom> ALONE =
-            with(RUNNING, CALLS, CLIENT_BYTES_IN, SEND_FAILURES, FAILED_CALLS, SLOW_CALLS, FAILED_PROPOSALS);
+            Set.of(MEMORY, CALLS, CLIENT_BYTES_IN, SEND_FAILURES, FAILED_CALLS, FAILED_PROPOSALS);
     private static final Set<Symptom> FULL =
             with(IDLE, CALLS, CLIENT_BYTES_IN, FAILED_CALLS, SIZE_AT_QUOTA, USE_ABOVE_HALF_OF_QUOTA);
 
@@ -118,7 +118,7 @@ class IncidentMetricsIT {
 
             follower.gate().refuse(port -> true);
             majority.forEach(member -> member.gate().refuse(port -> !connects(majority, port, member.gate())));
-            expect(store + ", partition, minority", List.of(follower), ALONE);
+            expectAlone(store + ", partition, minority", List.of(follower), program);
             expect(store + ", partition, majority", majority, with(WRITING, SEND_FAILURES));
             Metrics partitioned = scrape(follower);
             members.all().forEach(member -> member.gate().refuse(port -> false));
@@ -130,7 +130,7 @@ class IncidentMetricsIT {
             follower.kill();
             expect(store + ", dead member", majority, with(WRITING, SEND_FAILURES));
             majority.getFirst().kill();
-            expect(store + ", no quorum", members.up(), ALONE);
+            expectAlone(store + ", no quorum", members.up(), program);
 
             follower.start();
             majority.getFirst().start();
@@ -148,27 +148,30 @@ class IncidentMetricsIT {
         }
     }
 
+    /** An isolated Quoin member refuses calls at once and ends its streams, so that their clients use other members. */
+    private void expectAlone(String incident, List<Member> members, ServerProgram program) {
+        boolean isQuoin = program.kind() == ServerProgram.Kind.QUOIN;
+        expect(incident, members, isQuoin ? ALONE : with(ALONE, SLOW_CALLS, ONE_WATCH_STREAM, ONE_LEASE_STREAM));
+    }
+
     /** Waits for an interval in which the members together show the expected symptoms and no others. */
     private void expect(String incident, List<Member> members, Set<Symptom> expected, Symptom... ignored) {
         List<MemberClient> clients = members.stream()
                 .map(member -> member.client(Duration.ofHours(1)))
                 .toList();
         try {
-            Map<MemberClient, ApiStream> renewals = new HashMap<>();
-            for (MemberClient client : clients) {
-                client.api().open(EtcdMethods.WATCH);
-                renewals.put(client, client.api().open(EtcdMethods.LEASE_KEEP_ALIVE));
-            }
+            Map<EtcdMethods, Map<MemberClient, ApiStream>> streams =
+                    Map.of(EtcdMethods.WATCH, new HashMap<>(), EtcdMethods.LEASE_KEEP_ALIVE, new HashMap<>());
             long deadline =
                     System.nanoTime() + Eventually.TIMEOUT.plusSeconds(SECONDS).toNanos();
             Set<Symptom> seen;
             do {
-                // Client libraries reopen this stream, which a Quoin member ends when it becomes isolated.
-                for (MemberClient client : clients) {
-                    if (renewals.get(client).hasEnded()) {
-                        renewals.put(client, client.api().open(EtcdMethods.LEASE_KEEP_ALIVE));
-                    }
-                }
+                // A member may still be isolated at first, and end the streams. Client libraries reopen them.
+                streams.forEach((method, open) -> clients.forEach(client -> open.compute(
+                        client,
+                        (_, stream) -> stream == null || stream.hasEnded() && expected.containsAll(RUNNING)
+                                ? client.api().open(method)
+                                : stream)));
                 seen = observe(members, expected.contains(CALLS) ? clients : List.of());
                 List.of(ignored).forEach(seen::remove);
             } while (!seen.equals(expected) && System.nanoTime() - deadline < 0);

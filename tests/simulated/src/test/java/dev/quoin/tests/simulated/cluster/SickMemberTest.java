@@ -107,6 +107,7 @@ class SickMemberTest {
 
         assertThat(watch.wasSentAway()).isTrue();
         assertThat(follower.put("key", "").wasUnprocessed()).isTrue();
+        assertThat(follower.metric("etcd_server_proposals_failed_total")).isEqualTo(1);
         assertThat(follower.call(EtcdMethods.KV_RANGE, STALE_GET).isOk()).isTrue();
 
         cluster.network.mend();
