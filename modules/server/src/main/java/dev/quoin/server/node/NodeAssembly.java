@@ -270,8 +270,13 @@ final class NodeAssembly implements AutoCloseable {
     /** Runs after the certificates and keys have been checked, so that a mistake in them leaves etcd's data usable. */
     private void importEtcdData() {
         new StartupImport(options)
-                .run(new MemberWriter(
-                        providers.backend(), settings.of(providers.backend()), providers.consensus(), disk.sealing()));
+                .run(
+                        authenticator,
+                        new MemberWriter(
+                                providers.backend(),
+                                settings.of(providers.backend()),
+                                providers.consensus(),
+                                disk.sealing()));
     }
 
     private MemberHome memberHome(@Nullable AutoRepair repair) {

@@ -1,11 +1,20 @@
 package dev.quoin.server.node;
 
+import dev.quoin.api.auth.Authenticator;
+import dev.quoin.api.auth.TlsMaterial;
 import dev.quoin.api.config.ConfigException;
+import dev.quoin.api.consensus.LogSeed;
 import dev.quoin.api.peer.ClusterException;
+import dev.quoin.api.storage.ReadView;
 import dev.quoin.api.storage.StorageException;
+import dev.quoin.api.support.HostNames;
+import dev.quoin.api.transport.UrlAuthority;
+import dev.quoin.core.cluster.ClusterTable;
 import dev.quoin.core.etcdformat.EtcdDirectory;
 import dev.quoin.core.etcdformat.Restored;
+import dev.quoin.core.peer.PeerDirectory;
 import dev.quoin.core.snapshot.ProgressLog;
+import dev.quoin.protocol.rpc.Member;
 import dev.quoin.server.config.NodeOptions;
 import dev.quoin.server.data.DurableDirectories;
 import dev.quoin.server.data.EtcdSource;
@@ -13,9 +22,11 @@ import dev.quoin.server.data.InPlaceImport;
 import dev.quoin.server.data.MemberWriter;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.net.URI;
 import java.nio.file.FileSystemException;
 import java.nio.file.Path;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -25,11 +36,13 @@ final class StartupImport {
 
     private final boolean enabled;
     private final Path dataDir;
+    private final List<URI> advertised;
     private final InPlaceImport files;
 
     StartupImport(NodeOptions options) {
         enabled = options.joining().importsEtcd();
         dataDir = options.identity().dataDir();
+        advertised = options.urls().advertisePeer();
         files = new InPlaceImport(dataDir, options.identity().walDir());
     }
 
@@ -54,12 +67,12 @@ final class StartupImport {
      *
      * @throws ConfigException without a cause, so that automatic repair does not take it for damage to Quoin's files
      */
-    void run(MemberWriter writer) {
+    void run(Authenticator authenticator, MemberWriter writer) {
         if (!enabled) {
             return;
         }
         try {
-            List<Path> kept = files.run((wal, newData, newLog) -> convert(writer, wal, newData, newLog));
+            List<Path> kept = files.run((wal, newData, newLog) -> convert(authenticator, writer, wal, newData, newLog));
             if (!kept.isEmpty()) {
                 LOG.atWarn()
                         .addKeyValue("snap-files", kept.getFirst())
@@ -77,7 +90,8 @@ final class StartupImport {
         }
     }
 
-    private void convert(MemberWriter writer, Path wal, Path newData, Path newLog) throws IOException {
+    private void convert(Authenticator authenticator, MemberWriter writer, Path wal, Path newData, Path newLog)
+            throws IOException {
         try (EtcdDirectory etcd = EtcdSource.open(dataDir, wal, "use quoinutl import --discard-v2-keys")) {
             LOG.atInfo()
                     .addKeyValue("data-dir", dataDir)
@@ -90,12 +104,42 @@ final class StartupImport {
             }
             ProgressLog progress = new ProgressLog(System::nanoTime, "loading etcd's keys");
             long size = etcd.database().size();
-            writer.write(
-                    newData,
-                    newLog,
-                    etcd.identity(),
-                    store -> Restored.takeOver(etcd, store, bytes -> progress.show(bytes, size)));
+            writer.write(newData, newLog, etcd.identity(), store -> {
+                LogSeed seed = Restored.takeOver(etcd, store, bytes -> progress.show(bytes, size));
+                try (ReadView view = store.openView()) {
+                    requireVerifiable(
+                            ClusterTable.members(view), etcd.identity().memberId(), authenticator);
+                }
+                return seed;
+            });
         }
+    }
+
+    /**
+     * Refuses a member whose certificate fits none of its registered URLs. It works among etcd members, which send to
+     * any admitted caller, and would be cut off only when they are migrated too.
+     */
+    private void requireVerifiable(List<Member> members, long id, Authenticator authenticator) {
+        TlsMaterial tls = authenticator.tls(Authenticator.Listener.PEER).orElse(null);
+        List<URI> urls = members.stream()
+                .filter(member -> member.getID() == id)
+                .flatMap(member -> PeerDirectory.urls(member).stream())
+                .toList();
+        if (members.size() > 1 && !urls.isEmpty() && urls.stream().noneMatch(url -> isVerifiable(url, tls))) {
+            throw new IllegalArgumentException("the member has no peer certificate for its registered URLs " + urls
+                    + "; start etcd again, and replace the certificate or run: quoinctl member update "
+                    + Long.toHexString(id) + " --peer-urls=URL");
+        }
+    }
+
+    private boolean isVerifiable(URI url, @Nullable TlsMaterial tls) {
+        // A proxy may terminate TLS at a URL that the member advertises, or for a member without a certificate.
+        if (tls == null || advertised.contains(url) || !"https".equals(url.getScheme())) {
+            return true;
+        }
+        // Automatic TLS has no CA, and verifies no host.
+        return tls.servers().getAcceptedIssuers().length == 0
+                || HostNames.of(tls.own().chain().getFirst()).cover(UrlAuthority.host(url));
     }
 
     private ConfigException failure(Exception e) {

@@ -1,47 +1,43 @@
 package dev.quoin.tests.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.google.protobuf.Message;
 import dev.quoin.protocol.method.EtcdMethods;
 import dev.quoin.protocol.rpc.MemberUpdateRequest;
 import dev.quoin.testkit.auth.Authority;
+import dev.quoin.tests.harness.NodeSpec;
+import dev.quoin.tests.harness.Peer;
+import dev.quoin.tests.harness.Ports;
+import dev.quoin.tests.harness.ServerProgram;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Enables peer TLS in the order of some etcd guides: all URL updates first, and then the restarts. */
+/** Tests members that cannot be dialed at their registered peer URLs. */
 class PeerUrlUpdateIT {
     @TempDir
     Path directory;
 
-    @Test
-    void allMembersServeAfterEachUpdateAndRestart() throws IOException {
+    @BeforeEach
+    void writeCertificates() throws IOException {
         Authority authority = Authority.named("ca");
         Files.writeString(directory.resolve("ca.crt"), authority.pem());
         authority.certificate("member").hosts("127.0.0.1").issue().write(directory, "member");
+    }
+
+    /** Enables peer TLS in the order of some etcd guides: all URL updates first, and then the restarts. */
+    @Test
+    void allMembersServeAfterEachUpdateAndRestart() {
         try (Members members = Members.initialMembers(directory, 3)) {
-            members.each(spec -> spec.flag(
-                                    "--peer-cert-file",
-                                    directory.resolve("member.crt").toString())
-                            .flag(
-                                    "--peer-key-file",
-                                    directory.resolve("member.key").toString())
-                            .flag(
-                                    "--peer-trusted-ca-file",
-                                    directory.resolve("ca.crt").toString())
-                            .flag("--peer-client-cert-auth", "true"))
-                    .start();
+            members.each(this::certify).start();
             for (Member member : members.all()) {
-                MemberUpdateRequest update = MemberUpdateRequest.newBuilder()
-                        .setID(member.id())
-                        .addPeerURLs(secure(member.gate().url()))
-                        .build();
-                try (MemberClient client = members.leader().client()) {
-                    client.api().call(EtcdMethods.MEMBER_UPDATE, update, Message.class);
-                }
+                update(members, member, secure(member.gate().url()));
                 assertAllServe(members);
             }
             Member last = members.get(2);
@@ -60,6 +56,53 @@ class PeerUrlUpdateIT {
                 member.start();
                 assertAllServe(members);
             }
+        }
+    }
+
+    @Test
+    void migratesMemberWithOutdatedUrlOnlyIfItsCertificateFits() {
+        assumeTrue(Peer.findOfServedVersion().isPresent(), Peer.tooOld());
+        ServerProgram etcd = Peer.findOfServedVersion().orElseThrow().server();
+        try (Members members = Members.initialMembers(directory, List.of(etcd, etcd, etcd))) {
+            members.each(this::certify)
+                    .each(spec -> spec.environment("QUOIN_IMPORT_ETCD_DATA", "true"))
+                    .start();
+            Member moved = members.get(0);
+            int closed = Ports.free().peer();
+            update(members, moved, "https://127.0.0.2:" + closed);
+            assertAllServe(members);
+            moved.stop();
+            moved.spec().program(ServerProgram.underTest());
+            assertThat(moved.spec().command().run("", Eventually.TIMEOUT).errors())
+                    .contains("no peer certificate for its registered URLs", "quoinctl member update");
+
+            moved.spec().program(etcd);
+            moved.start();
+            update(members, moved, "https://127.0.0.1:" + closed);
+            assertAllServe(members);
+            for (Member member : members.all()) {
+                member.stop();
+                member.spec().program(ServerProgram.underTest());
+                member.start();
+                assertAllServe(members);
+            }
+        }
+    }
+
+    private void certify(NodeSpec spec) {
+        spec.flag("--peer-cert-file", directory.resolve("member.crt").toString())
+                .flag("--peer-key-file", directory.resolve("member.key").toString())
+                .flag("--peer-trusted-ca-file", directory.resolve("ca.crt").toString())
+                .flag("--peer-client-cert-auth", "true");
+    }
+
+    private static void update(Members members, Member member, String url) {
+        MemberUpdateRequest update = MemberUpdateRequest.newBuilder()
+                .setID(member.id())
+                .addPeerURLs(url)
+                .build();
+        try (MemberClient client = members.leader().client()) {
+            client.api().call(EtcdMethods.MEMBER_UPDATE, update, Message.class);
         }
     }
 
