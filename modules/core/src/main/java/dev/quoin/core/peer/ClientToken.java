@@ -1,12 +1,13 @@
 package dev.quoin.core.peer;
 
+import com.google.protobuf.InvalidProtocolBufferException;
 import dev.quoin.api.transport.Call;
 import dev.quoin.core.wire.PrivateFields;
 import dev.quoin.protocol.rpc.MemberPromoteRequest;
 
 /**
- * Carries a client's token in a request forwarded to the leader. A Quoin leader trusts the forwarding member and
- * ignores the token. An etcd leader authenticates the client itself.
+ * Carries a client's token in a request forwarded to the leader. A Quoin leader trusts the forwarding member, and does
+ * not get the token. An etcd leader authenticates the client itself.
  */
 public final class ClientToken {
     private ClientToken() {}
@@ -21,6 +22,19 @@ public final class ClientToken {
             return request;
         }
         return PrivateFields.text(request.toBuilder(), token).build();
+    }
+
+    /** Returns the request of a peer RPC without any token. */
+    static byte[] without(String method, byte[] request) {
+        if (!method.equals("member-promote")) {
+            return request;
+        }
+        try {
+            long id = MemberPromoteRequest.parseFrom(request).getID();
+            return MemberPromoteRequest.newBuilder().setID(id).build().toByteArray();
+        } catch (InvalidProtocolBufferException e) {
+            throw new IllegalArgumentException("not a request to promote", e);
+        }
     }
 
     /** Returns the request's token, or an empty string if it has none. */

@@ -42,7 +42,7 @@ public final class FallbackPeerRpcClient {
             });
             return;
         }
-        transport.call(peer, method, request, new Completion<>() {
+        transport.call(peer, method, ClientToken.without(method, request), new Completion<>() {
             @Override
             public void done(byte[] reply) {
                 done.done(reply);
@@ -57,6 +57,12 @@ public final class FallbackPeerRpcClient {
                 }
             }
         });
+    }
+
+    /** Sends an RPC to a member that is known to run Quoin. */
+    void queryQuoin(PeerTransport transport, URI peer, String method, byte[] request, Completion<byte[]> done) {
+        etcdPeers.remove(peer);
+        transport.call(peer, method, ClientToken.without(method, request), done);
     }
 
     /**

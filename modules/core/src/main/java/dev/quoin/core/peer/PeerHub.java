@@ -227,7 +227,22 @@ public final class PeerHub implements PeerTransport {
     /** Sends an RPC, using etcd's protocol if the peer runs etcd. */
     @Override
     public void call(URI peer, String method, byte[] request, Completion<byte[]> done) {
-        rpcClient.query(transport, peer, method, request, done);
+        if (isConnectedQuoinMember(peer)) {
+            // An unrelated etcd may listen at an outdated URL, and would report every lease as expired.
+            rpcClient.queryQuoin(transport, peer, method, request, done);
+        } else {
+            rpcClient.query(transport, peer, method, request, done);
+        }
+    }
+
+    private boolean isConnectedQuoinMember(URI url) {
+        for (Map.Entry<Long, List<URI>> member : peerUrls.entrySet()) {
+            long id = member.getKey();
+            if (member.getValue().contains(url) && activeNanos(id) >= 0 && language(id) == PeerLanguage.OWN) {
+                return true;
+            }
+        }
+        return false;
     }
 
     @Override

@@ -130,7 +130,7 @@ class EarlyMembersTest {
     }
 
     /** Records received messages. */
-    private static final class Engine implements PeerHandler {
+    static final class Engine implements PeerHandler {
         private final List<String> received = new ArrayList<>();
 
         @Override

@@ -11,6 +11,7 @@ import dev.quoin.api.peer.ClusterException.Reason;
 import dev.quoin.api.transport.Page;
 import dev.quoin.api.transport.PageRequest;
 import dev.quoin.api.transport.Pages;
+import dev.quoin.core.wire.PrivateFields;
 import dev.quoin.protocol.error.EtcdError;
 import dev.quoin.protocol.rpc.LeaseKeepAliveRequest;
 import dev.quoin.protocol.rpc.LeaseKeepAliveResponse;
@@ -203,6 +204,33 @@ class EtcdPeerRpcsTest {
                         .getHeader()
                         .getClusterId())
                 .isEqualTo(0xc1);
+    }
+
+    @Test
+    void ignoresEtcdAtOutdatedUrlOfConnectedMember() {
+        servePage(200, "c2", "{\"etcdserver\":\"3.6.5\"}");
+        query(VersionRpc.METHOD, new byte[0]);
+        connectEchoingLeader("lease-keep-alive");
+
+        assertThat(query("lease-keep-alive", new byte[] {8, 1}).result()).containsExactly(8, 1);
+    }
+
+    @Test
+    void sendsNoClientTokenToQuoinLeader() {
+        connectEchoingLeader("member-promote");
+        MemberPromoteRequest plain = MemberPromoteRequest.newBuilder().setID(3).build();
+
+        assertThat(reply(
+                        "member-promote",
+                        PrivateFields.text(plain.toBuilder(), "token").build()))
+                .isEqualTo(plain.toByteArray());
+    }
+
+    private void connectEchoingLeader(String rpc) {
+        leader.respond(rpc, (request, reply) -> reply.done(request));
+        leader.start(new EarlyMembersTest.Engine());
+        network.locate(PEER, 2);
+        asking.setPeer(2, List.of(PEER));
     }
 
     @Test

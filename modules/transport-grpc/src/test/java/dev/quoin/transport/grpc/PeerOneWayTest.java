@@ -42,6 +42,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.FutureTask;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
@@ -137,7 +138,8 @@ final class PeerOneWayTest {
         Member one = start(1, "http", new ClearText());
         URI wrong = freeUrl("http");
         one.transport.setPeer(2, List.of(wrong));
-        try (Socket etcd = new Socket(HOST, one.url.getPort())) {
+        try (Socket etcd = new Socket(HOST, one.url.getPort());
+                Socket appends = new Socket(HOST, one.url.getPort())) {
             String request = """
                     GET /raft/stream/message/2 HTTP/1.1\r
                     X-Server-Version: 3.7.0\r
@@ -147,10 +149,13 @@ final class PeerOneWayTest {
                     """;
             etcd.getOutputStream().write(request.getBytes(UTF_8));
             await(() -> one.transport.language(2) == PeerLanguage.ETCD);
+            appends.getOutputStream().write(request.replace("message", "msgapp").getBytes(UTF_8));
+            await(() -> one.transport.activeNanos(2) >= 0);
         }
         Member two = start(2, "http", new ClearText());
         connectOneWay(one, two, wrong);
 
+        await(() -> one.transport.language(2) == PeerLanguage.OWN);
         assertDelivers(one, two);
     }
 
@@ -250,11 +255,17 @@ final class PeerOneWayTest {
     }
 
     /** A new firewall rule usually spares the established connections. */
-    @Test
-    void carriesRpcsAndSnapshotsIfOnlyNewDialsFail() throws Exception {
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void carriesRpcsAndSnapshotsIfOnlyNewDialsFail(boolean afterConnect) throws Exception {
+        AtomicBoolean blocked = new AtomicBoolean();
         Member one = start(1, "http", new ClearText());
         Member two = start(2, "http", new ClearText());
         ServerSocket proxy = listen(from -> {
+            if (blocked.get()) {
+                from.close();
+                return;
+            }
             Socket to = new Socket(HOST, two.url.getPort());
             sockets.addAll(List.of(from, to));
             inBackground(() -> from.getInputStream().transferTo(to.getOutputStream()));
@@ -264,9 +275,31 @@ final class PeerOneWayTest {
         connectOneWay(one, two, url);
         assertDelivers(one, two);
 
-        proxy.close();
+        blocked.set(true);
+        if (!afterConnect) {
+            proxy.close();
+        }
         await(() -> call(one, url).equals(OK));
         await(() -> sendSnapshot(one).equals(OK));
+
+        if (afterConnect) {
+            int before = sockets.size();
+            blocked.set(false);
+            // The probe and the RPC connection add two sockets each.
+            await(() -> call(one, url).equals(OK) && sockets.size() >= before + 4);
+            assertThat(one.events.hasSeen("2 is gone")).isFalse();
+        }
+    }
+
+    @Test
+    void memberAtOutdatedUrlDoesNotRespondForItsOwner() {
+        Member one = start(1, "http", new ClearText());
+        Member three = start(3, "http", new ClearText());
+        one.transport.setPeer(2, List.of(three.url));
+        assertThat(call(one, three.url)).contains("member ID mismatch");
+
+        three.transport.removePeer(2);
+        assertThat(call(one, three.url)).isEqualTo(OK);
     }
 
     private interface SocketHandler {

@@ -45,7 +45,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.RejectedExecutionException;
@@ -111,7 +110,13 @@ public final class GrpcPeerTransport implements PeerTransport, SharesPort {
         dialler = new Dialler(loops, tls, settings);
         reverse = new ReverseConnections(tls, settings, loop);
         rpcs = new PeerRpcs(
-                dialler, context.identity(), settings, context.maxMessageBytes(), loop, this::reverseRpcTarget);
+                dialler,
+                context.identity(),
+                settings,
+                context.maxMessageBytes(),
+                loop,
+                this::owners,
+                this::permitsReverseRpcs);
         etcdClient = new EtcdClient(
                 dialler,
                 context.identity(),
@@ -355,25 +360,27 @@ public final class GrpcPeerTransport implements PeerTransport, SharesPort {
         rpcs.call(peer, method, request, done);
     }
 
-    /**
-     * Returns the member that may receive a URL's RPCs on a reverse connection. An RPC to a TLS URL may carry secrets.
-     * If certificates are not verified against a CA, as with automatic TLS, only the dialed address identifies the
-     * receiver, so such an RPC needs a dialed connection.
-     */
-    private Optional<RemotePeer> reverseRpcTarget(URI url) {
-        for (Map.Entry<Long, List<URI>> member : wanted.entrySet()) {
-            if (member.getValue().contains(url) && (!ListenUrl.isTls(url) || verifiesServers())) {
-                return Optional.ofNullable(peers.get(member.getKey()));
+    private List<RemotePeer> owners(URI url) {
+        List<RemotePeer> owners = new ArrayList<>(1);
+        wanted.forEach((id, urls) -> {
+            RemotePeer peer = peers.get(id);
+            if (peer != null && urls.contains(url)) {
+                owners.add(peer);
             }
-        }
-        return Optional.empty();
+        });
+        return owners;
     }
 
-    private boolean verifiesServers() {
-        return context.authenticator()
-                .tls(Authenticator.Listener.PEER)
-                .filter(material -> material.servers().getAcceptedIssuers().length > 0)
-                .isPresent();
+    /**
+     * An RPC to a TLS URL may carry secrets. If certificates are not verified against a CA, as with automatic TLS, only
+     * the dialed address identifies the receiver, so such an RPC needs a dialed connection.
+     */
+    private boolean permitsReverseRpcs(URI url) {
+        return !ListenUrl.isTls(url)
+                || context.authenticator()
+                        .tls(Authenticator.Listener.PEER)
+                        .filter(material -> material.servers().getAcceptedIssuers().length > 0)
+                        .isPresent();
     }
 
     @Override

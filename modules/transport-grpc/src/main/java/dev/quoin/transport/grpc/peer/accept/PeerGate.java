@@ -1,5 +1,6 @@
 package dev.quoin.transport.grpc.peer.accept;
 
+import dev.quoin.api.peer.ClusterException.Reason;
 import dev.quoin.api.peer.MemberIdentity;
 import dev.quoin.transport.grpc.peer.stream.EtcdLogLines;
 import dev.quoin.transport.grpc.peer.stream.Grpc;
@@ -51,10 +52,17 @@ public final class PeerGate {
 
     /**
      * Returns the reason for refusing a peer RPC, or null. Callers that do not know the cluster ID yet are accepted.
+     *
+     * <p>This member may listen at another member's outdated URL. It must not respond in that member's place, or its
+     * hash would count twice. It does respond for a removed member, which it may have replaced. The reason is
+     * {@code STOPPED}, because callers take a rejection for a response, and retry an I/O error in etcd's protocol.
      */
     Grpc.@Nullable Ending checkCall(Hello hello, String address) {
         boolean foreign = hello.clusterId() != 0 && hello.clusterId() != identity.clusterId();
         Grpc.Ending why = hello.version() > Hello.VERSION ? version(hello) : foreign ? cluster(hello) : null;
+        if (why == null && hello.to() != 0 && hello.to() != identity.memberId() && !isRemoved(hello.to())) {
+            why = new Grpc.Ending(Grpc.Ending.FAILED_PRECONDITION, memberMismatch(hello), Reason.STOPPED.name());
+        }
         return logRefusal(hello, address, why);
     }
 
@@ -66,8 +74,7 @@ public final class PeerGate {
             return cluster(hello);
         }
         if (hello.to() != identity.memberId()) {
-            return refused(MEMBER_MISMATCH + ": this is " + Long.toHexString(identity.memberId()) + ", not "
-                    + Long.toHexString(hello.to()));
+            return refused(memberMismatch(hello));
         }
         if (hello.from() == 0 || hello.from() == identity.memberId()) {
             return refused("member ID " + Long.toHexString(hello.from()) + " does not belong to another member");
@@ -79,6 +86,11 @@ public final class PeerGate {
                     Grpc.Ending.REMOVED);
         }
         return null;
+    }
+
+    private String memberMismatch(Hello hello) {
+        return MEMBER_MISMATCH + ": this is " + Long.toHexString(identity.memberId()) + ", not "
+                + Long.toHexString(hello.to());
     }
 
     private static Grpc.Ending version(Hello hello) {

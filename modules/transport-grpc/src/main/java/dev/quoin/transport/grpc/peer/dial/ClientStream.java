@@ -12,6 +12,7 @@ import io.netty.channel.WriteBufferWaterMark;
 import io.netty.handler.codec.http2.DefaultHttp2HeadersFrame;
 import io.netty.handler.codec.http2.Http2Headers;
 import io.netty.handler.codec.http2.Http2StreamChannelBootstrap;
+import io.netty.util.AttributeKey;
 import io.netty.util.concurrent.ScheduledFuture;
 import java.net.URI;
 import java.time.Duration;
@@ -21,6 +22,9 @@ import org.jspecify.annotations.Nullable;
 /** The client end of a peer stream. Owned by the connection's event loop. */
 abstract class ClientStream extends StreamEnd {
     private static final WriteBufferWaterMark OUTPUT = new WriteBufferWaterMark(512 << 10, 1 << 20);
+
+    /** Present on a connection on which the peer has responded to a stream. */
+    static final AttributeKey<Boolean> RESPONDED = AttributeKey.valueOf(ClientStream.class, "responded");
 
     private final URI url;
     private Grpc.@Nullable Ending ending;
@@ -78,6 +82,7 @@ abstract class ClientStream extends StreamEnd {
     @Override
     protected final void headers(ChannelHandlerContext context, Http2Headers headers) {
         boolean first = !begun;
+        context.channel().parent().attr(RESPONDED).set(true);
         begun();
         Grpc.Ending last = Grpc.endingIn(headers);
         if (last != null) {

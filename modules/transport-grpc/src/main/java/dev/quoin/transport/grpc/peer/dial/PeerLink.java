@@ -12,6 +12,7 @@ import io.netty.util.concurrent.Future;
 import java.net.ConnectException;
 import java.net.URI;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
@@ -97,7 +98,7 @@ final class PeerLink {
             if (pending != null && !urls.contains(pending.url)) {
                 pending.channel.close();
             }
-            if (current != null && !keep && !isSettled()) {
+            if (current != null && !keep && !usesRegisteredUrl()) {
                 lost(current, "the URL is not registered for this member");
             }
             dialLater();
@@ -105,7 +106,11 @@ final class PeerLink {
     }
 
     private boolean isSettled() {
-        return current != null && !current.isReverse && !doubted && urls.contains(current.url);
+        return usesRegisteredUrl() && !doubted;
+    }
+
+    private boolean usesRegisteredUrl() {
+        return current != null && !current.isReverse && urls.contains(current.url);
     }
 
     /** Called if a dial for a snapshot or an RPC has failed. If this link uses that URL, it resumes dialing. */
@@ -231,6 +236,10 @@ final class PeerLink {
             dialEnded();
             return;
         }
+        if (usesRegisteredUrl()) {
+            new DialProbe(connection, failure -> probed(connection.url, failure)).open(shared, peer.id());
+            return;
+        }
         pending = connection;
         if (lane == Lane.URGENT) {
             RoundTrips.measure(channel, peer.metrics().roundTrips());
@@ -247,6 +256,22 @@ final class PeerLink {
         handler.open(channel, hello, shared.settings().dialTimeout());
     }
 
+    private void probed(URI url, Optional<String> failure) {
+        if (failure.isPresent()) {
+            dialFailed(url, failure.get(), true);
+        } else {
+            dialSucceeded();
+            dialEnded();
+        }
+    }
+
+    private void dialSucceeded() {
+        attempts = 0;
+        failuresWhileHeard = 0;
+        doubted = false;
+        peer.warnings().dialSucceeded();
+    }
+
     private boolean offersDialBack(Connection connection) {
         return lane == Lane.URGENT && !connection.isReverse && shared.settings().dialBack();
     }
@@ -254,7 +279,7 @@ final class PeerLink {
     /** Called for a message from the accepting side, which sends only dial-back requests. */
     void received(Connection connection, byte[] request) {
         if (!closed && offersDialBack(connection)) {
-            shared.dialBack().requested(connection.url, request);
+            shared.dialBack().requested(connection, request);
         }
     }
 
@@ -294,12 +319,9 @@ final class PeerLink {
         }
         pending = null;
         current = connection;
-        doubted = false;
         stream = opened;
         if (!connection.isReverse) {
-            attempts = 0;
-            failuresWhileHeard = 0;
-            peer.warnings().dialSucceeded();
+            dialSucceeded();
         }
         peer.opened(lane, connection.url);
         dialEnded();

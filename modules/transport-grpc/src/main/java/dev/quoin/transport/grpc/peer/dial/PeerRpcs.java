@@ -16,10 +16,11 @@ import io.netty.handler.codec.http2.Http2Headers;
 import io.netty.util.concurrent.Future;
 import java.net.URI;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -34,7 +35,8 @@ public final class PeerRpcs {
     private final PeerSettings settings;
     private final int maxMessageBytes;
     private final EventLoop loop;
-    private final Function<URI, Optional<RemotePeer>> owners;
+    private final Function<URI, List<RemotePeer>> owners;
+    private final Predicate<URI> permitsReverse;
     private final Map<Route, Future<Channel>> connections = new HashMap<>();
     private int underWay;
 
@@ -48,7 +50,8 @@ public final class PeerRpcs {
     /**
      * Creates a client without connections.
      *
-     * @param owners returns the member that may receive a URL's RPCs on a reverse connection
+     * @param owners returns the members that are registered at a URL; there are two while one replaces the other
+     * @param permitsReverse tests whether a URL's RPCs may use a reverse connection
      */
     public PeerRpcs(
             Dialler dialler,
@@ -56,7 +59,9 @@ public final class PeerRpcs {
             PeerSettings settings,
             int maxMessageBytes,
             EventLoop loop,
-            Function<URI, Optional<RemotePeer>> owners) {
+            Function<URI, List<RemotePeer>> owners,
+            Predicate<URI> permitsReverse) {
+        this.permitsReverse = permitsReverse;
         this.owners = owners;
         this.dialler = dialler;
         this.identity = identity;
@@ -77,21 +82,30 @@ public final class PeerRpcs {
         underWay++;
         PeerRpc rpc = new PeerRpc(url, request, done);
         rpc.timer = loop.schedule(rpc::tooLate, settings.callTimeout().toNanos(), TimeUnit.NANOSECONDS);
-        RemotePeer owner = owners.apply(url).orElse(null);
-        Route route = new Route(url, owner != null && owner.needsReverse() ? owner : null);
+        RemotePeer owner = owner(url);
+        Route route = new Route(url, owner != null && owner.needsReverse() && permitsReverse.test(url) ? owner : null);
         Future<Channel> connection = connection(route, owner);
         connection.addListener(dialled -> {
             if (dialled.isSuccess()) {
                 rpc.open(
                         connection.getNow(),
                         Grpc.CALL + method,
-                        Hello.of(identity.clusterId(), identity.memberId(), 0),
+                        Hello.of(identity.clusterId(), identity.memberId(), owner == null ? 0 : owner.id()),
                         settings.callTimeout());
             } else {
                 connections.remove(route, connection);
                 rpc.broke(TlsFailure.text(dialled.cause()));
             }
         });
+    }
+
+    /** Returns the member that a URL stands for, or null if that is unknown or ambiguous. */
+    private @Nullable RemotePeer owner(URI url) {
+        List<RemotePeer> found = owners.apply(url);
+        if (found.size() > 1) {
+            found = found.stream().filter(RemotePeer::isHeard).toList();
+        }
+        return found.size() == 1 ? found.getFirst() : null;
     }
 
     private Future<Channel> connection(Route route, @Nullable RemotePeer owner) {

@@ -150,10 +150,19 @@ public final class RemotePeer {
 
     /** Dials a URL for a snapshot or for RPCs. Event loop only. */
     Future<Channel> dial(URI url) {
-        return shared.dialler().dial(url, loop).addListener(result -> {
+        PeerLink link = Objects.requireNonNull(links.get(Lane.URGENT));
+        Future<Channel> dialled = shared.dialler().dial(url, loop);
+        return dialled.addListener(result -> {
             if (!result.isSuccess()) {
-                Objects.requireNonNull(links.get(Lane.URGENT)).doubt(url);
+                link.doubt(url);
+                return;
             }
+            // A proxy may accept a connection that it cannot forward.
+            dialled.getNow().closeFuture().addListener(ended -> {
+                if (!dialled.getNow().hasAttr(ClientStream.RESPONDED)) {
+                    link.doubt(url);
+                }
+            });
         });
     }
 

@@ -44,7 +44,10 @@ public final class UrlWarnings {
     }
 
     public void dialSucceeded() {
-        lastLogged = "";
+        if (!lastLogged.isEmpty()) {
+            lastLogged = "";
+            LOG.atInfo().addKeyValue("remote-peer-id", id).log("peer can be dialed again");
+        }
     }
 
     private String remedy(List<URI> registered) {

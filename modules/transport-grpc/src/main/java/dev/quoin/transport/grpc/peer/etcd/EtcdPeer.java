@@ -58,6 +58,7 @@ public final class EtcdPeer implements AlternativeProtocol, Outlet.Owner, Inlet.
     private final AtomicInteger turn = new AtomicInteger();
     private boolean probing;
     private int attempts;
+    private int connectedSides;
     private long activeSince = -1;
     private String lastLogged = "";
 
@@ -269,10 +270,15 @@ public final class EtcdPeer implements AlternativeProtocol, Outlet.Owner, Inlet.
     @Override
     public void changed() {
         boolean lost;
+        boolean streamEnded;
         synchronized (this) {
-            boolean all = messages.isOpen() && appends.isOpen() && messagesIn.isOpen() && appendsIn.isOpen();
-            lost = !all && activeSince >= 0;
-            if (all && activeSince < 0) {
+            // Either side's streams suffice, because messages in the other direction use POST requests.
+            int sides = (messages.isOpen() && appends.isOpen() ? 1 : 0)
+                    + (messagesIn.isOpen() && appendsIn.isOpen() ? 1 : 0);
+            streamEnded = sides < connectedSides;
+            connectedSides = sides;
+            lost = sides == 0 && activeSince >= 0;
+            if (sides > 0 && activeSince < 0) {
                 activeSince = shared.clock().nanoTime();
                 lastLogged = "";
                 LOG.atInfo()
@@ -285,11 +291,11 @@ public final class EtcdPeer implements AlternativeProtocol, Outlet.Owner, Inlet.
                 LOG.atWarn().addKeyValue("remote-peer-id", Long.toHexString(id)).log("peer became inactive");
             }
         }
-        if (lost) {
-            PeerMetrics.Outbound known = metrics;
-            if (known != null) {
-                known.losses().increment();
-            }
+        PeerMetrics.Outbound known = metrics;
+        if (lost && known != null) {
+            known.losses().increment();
+        }
+        if (streamEnded) {
             shared.handler().unreachable(id);
         }
     }

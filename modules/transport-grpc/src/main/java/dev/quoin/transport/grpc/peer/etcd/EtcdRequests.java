@@ -160,7 +160,7 @@ final class EtcdRequests extends ChannelInboundHandlerAdapter {
         HttpResponse accepted = new DefaultHttpResponse(HttpVersion.HTTP_1_1, HttpResponseStatus.OK);
         EtcdGreeting.addResponseHeaders(accepted.headers(), reception.identity());
         accepted.headers().set(HttpHeaderNames.CONNECTION, HttpHeaderValues.CLOSE);
-        channel.writeAndFlush(accepted);
+        channel.write(accepted);
         // Defer the removal, because these handlers are still running further up the call stack.
         channel.eventLoop().execute(() -> {
             ChannelPipeline pipeline = channel.pipeline();
@@ -169,6 +169,8 @@ final class EtcdRequests extends ChannelInboundHandlerAdapter {
                 pipeline.remove(ReadTimeoutHandler.class);
                 pipeline.remove(this);
                 peer.dialled(appends, channel);
+                // Once the member has the response, its messages use the stream.
+                channel.flush();
             }
         });
     }

@@ -90,7 +90,7 @@ public final class ReverseConnections implements ConnectionProtocol {
     }
 
     /** Runs an action if the stream closes before {@code until} completes. */
-    private static void onClose(Channel stream, Future<?> until, Runnable action) {
+    public static void onClose(Channel stream, Future<?> until, Runnable action) {
         ChannelFutureListener listener = closed -> action.run();
         stream.closeFuture().addListener(listener);
         until.addListener(any -> stream.closeFuture().removeListener(listener));
