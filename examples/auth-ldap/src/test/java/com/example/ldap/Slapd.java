@@ -35,8 +35,8 @@ record Slapd(Process process, int port, Path caFile) implements AutoCloseable {
         Path caFile = Files.writeString(directory.resolve("ca.crt"), ca.pem());
         String file = Files.writeString(directory.resolve("slapd.conf"), CONFIGURATION.formatted(directory))
                 .toString();
-        Process load =
-                new ProcessBuilder(PROGRAM, "-Tadd", "-f", file, "-l", "src/test/resources/directory.ldif").start();
+        Path entries = Path.of(Slapd.class.getResource("/directory.ldif").toURI());
+        Process load = new ProcessBuilder(PROGRAM, "-Tadd", "-f", file, "-l", entries.toString()).start();
         if (load.waitFor() != 0) {
             throw new IOException(load.errorReader().readAllAsString());
         }
