@@ -57,7 +57,8 @@ class ArchiveIT {
         assertThat(home.resolve("licences/parts.txt"))
                 .content()
                 .contains("rocksdbjni")
-                .doesNotContain("unknown");
+                .containsPattern("jline .* BSD-3-Clause")
+.doesNotContain("unknown");
     }
 
     /**

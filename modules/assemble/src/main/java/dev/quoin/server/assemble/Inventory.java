@@ -64,7 +64,13 @@ final class Inventory {
         }
         String sha256 = sha256(file);
         Map<String, Object> fields = jar ? JarMetadata.of(home.resolve(file)) : new TreeMap<>(Map.of("name", name));
-        fields.putAll(known.describe(name, sha256));
+        Map<String, Object> described = known.describe(name, sha256);
+        // CycloneDX's Maven plugin reads "The BSD License" as the 4-clause licence, whatever the POM links to.
+        if (jar && String.valueOf(described.get("licenses")).contains("BSD-4-Clause")) {
+            JarMetadata.bsdVariant(home.resolve(file))
+                    .ifPresent(id -> described.put("licenses", List.of(Map.of("license", Map.of("id", id)))));
+        }
+        fields.putAll(described);
         fields.put("type", jar ? "library" : "file");
         String purl = String.valueOf(fields.getOrDefault("purl", name));
         Component other = components.get(purl);
@@ -144,7 +150,7 @@ final class Inventory {
                 String line =
                         line(component.fields(), Files.isDirectory(home.resolve(texts)) ? "see " + texts : UNKNOWN);
                 lines.add(line);
-                if (line.endsWith(UNKNOWN)) {
+                if (SourceBom.objects(component.fields().get("licenses")).isEmpty()) {
                     unknown.add(file.toString());
                 }
             }

@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Properties;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
@@ -62,6 +63,13 @@ final class JarMetadata {
                             .toList());
         }
         return component;
+    }
+
+    /** Returns the SPDX ID of the BSD licence that is the only licence in the jar's manifest. */
+    static Optional<String> bsdVariant(Path jar) throws IOException {
+        return JarManifest.value(jar, "Bundle-License")
+                .filter(link -> link.matches("([^,]*/)?BSD-[23]-Clause"))
+                .map(link -> link.substring(link.lastIndexOf('/') + 1));
     }
 
     private static void addCoordinates(InputStream in, Map<String, Object> component) throws IOException {
