@@ -20,26 +20,36 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Implements {@code quoin assemble}. */
 public final class Assembly {
     private static final String PROGRAM = "quoin assemble";
 
     private final ToolArguments given;
+    private final @Nullable Predecessor predecessor;
 
     private Assembly(ToolArguments given) {
         this.given = given;
+        Path from = given.path("from");
+        predecessor =
+                from == null ? null : new Predecessor(from.toAbsolutePath().normalize());
     }
 
     /** Returns the command definition. */
     public static Command command(Path home, PluginCatalog plugins, PrintStream out) {
         return new Command(
                         "assemble",
-                        "(--recipe FILE | --with PART,... [--plugin JAR_OR_FOLDER]...) [--java FOLDER] [--without-cache]"
-                                + " [--uncompressed] --output FOLDER",
+                        "(--recipe FILE | --from FOLDER | --with PART,... [--plugin JAR_OR_FOLDER]...)"
+                                + " [--check] [--java FOLDER] [--without-cache] [--uncompressed] --output FOLDER",
                         "Builds a distribution with selected parts and a bundled Java runtime.")
                 .flags(
                         Flag.string("recipe", "", "a YAML file with parts, plugins and default settings"),
+                        Flag.string("from", "", "an installed distribution to assemble again on this version"),
+                        Flag.bool("check", "runs the conformance kits on third-party plugins; needs quoin-tools"),
+                        Flag.repeated("check-option", "an option for quoin-tools check, such as --tests=PATH"),
+                        Flag.bool("allow-unchecked", "continues if --check finds no failure, but a kit cannot run"),
                         Flag.string(
                                 "tools",
                                 "",
@@ -69,13 +79,16 @@ public final class Assembly {
     }
 
     private void run(Path home, PluginCatalog plugins, PrintStream out) {
-        Recipe recipe = recipe().withSwitches(given.on("without-cache"), given.on("uncompressed"));
-        Path output = given.required("output").toAbsolutePath().normalize();
-        try (Staging staging = new Staging(output)) {
-            List<String> notes = make(recipe, home, staging, plugins);
-            notes.forEach(out::println);
-            Sizes.print(staging.tree(), out);
-            staging.publish();
+        validateCheckFlags();
+        try {
+            Recipe recipe = recipe().withSwitches(given.on("without-cache"), given.on("uncompressed"));
+            Path output = given.required("output").toAbsolutePath().normalize();
+            try (Staging staging = new Staging(output)) {
+                List<String> notes = make(recipe, home, staging, plugins);
+                notes.forEach(out::println);
+                Sizes.print(staging.tree(), out);
+                staging.publish();
+            }
         } catch (FileSystemException e) {
             throw new ConfigException("cannot access " + e.getFile() + ": "
                     + Objects.requireNonNullElse(e.getReason(), e.getClass().getSimpleName()));
@@ -84,7 +97,24 @@ public final class Assembly {
         }
     }
 
-    private Recipe recipe() {
+    private void validateCheckFlags() {
+        if (given.on("check") && given.text("tools").isEmpty()) {
+            throw new UsageException(
+                    "--check needs the tools archive: run quoin-tools assemble with the same arguments");
+        }
+        if (!given.on("check")
+                && (given.on("allow-unchecked") || !given.texts("check-option").isEmpty())) {
+            throw new UsageException("--check-option and --allow-unchecked need --check");
+        }
+    }
+
+    private Recipe recipe() throws IOException {
+        if (predecessor != null) {
+            if (Stream.of("recipe", "with", "plugin").anyMatch(given.read().flags()::isGiven)) {
+                throw new UsageException("--from cannot be combined with --recipe, --with or --plugin");
+            }
+            return predecessor.recipe();
+        }
         Path file = given.path("recipe");
         if (file == null) {
             given.require("with");
@@ -106,7 +136,8 @@ public final class Assembly {
             added.add(load(plugin, recipe, staging));
         }
         PartSet set = PartSet.choose(recipe, parts(home.resolve("plugins"), plugins), added);
-        Map<String, String> defaults = set.defaults(plugins.defaults(), recipe.defaults());
+        Map<String, String> inherited = predecessor == null ? plugins.defaults() : predecessor.defaults();
+        Map<String, String> defaults = set.defaults(inherited, recipe.defaults());
         Jdk jdk = Jdk.running();
         MachineFiles machine = new MachineFiles(dir, Path.of(given.text("java")), recipe.uncompressed());
         machine.requireLibraries(home);
@@ -119,13 +150,18 @@ public final class Assembly {
             new TrialRun(dir).checkDefaults(recipe.defaults());
         }
         List<String> notes = Manifests.remove(dir.resolve("deploy"), Manifests.unusable(set, defaults));
-        DistributionDefaults.settings(plugins.defaults()).keySet().stream()
+        Manifests.configureChart(dir.resolve("deploy"), defaults);
+        DistributionDefaults.settings(inherited).keySet().stream()
                 .filter(name -> !defaults.containsKey(name))
                 .forEach(name -> notes.add(
                         "dropped the default setting " + name + ": to keep it, add it to a recipe's defaults"));
         List<Part> thirdParty = set.parts().stream()
                 .filter(part -> !plugins.isBundled(part.path()))
                 .toList();
+        if (given.on("check") && !thirdParty.isEmpty()) {
+            new KitCheck(given.text("tools"), given.texts("check-option"), given.on("allow-unchecked"))
+                    .run(home, thirdParty, staging.scratch());
+        }
         machine.make(
                 jdk,
                 set,
@@ -160,9 +196,7 @@ public final class Assembly {
 
     private Part load(Recipe.Plugin plugin, Recipe recipe, Staging staging) {
         try {
-            Path path = plugin.maven()
-                    ? download(plugin, recipe, staging.scratch().resolve(plugin.name()))
-                    : Path.of(plugin.source());
+            Path path = locate(plugin, recipe, staging);
             if (staging.tree().startsWith(path)) {
                 throw new ConfigException("--output must not be inside the plugin " + path);
             }
@@ -170,6 +204,15 @@ public final class Assembly {
         } catch (ConfigException | IOException e) {
             throw plugin.place().error(e.getMessage());
         }
+    }
+
+    private Path locate(Recipe.Plugin plugin, Recipe recipe, Staging staging) throws IOException {
+        if (!plugin.maven()) {
+            return Path.of(plugin.source());
+        }
+        return predecessor == null
+                ? download(plugin, recipe, staging.scratch().resolve(plugin.name()))
+                : predecessor.copyOf(plugin);
     }
 
     /** Runs Maven's resolver, which is in the tools archive so that the server contains no code to download plugins. */

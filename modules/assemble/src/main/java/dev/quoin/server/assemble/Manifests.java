@@ -14,7 +14,7 @@ import java.util.Set;
 import java.util.StringJoiner;
 import java.util.TreeMap;
 
-/** Removes the deployment files that a distribution cannot run with its parts and default settings. */
+/** Fits the deployment files to a distribution's parts and default settings, and removes those that cannot run. */
 final class Manifests {
     private Manifests() {}
 
@@ -48,13 +48,29 @@ final class Manifests {
         if (!set.client()) {
             needs.add(PartSet.CLIENT);
         }
+        String postgresChartNeeds = needs.toString();
         if (external || !engine.contains(ConsensusCapability.MEMBER_CHANGES)) {
             needs.add("an engine that supports --auto-repair");
         }
         unusable.put("kubernetes/statefulset.yaml", needs.toString());
-        unusable.put("kubernetes/chart", needs.toString());
+        unusable.put("kubernetes/chart", usesPostgres(defaults) ? postgresChartNeeds : needs.toString());
         unusable.values().removeIf(String::isEmpty);
         return unusable;
+    }
+
+    /** Makes the chart require a database if members do. Without one, the chart would pass flags that need Raft. */
+    static void configureChart(Path deploy, Map<String, String> defaults) throws IOException {
+        Path values = deploy.resolve("kubernetes/chart/values.yaml");
+        if (Files.exists(values)) {
+            Files.writeString(
+                    values,
+                    Files.readString(values)
+                            .replaceFirst("urlRequired: \\w+", "urlRequired: " + usesPostgres(defaults)));
+        }
+    }
+
+    private static boolean usesPostgres(Map<String, String> defaults) {
+        return "shared-log".equals(defaults.get("consensus")) && "postgres".equals(defaults.get("log"));
     }
 
     /** Deletes the files, and returns a line for each. The README in the directory gets the same lines. */

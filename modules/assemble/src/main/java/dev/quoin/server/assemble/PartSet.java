@@ -48,7 +48,8 @@ record PartSet(List<Part> parts, boolean client) {
             List<Part> named = known.stream()
                     .filter(part -> name.equals(ALL) || part.names().contains(name))
                     .toList();
-            if (named.isEmpty() && !name.equals(CLIENT)) {
+            boolean isAdded = added.stream().anyMatch(part -> part.names().contains(name));
+            if (named.isEmpty() && !isAdded && !name.equals(CLIENT)) {
                 throw entry.place()
                         .error("unknown part \"" + name + "\" for "
                                 + entry.place().partsKey() + ": found " + CLIENT + ", " + names(known, ""));

@@ -76,6 +76,10 @@ record Recipe(
                 false);
     }
 
+    Recipe withPlugins(List<Plugin> all) {
+        return new Recipe(place, parts, all, repositories, defaults, aotCache, uncompressed);
+    }
+
     /** Applies the switches {@code --without-cache} and {@code --uncompressed}. */
     Recipe withSwitches(boolean withoutCache, boolean uncompress) {
         return new Recipe(

@@ -56,6 +56,7 @@ class RecipeIT {
                 .jar(publish("treemap", parent + dependencies)));
         PluginBuild.in(directory)
                 .source("com/example/hello/Hello.java")
+                .text("META-INF/LICENSE", "Terms without a name.")
                 .text("META-INF/services/dev.quoin.api.transport.PagesProvider", "com.example.hello.Hello\n")
                 .jar(directory.resolve("hello.jar"));
         Files.writeString(
@@ -153,6 +154,58 @@ class RecipeIT {
         assertThat(outcome.exitCode()).as(outcome.errors()).isZero();
         assertThat(outcome.output()).contains("no AOT caches, because their training writes to the log");
         assertThat(outputs.resolve("log")).doesNotExist();
+    }
+
+    @Test
+    void reassemblyKeepsPluginsAndDefaultsWithoutDownloads() throws Exception {
+        Path old = outputs.resolve("old");
+        Outcome first = assemble(RECIPE.replace("  - path: hello.jar\n", ""), old, "true");
+        assertThat(first.exitCode()).as(first.errors()).isZero();
+        Files.copy(directory.resolve("hello.jar"), old.resolve("plugins/hello.jar"));
+
+        Path next = outputs.resolve("next");
+        Outcome second = Outcome.of(Tree.built().command("assemble", "--from=" + old, "--output=" + next), 300);
+        assertThat(second.exitCode()).as(second.errors()).isZero();
+        assertThat(next.resolve("recipe.yaml")).content().contains("com.example:treemap:1.0", "plugins/hello.jar");
+        assertThat(next.resolve("lib/defaults")).hasSameTextualContentAs(old.resolve("lib/defaults"));
+        assertThat(describe(next.resolve("plugins/treemap"))).isEqualTo(describe(old.resolve("plugins/treemap")));
+        assertThat(next.resolve("licences/parts.txt")).content().containsPattern("library +1.0 +Inherited");
+    }
+
+    /** A script stands in for the tools archive, which this module does not build. */
+    @ParameterizedTest
+    @CsvSource({"1, true, the check of the plugins failed", "3, false, checked only in part"})
+    void unsuccessfulCheckLeavesNothing(int status, boolean allowUnchecked, String message) throws Exception {
+        Path tools = Files.writeString(directory.resolve("check"), "#!/bin/sh\nls \"$3\"\nexit " + status);
+        assertThat(tools.toFile().setExecutable(true)).isTrue();
+        Outcome outcome = Outcome.of(
+                Tree.built()
+                        .command(
+                                "assemble",
+                                "--with=consensus-raft,transport-grpc,backend-lmdb",
+                                "--plugin=" + directory.resolve("hello.jar"),
+                                "--tools=" + tools,
+                                "--check",
+                                "--allow-unchecked=" + allowUnchecked,
+                                "--output=" + outputs.resolve("one")),
+                300);
+        assertThat(outcome.output()).isEqualToIgnoringNewLines("hello.jar");
+        assertThat(outcome.errors()).contains(message);
+        assertThat(outcome.exitCode()).isEqualTo(1);
+        assertThat(outputs).isEmptyDirectory();
+    }
+
+    @Test
+    void postgresDistributionKeepsChart() throws Exception {
+        Outcome outcome = assemble("""
+                parts: [consensus-shared-log, log-postgres, transport-grpc, transport-http, auth-tls, backend-lmdb, quoinctl]
+                defaults: {log: postgres, postgres-url: 'postgresql://127.0.0.1:1/quoin'}
+                """, outputs, "true");
+        assertThat(outcome.exitCode()).as(outcome.errors()).isZero();
+        assertThat(outputs.resolve("deploy/kubernetes/chart/values.yaml"))
+                .content()
+                .contains("urlRequired: true");
+        assertThat(outputs.resolve("deploy/kubernetes/statefulset.yaml")).doesNotExist();
     }
 
     private static Outcome assemble(String recipe, Path output, String setup) throws Exception {
