@@ -243,6 +243,9 @@ public interface ConsensusNode extends AutoCloseable {
          * the command, of any entry of a later term, and of any snapshot that could contain the command. Must not
          * block.
          *
+         * <p>An engine that later finds the command in the log, but skips it because its term has ended, may also call
+         * {@link #dropped}. For such an engine, this call may race with the first entry of the next term.
+         *
          * @param bound true if the command can be committed only as an entry of this term. A proposer that applies an
          *     entry of a later term, and has met neither the command nor a snapshot, may then propose the command
          *     again.

@@ -9,7 +9,7 @@ package dev.quoin.api.consensus;
  */
 public interface EngineNotes {
     /** The number of slots. */
-    int SLOTS = 1024;
+    int SLOTS = 8192;
 
     /**
      * Sets a note when the next entry or membership change is applied. The note becomes durable no later than that

@@ -43,6 +43,31 @@ public interface SharedLog extends AutoCloseable {
     void append(long known, List<byte[]> records, Completion<Long> done);
 
     /**
+     * Appends records only if the log still holds a record that the caller has read. The check and the append are
+     * atomic, so the records cannot enter a log that has lost that record and has grown again. The default skips the
+     * check.
+     *
+     * @param anchor the first bytes of the record at {@code known}; not empty
+     * @param done also fails with {@code IO} if that record is trimmed or starts with other bytes
+     * @see #append(long, List, Completion)
+     */
+    default void appendAnchored(long known, byte[] anchor, List<byte[]> records, Completion<Long> done) {
+        append(known, records, done);
+    }
+
+    /**
+     * Returns one line that distinguishes this log from its copies, and that a failover does not change. A member
+     * stores it, and serves from a log with another identity only after its peers have confirmed that log. Members may
+     * have different identities for one log. The text is shown to the operator, so it must hold no secret.
+     *
+     * <p>The result must not change after the service has responded to a call. If a later connection reaches another
+     * log, calls must fail with {@code CORRUPT}. With the default, members cannot tell a copy from the original.
+     */
+    default String identity() {
+        return "";
+    }
+
+    /**
      * Reads the records after a position, waiting until there are any. The caller starts a read only after the previous
      * one has completed.
      *

@@ -49,8 +49,8 @@ public final class PeerVersions {
     }
 
     /**
-     * Returns the format level that all Quoin members support, or 0 if some member has not reported. Called by the
-     * updating agent.
+     * Returns the format level that all Quoin members support, or 0 if some member has not reported to this process.
+     * Called by the updating agent.
      */
     public int commonFormats() {
         return commonFormats;

@@ -1,5 +1,6 @@
 package dev.quoin.core.propose;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.quoin.api.consensus.ConsensusNode;
 import dev.quoin.api.consensus.Priority;
 import dev.quoin.api.host.Clock;
@@ -230,8 +231,13 @@ public final class Proposer {
         private final boolean waitsForLeader;
         private volatile long term = Long.MAX_VALUE;
 
-        /** Published by the write of {@link #term}, and owned by the apply thread after that. */
-        private boolean isRepeatable;
+        private volatile boolean isRepeatable;
+
+        /**
+         * Set by the first thread that finds this attempt lost, because a second retry could apply the request twice.
+         */
+        @GuardedBy("this")
+        private boolean isLost;
 
         Offer(long id, byte[] command, Priority priority, Caller caller, boolean waitsForLeader) {
             this.id = id;
@@ -243,6 +249,12 @@ public final class Proposer {
 
         @Override
         public void dropped(ClusterException.Reason reason) {
+            if (reason == ClusterException.Reason.LEADER_CHANGED && pending.isPending(id) && repeat()) {
+                return;
+            }
+            if (!markLost()) {
+                return;
+            }
             boolean waits =
                     waitsForLeader && reason == ClusterException.Reason.NO_LEADER && leaderless.add(id, command);
             if (!waits) {
@@ -268,11 +280,18 @@ public final class Proposer {
 
         @Override
         public boolean repeat() {
-            if (isRepeatable) {
+            boolean repeats = isRepeatable;
+            if (repeats && markLost()) {
                 RareBranch.RAFT_WRITE_PROPOSED_AGAIN.reached();
                 offer(id, command, priority, caller, true);
             }
-            return isRepeatable;
+            return repeats;
+        }
+
+        private synchronized boolean markLost() {
+            boolean isFirst = !isLost;
+            isLost = true;
+            return isFirst;
         }
     }
 

@@ -85,6 +85,11 @@ final class FolderLog implements SharedLog {
     }
 
     @Override
+    public String identity() {
+        return directory.toString();
+    }
+
+    @Override
     public void trim(long upTo, Completion<Long> done) {
         run(appending, done, Reason.TIMEOUT, () -> {
             files.trim(upTo);

@@ -17,13 +17,15 @@ final class KafkaLog implements SharedLog {
 
     private final Brokers brokers;
     private final Topic topic;
+    private final String identity;
     private final Writer writer;
     private final LogReader reader;
     private final Agent writing;
     private final Agent reading;
     private volatile boolean closed;
 
-    KafkaLog(Brokers brokers, Topic topic, Host host) {
+    KafkaLog(Brokers brokers, Topic topic, String identity, Host host) {
+        this.identity = identity;
         this.brokers = brokers;
         this.topic = topic;
         KnownEnd knownEnd = new KnownEnd(brokers, topic);
@@ -57,6 +59,11 @@ final class KafkaLog implements SharedLog {
         if (!reading.offer(task)) {
             completion.failed(overloaded());
         }
+    }
+
+    @Override
+    public String identity() {
+        return identity;
     }
 
     @Override

@@ -13,6 +13,7 @@ import dev.quoin.api.peer.ClusterException.Reason;
 import dev.quoin.log.kafka.client.Brokers;
 import dev.quoin.log.kafka.client.Topic;
 import java.nio.file.Path;
+import java.util.TreeSet;
 
 /** Stores the shared log in an Apache Kafka topic. */
 public final class KafkaLogProvider implements SharedLogProvider {
@@ -88,6 +89,8 @@ public final class KafkaLogProvider implements SharedLogProvider {
                 throw new ConfigException("--kafka-servers: " + e.getMessage());
             }
         }
-        return new KafkaLog(brokers, topic, context.host());
+        String identity =
+                "topic " + config.text("topic") + " at " + String.join(",", new TreeSet<>(config.list("servers")));
+        return new KafkaLog(brokers, topic, identity, context.host());
     }
 }

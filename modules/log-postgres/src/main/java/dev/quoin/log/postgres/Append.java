@@ -3,8 +3,8 @@ package dev.quoin.log.postgres;
 import dev.quoin.api.peer.Completion;
 import java.util.List;
 
-/** Records that wait to be appended. */
-record Append(long known, List<byte[]> records, Completion<Long> done) {
+/** Records that wait to be appended. The anchor is empty if the append is unconditional. */
+record Append(long known, byte[] anchor, List<byte[]> records, Completion<Long> done) {
     long bytes() {
         return records.stream().mapToLong(record -> record.length).sum();
     }

@@ -23,19 +23,25 @@ final class Appender {
     /**
      * The SQL that appends records in one round trip. The lock is taken in its own statement before the last position
      * is read, because a statement sees only the commits that precede its start. If the table is empty, the returned
-     * position is null.
+     * position is null. The search for an anchor has an order and a limit, so that a plan that was made for a small
+     * table still uses the index.
      */
     private static final String APPEND = """
             BEGIN;
             %3$s;
             WITH tail AS (SELECT position, tableoid FROM %1$s ORDER BY position DESC LIMIT 1),
+            anchors AS (
+              SELECT NOT EXISTS (SELECT FROM unnest(?::bigint[], ?::bytea[]) AS anchor (place, prefix) WHERE (
+                SELECT position = place AND substring(record FOR length(prefix)) = prefix
+                FROM %1$s WHERE position >= place ORDER BY position LIMIT 1) IS NOT TRUE) AS hold),
             added AS (
               INSERT INTO %1$s (position, record)
               SELECT tail.position + item.place, item.record
               FROM tail, unnest(?::bytea[]) WITH ORDINALITY AS item (record, place)
-              WHERE tail.position >= ? AND %2$s
+              WHERE tail.position >= ? AND %2$s AND (SELECT hold FROM anchors) AND %4$s = ?
               RETURNING 1)
-            SELECT (SELECT position FROM tail), (SELECT count(*) FROM added), (SELECT tableoid FROM tail);
+            SELECT (SELECT position FROM tail), (SELECT count(*) FROM added), (SELECT tableoid FROM tail),
+              (SELECT hold FROM anchors), %4$s;
             COMMIT""";
 
     private static final String ANNOUNCE = "SELECT pg_notify('%s', ?), %s";
@@ -49,18 +55,27 @@ final class Appender {
     private final Database database;
     private final Primaries primaries;
     private final Link link;
+    private final LogIdentity identity;
     private final Durability durability;
     private final Tuning tuning;
     private final String sql;
     private final String announce;
     private final ArrayDeque<Append> waiting = new ArrayDeque<>();
 
-    Appender(Database database, Primaries primaries, Link link, LogTable table, Durability durability, Tuning tuning) {
+    Appender(
+            Database database,
+            Primaries primaries,
+            Link link,
+            LogTable table,
+            LogIdentity identity,
+            Durability durability,
+            Tuning tuning) {
         this.database = database;
         this.primaries = primaries;
         this.link = link;
+        this.identity = identity;
         this.durability = durability;
-        this.sql = APPEND.formatted(table.name(), durability.condition(), table.lock());
+        this.sql = APPEND.formatted(table.name(), durability.condition(), table.lock(), table.oid());
         this.tuning = tuning;
         this.announce = ANNOUNCE.formatted(table.name(), Durability.NO_WAIT);
     }
@@ -134,8 +149,16 @@ final class Appender {
         byte[][] records =
                 group.stream().flatMap(append -> append.records().stream()).toArray(byte[][]::new);
         try (PreparedStatement statement = connection.prepareStatement(sql)) {
-            statement.setArray(1, connection.createArrayOf("bytea", records));
-            statement.setLong(2, known);
+            List<Append> anchored =
+                    group.stream().filter(append -> append.anchor().length > 0).toList();
+            statement.setObject(1, anchored.stream().mapToLong(Append::known).toArray());
+            statement.setArray(
+                    2,
+                    connection.createArrayOf(
+                            "bytea", anchored.stream().map(Append::anchor).toArray(byte[][]::new)));
+            statement.setArray(3, connection.createArrayOf("bytea", records));
+            statement.setLong(4, known);
+            statement.setLong(5, identity.tableOid());
             // Allow one timeout for sending and one for the response.
             long bytes = group.stream().mapToLong(Append::bytes).sum() + (long) LENGTH_BYTES * records.length;
             WriteTimeout.execute(statement, bytes, database.timeout().multipliedBy(2));
@@ -170,6 +193,10 @@ final class Appender {
             if (tail < known) {
                 throw database.failure(
                         Reason.CORRUPT, "the log ends at " + tail + " and held " + known + " before: it lost records");
+            }
+            identity.requireTable(row.getLong(5));
+            if (!row.getBoolean(4)) {
+                throw database.failure(Reason.IO, "the last record that this member has read was trimmed or replaced");
             }
             if (row.getLong(2) == 0) {
                 throw durability.unfit();

@@ -14,10 +14,11 @@ import org.postgresql.PGNotification;
  * reach a different server. Not thread-safe.
  */
 final class DurableEnd {
-    private static final String TAIL = "SELECT position, tableoid FROM %s ORDER BY position DESC LIMIT 1";
+    private static final String TAIL = "SELECT position, tableoid, %s FROM %s ORDER BY position DESC LIMIT 1";
 
     private final Database database;
     private final Connection connection;
+    private final LogIdentity identity;
     private final Durability durability;
     private final String tail;
     private final int timeoutMillis;
@@ -26,11 +27,12 @@ final class DurableEnd {
     /** True if the table may have records for which no announcement will arrive, so that the table must be queried. */
     private boolean doubtful = true;
 
-    DurableEnd(Database database, Connection connection, LogTable table, Durability durability) {
+    DurableEnd(Database database, Connection connection, LogTable table, LogIdentity identity, Durability durability) {
         this.database = database;
         this.connection = connection;
+        this.identity = identity;
         this.durability = durability;
-        this.tail = TAIL.formatted(table.name());
+        this.tail = TAIL.formatted(table.oid(), table.name());
         // Wait for notifications for only half the timeout, so that the query after the wait can detect a dead server
         // in time.
         this.timeoutMillis = (int) database.timeout().toMillis() / 2;
@@ -100,6 +102,7 @@ final class DurableEnd {
                 throw database.failure(
                         Reason.CORRUPT, "the log ends at " + last + " and held " + after + " before: it lost records");
             }
+            identity.requireTable(row.getLong(3));
             table = row.getLong(2);
             return last;
         }

@@ -78,6 +78,11 @@ record LogTable(String name) {
         }
     }
 
+    /** Returns an SQL expression for the OID of the table that has the name now. */
+    String oid() {
+        return "to_regclass('" + name + "')::oid::bigint";
+    }
+
     /** Returns the table's size on disk, including its index and its dead rows. */
     long bytes(Connection connection) throws SQLException {
         try (PreparedStatement size = connection.prepareStatement("SELECT pg_total_relation_size(to_regclass(?))")) {

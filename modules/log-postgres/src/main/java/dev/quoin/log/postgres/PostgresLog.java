@@ -22,6 +22,7 @@ final class PostgresLog implements SharedLog {
 
     private final Database database;
     private final LogTable table;
+    private final LogIdentity identity;
     private final Durability durability;
     private final Primaries primaries;
     private final Link writing;
@@ -36,6 +37,7 @@ final class PostgresLog implements SharedLog {
     PostgresLog(Database database, LogTable table, boolean oneCopy, SharedLogContext context) {
         this.database = database;
         this.table = table;
+        this.identity = new LogIdentity(database, table);
         this.durability = new Durability(database, oneCopy);
         // Different clusters can have the same ID, so the client name also includes a hash that identifies the table.
         // The hash covers the URL parameters, because they may select the table's schema.
@@ -52,9 +54,10 @@ final class PostgresLog implements SharedLog {
             listen(connection);
         });
         Tuning tuning = Tuning.of(context.host().knobs());
-        appender = new Appender(database, primaries, writing, table, durability, tuning);
+        appender = new Appender(database, primaries, writing, table, identity, durability, tuning);
         trimmer = new Trimmer(writing, table);
-        reader = new Reader(database, reading, table, durability, context.host().meters());
+        reader = new Reader(
+                database, reading, table, identity, durability, context.host().meters());
         writer = context.host().startAgent("log-append", MAX_PENDING, appender::flush);
         listener = context.host().startAgent("log-read", 2, () -> {});
         primaries.watch(client + "polls");
@@ -65,6 +68,7 @@ final class PostgresLog implements SharedLog {
         // A lock timeout drops the connection, so this runs before the append is retried.
         table.terminateStalledLockHolder(connection, database.lockTimeoutSeconds());
         table.create(connection);
+        identity.require(connection);
     }
 
     private void listen(Connection connection) throws SQLException {
@@ -79,10 +83,20 @@ final class PostgresLog implements SharedLog {
     }
 
     @Override
+    public String identity() {
+        return identity.text();
+    }
+
+    @Override
     public void append(long known, List<byte[]> records, Completion<Long> done) {
+        appendAnchored(known, new byte[0], records, done);
+    }
+
+    @Override
+    public void appendAnchored(long known, byte[] anchor, List<byte[]> records, Completion<Long> done) {
         // The writer may be stuck in a trim or a notification.
         primaries.appendWaits();
-        if (!writer.offer(() -> appender.add(new Append(known, records, done)))) {
+        if (!writer.offer(() -> appender.add(new Append(known, anchor, records, done)))) {
             done.failed(refusal());
         }
     }

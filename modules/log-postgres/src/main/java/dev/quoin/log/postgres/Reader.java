@@ -19,7 +19,7 @@ final class Reader {
     private static final String READ = """
             SELECT position, record FROM (
               SELECT position, record, sum(octet_length(record)) OVER (ORDER BY position) AS bytes
-              FROM %s WHERE position > ? AND position <= ? ORDER BY position LIMIT 1000) AS next
+              FROM %s WHERE position > ? AND position <= ? AND %s = ? ORDER BY position LIMIT 1000) AS next
             WHERE bytes <= ? OR bytes = octet_length(record) ORDER BY position""";
 
     private static final long MEASURE_NANOS = Duration.ofSeconds(10).toNanos();
@@ -28,16 +28,18 @@ final class Reader {
     private final Link link;
     private final LogTable table;
     private final String read;
+    private final LogIdentity identity;
     private final Durability durability;
     private final Meters.Gauge tableBytes;
     private @Nullable DurableEnd end;
     private long measuredAt = System.nanoTime() - MEASURE_NANOS;
 
-    Reader(Database database, Link link, LogTable table, Durability durability, Meters meters) {
+    Reader(Database database, Link link, LogTable table, LogIdentity identity, Durability durability, Meters meters) {
         this.database = database;
         this.link = link;
         this.table = table;
-        this.read = READ.formatted(table.name());
+        this.read = READ.formatted(table.name(), table.oid());
+        this.identity = identity;
         this.durability = durability;
         this.tableBytes = meters.gauge("quoin_postgres_table_bytes", "The size of the shared log's table on disk.");
     }
@@ -50,7 +52,7 @@ final class Reader {
         }
         DurableEnd durable = end;
         if (durable == null || !durable.isOf(connection)) {
-            durable = new DurableEnd(database, connection, table, durability);
+            durable = new DurableEnd(database, connection, table, identity, durability);
             end = durable;
         }
         LogBatch found = find(connection, after, durable.awaitAfter(after), maxBytes);
@@ -68,7 +70,8 @@ final class Reader {
         try (PreparedStatement search = connection.prepareStatement(read)) {
             search.setLong(1, after);
             search.setLong(2, upTo);
-            search.setInt(3, maxBytes);
+            search.setLong(3, identity.tableOid());
+            search.setInt(4, maxBytes);
             try (ResultSet rows = search.executeQuery()) {
                 while (rows.next()) {
                     byte[] record = rows.getBytes(2);

@@ -65,6 +65,12 @@ final class Client implements AutoCloseable {
         return answer.future;
     }
 
+    CompletableFuture<Long> appendAnchored(long known, String anchor, String record) {
+        Answer<Long> answer = new Answer<>();
+        log.appendAnchored(known, anchor.getBytes(UTF_8), List.of(record.getBytes(UTF_8)), answer);
+        return answer.future;
+    }
+
     CompletableFuture<List<String>> read(long after) {
         Answer<LogBatch> answer = new Answer<>();
         log.read(after, 1 << 20, answer);

@@ -159,4 +159,38 @@ class MistakesTest {
             assertThat(failure(client.append(2, "c")).reason()).isEqualTo(Reason.CORRUPT);
         }
     }
+
+    @Test
+    void storesNothingAfterReplacedOrTrimmedAnchor() {
+        try (Client client = new Client(1, with("table", "anchored"));
+                Sql sql = new Sql(server)) {
+            result(client.append(0, "same", "same", "same"));
+            assertThat(failure(client.appendAnchored(3, "other", "x")).reason()).isEqualTo(Reason.IO);
+            sql.run("DELETE FROM anchored WHERE position < 2");
+            assertThat(failure(client.appendAnchored(1, "same", "x")).reason()).isEqualTo(Reason.IO);
+            sql.run("UPDATE anchored SET record = '' WHERE position = 2");
+            assertThat(failure(client.appendAnchored(2, "same", "x")).reason()).isEqualTo(Reason.IO);
+            assertThat(result(client.appendAnchored(3, "sa", "x"))).isEqualTo(4);
+        }
+    }
+
+    @Test
+    void refusesTableThatIsSwappedForACopy() {
+        try (Client client = new Client(1, with("table", "swapped"));
+                Sql sql = new Sql(server)) {
+            result(client.append(0, "a", "b"));
+            result(client.read(0));
+            sql.run("ALTER TABLE swapped RENAME TO original; CREATE TABLE swapped AS TABLE original");
+            assertThat(failure(client.append(2, "c"))).hasMessageContaining("table was replaced");
+            assertThat(failure(client.read(1))).hasMessageContaining("table was replaced");
+        }
+    }
+
+    @Test
+    void acceptsTwoNamesOfOneServer() {
+        String hosts = server.endpoint() + "," + server.endpoint().replace("127.0.0.1", "localhost");
+        try (Client client = new Client(1, Client.config(folder, hosts))) {
+            assertThat(result(client.append(0, "a"))).isPositive();
+        }
+    }
 }

@@ -105,6 +105,17 @@ public interface MemberFactory {
         return false;
     }
 
+    /**
+     * May give a member's next process a wrong setting, with which it must not serve. The simulator soon restarts such
+     * a process. Called before each start of one founder, if the cluster has at least three and its members do not
+     * change.
+     *
+     * @return true if the setting is wrong
+     */
+    default boolean misconfigure(MemberSite site) {
+        return false;
+    }
+
     /** Returns true if members repair themselves. The simulator then wipes disks, and calls {@link #rejoin}. */
     default boolean repairs() {
         return false;

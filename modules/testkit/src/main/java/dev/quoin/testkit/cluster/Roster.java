@@ -14,6 +14,7 @@ import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -290,11 +291,29 @@ final class Roster {
         if (!member.isRunning() && !member.isRetired() && !world.ended) {
             world.trace.add("op", () -> "starts " + member.name());
             member.site().host().disk().heal();
+            boolean isMisconfigured = world.scenario.hasFixedMembers()
+                    && world.founders.size() >= 3
+                    && member == world.members.getFirst()
+                    && world.factory.misconfigure(member.site());
             member.start(reason -> diverged(member, reason));
+            if (isMisconfigured) {
+                correctLater(member);
+            }
             world.checks.quorumsOverlap(member, world.factory.loggedChanges(member.site()));
             onStart.accept(member);
             member.running().whenRemoved(() -> world.simulation.after(Duration.ZERO, () -> retire(member)));
         }
+    }
+
+    private void correctLater(ClusterMember member) {
+        world.trace.add("op", () -> "has misconfigured " + member.name());
+        Object process = member.processKey();
+        world.later(random, 3000, () -> {
+            if (Objects.equals(process, member.processKey())) {
+                member.kill();
+                start(member);
+            }
+        });
     }
 
     private void diverged(ClusterMember member, String reason) {

@@ -194,7 +194,7 @@ public final class RecordingMachine implements StateMachine {
         return Optional.of(new EngineNotes() {
             @Override
             public void put(int slot, byte[] note) {
-                check(slot >= 0 && slot < SLOTS && note.length <= 1024, "a note beyond the limits");
+                check(slot >= 0 && slot < SLOTS && note.length <= 1024, "a note beyond the limits, in slot " + slot);
                 unwrittenNotes.put(slot, note);
             }
 

@@ -110,4 +110,19 @@ interface AppendCases extends LogCases {
         assertThat(LogHarness.append(log, "c")).isEqualTo(3);
         assertThat(LogHarness.readUpTo(log, 0, 3)).containsExactly("a", "b", "c");
     }
+
+    @Test
+    @Rule("An append whose anchor is in the log must be stored, and the identity must be stable (rules 15 and 16).")
+    default void reopenedLogKeepsItsIdentityAndAnchors() {
+        SharedLog before = harness().open();
+        LogHarness.append(before, "anchor", "b");
+        String identity = before.identity();
+        before.close();
+
+        SharedLog after = harness().open();
+        Reply<Long> reply = new Reply<>();
+        after.appendAnchored(1, "anc".getBytes(UTF_8), List.of(new byte[] {1}), reply);
+        assertThat(reply.result()).isEqualTo(3);
+        assertThat(after.identity()).isEqualTo(identity);
+    }
 }

@@ -6,6 +6,7 @@ import dev.quoin.api.peer.ClusterException;
 import dev.quoin.api.peer.ClusterException.Reason;
 import dev.quoin.api.peer.Completion;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -56,11 +57,14 @@ public final class MemoryLog {
         return copy;
     }
 
-    private long append(long known, List<byte[]> added) {
+    private long append(long known, byte[] anchor, List<byte[]> added) {
         long end;
         Map<Client, Waiting> woken;
         synchronized (this) {
             requireWhole(known);
+            if (anchor.length > 0 && !holds(known, anchor)) {
+                throw new ClusterException(Reason.IO, "the in-memory log no longer holds the record at " + known);
+            }
             records.addAll(added);
             end = end();
             woken = new LinkedHashMap<>(waiting);
@@ -68,6 +72,11 @@ public final class MemoryLog {
         }
         woken.forEach((client, read) -> client.read(read.after, read.maxBytes, read.done));
         return end;
+    }
+
+    private boolean holds(long position, byte[] prefix) {
+        return position >= first
+                && Arrays.equals(Arrays.copyOf(records.get((int) (position - first)), prefix.length), prefix);
     }
 
     private void requireWhole(long known) {
@@ -118,7 +127,12 @@ public final class MemoryLog {
 
         @Override
         public void append(long known, List<byte[]> added, Completion<Long> done) {
-            answer(done, () -> MemoryLog.this.append(known, added));
+            appendAnchored(known, new byte[0], added, done);
+        }
+
+        @Override
+        public void appendAnchored(long known, byte[] anchor, List<byte[]> added, Completion<Long> done) {
+            answer(done, () -> MemoryLog.this.append(known, anchor, added));
         }
 
         @Override

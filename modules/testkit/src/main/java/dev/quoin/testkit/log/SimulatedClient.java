@@ -26,6 +26,8 @@ final class SimulatedClient implements SharedLog {
     private final Simulation simulation;
     private final RandomGenerator random;
 
+    private final String identity;
+    private final HeldAppends held;
     private final BooleanSupplier reached;
     private final Agent agent;
     private final Set<Request<?>> open = new LinkedHashSet<>();
@@ -35,10 +37,19 @@ final class SimulatedClient implements SharedLog {
     /** True if the next read must report a broken connection. */
     private boolean reset;
 
-    SimulatedClient(Simulation simulation, RandomGenerator random, SharedLog log, Host host, BooleanSupplier reached) {
+    SimulatedClient(
+            Simulation simulation,
+            RandomGenerator random,
+            SharedLog log,
+            String identity,
+            HeldAppends held,
+            Host host,
+            BooleanSupplier reached) {
         this.simulation = simulation;
         this.random = random;
         this.log = log;
+        this.identity = identity;
+        this.held = held;
         this.reached = reached;
         this.agent = host.startAgent("log-client", INBOX, () -> {});
     }
@@ -100,12 +111,22 @@ final class SimulatedClient implements SharedLog {
     }
 
     @Override
+    public String identity() {
+        return identity;
+    }
+
+    @Override
     public void append(long known, List<byte[]> records, Completion<Long> done) {
+        appendAnchored(known, new byte[0], records, done);
+    }
+
+    @Override
+    public void appendAnchored(long known, byte[] anchor, List<byte[]> records, Completion<Long> done) {
         Request<Long> request = begin(done);
         if (request != null) {
             simulation.after(way(), () -> {
                 if (reached.getAsBoolean()) {
-                    arrive(known, List.copyOf(records), request);
+                    arrive(known, anchor, List.copyOf(records), request);
                 } else {
                     request.failed(Reason.IO, "the log is unreachable");
                 }
@@ -113,27 +134,34 @@ final class SimulatedClient implements SharedLog {
         }
     }
 
-    private void arrive(long known, List<byte[]> records, Request<Long> request) {
+    private void arrive(long known, byte[] anchor, List<byte[]> records, Request<Long> request) {
+        if (held.offer(records, () -> log.appendAnchored(known, anchor, records, new Ignored()))) {
+            request.lost();
+            return;
+        }
         switch (random.nextInt(ODDS)) {
             case 0 -> {
                 // Appended, but never acknowledged.
                 request.lost();
-                log.append(known, records, new Ignored());
+                log.appendAnchored(known, anchor, records, new Ignored());
             }
             case 1 -> {
                 // Delayed in transit, possibly until after the process has exited.
                 request.lost();
                 Duration delay = Duration.ofNanos(random.nextLong(MOST_DELAY.toNanos()));
-                simulation.after(delay, () -> log.append(known, records, new Ignored()));
+                simulation.after(delay, () -> log.appendAnchored(known, anchor, records, new Ignored()));
             }
             case 2, 3, 4, 5 -> {
                 int half = records.size() / 2;
                 if (half > 0) {
-                    log.append(known, records.subList(0, half), new Ignored());
+                    log.appendAnchored(known, anchor, records.subList(0, half), new Ignored());
                 }
-                simulation.after(way(), () -> log.append(known, records.subList(half, records.size()), request));
+                simulation.after(
+                        way(),
+                        () -> log.appendAnchored(
+                                known, anchor, records.subList(half, records.size()), new Rest(request)));
             }
-            default -> log.append(known, records, request);
+            default -> log.appendAnchored(known, anchor, records, request);
         }
     }
 
@@ -182,6 +210,19 @@ final class SimulatedClient implements SharedLog {
             closed = true;
             agent.close();
             List.copyOf(open).forEach(request -> request.failed(Reason.STOPPED, "the log client is closed"));
+        }
+    }
+
+    /** Completes the second part of an append. If that part is refused, the first may still be stored. */
+    private record Rest(Request<Long> request) implements Completion<Long> {
+        @Override
+        public void done(Long position) {
+            request.done(position);
+        }
+
+        @Override
+        public void failed(ClusterException cause) {
+            request.failed(Reason.TIMEOUT, String.valueOf(cause.getMessage()));
         }
     }
 

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.LongPredicate;
+import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
 
 /**
@@ -21,6 +22,8 @@ public final class SimulatedLog {
     private final RandomGenerator random;
     private final Map<Long, MemoryLog> routes = new TreeMap<>();
     private final Map<Long, SimulatedClient> clients = new TreeMap<>();
+    private final Map<Long, String> identities = new TreeMap<>();
+    private final HeldAppends held = new HeldAppends();
     private final boolean apart;
     private final Outages outages;
     private List<Long> keepers = List.of();
@@ -84,6 +87,26 @@ public final class SimulatedLog {
         }
     }
 
+    /**
+     * Configures a member's future processes with another log.
+     *
+     * @param identity the identity that the log reports. That of the initial log is empty
+     */
+    public void configure(long member, String identity, MemoryLog other) {
+        identities.put(member, identity);
+        routes.put(member, other);
+    }
+
+    /** Lets the next append that has a matching record time out, and keeps it in transit until {@link #release}. */
+    public void hold(Predicate<byte[]> record) {
+        held.holdNext(record);
+    }
+
+    /** Delivers the appends that are held. */
+    public void release() {
+        held.release();
+    }
+
     /** Returns a member's client of the log. */
     public SharedLog client(ConsensusContext context) {
         if (keepers.isEmpty()) {
@@ -98,6 +121,8 @@ public final class SimulatedLog {
                 simulation,
                 random,
                 content(member).client(),
+                identities.getOrDefault(member, ""),
+                held,
                 context.host(),
                 () -> apart ? !outages.isOut(member) : isMajority(reached));
         clients.put(member, client);

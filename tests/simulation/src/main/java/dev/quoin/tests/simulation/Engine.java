@@ -39,17 +39,9 @@ enum Engine {
     },
     /** The shared-log engine, on an external log that has occasional outages. */
     SHARED_LOG("shared-log") {
-        // Each thread simulates one cluster at a time.
-        private static final ThreadLocal<ClusterLog> LAST = new ThreadLocal<>();
-
         @Override
         ConsensusProvider within(Simulation simulation) {
-            ClusterLog known = LAST.get();
-            if (known == null || known.simulation != simulation) {
-                known = new ClusterLog(simulation, SimulatedLog.apart(simulation, OUTAGES));
-                LAST.set(known);
-            }
-            return known.log.under(new SharedLogEngineProvider());
+            return log(simulation).under(new SharedLogEngineProvider());
         }
 
         @Override
@@ -70,6 +62,9 @@ enum Engine {
      */
     private static final Duration OUTAGES = Duration.ofSeconds(12);
 
+    /** Each thread simulates one cluster at a time. */
+    private static final ThreadLocal<ClusterLog> LAST = new ThreadLocal<>();
+
     /** The log that the members of a cluster share. */
     private record ClusterLog(Simulation simulation, SimulatedLog log) {}
 
@@ -77,6 +72,16 @@ enum Engine {
 
     Engine(String flagValue) {
         this.flagValue = flagValue;
+    }
+
+    /** Returns the shared log of a simulation's cluster. */
+    static SimulatedLog log(Simulation simulation) {
+        ClusterLog known = LAST.get();
+        if (known == null || known.simulation != simulation) {
+            known = new ClusterLog(simulation, SimulatedLog.apart(simulation, OUTAGES));
+            LAST.set(known);
+        }
+        return known.log;
     }
 
     /** Returns the engine for the members of one cluster. */

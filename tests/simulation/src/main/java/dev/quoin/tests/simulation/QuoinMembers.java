@@ -47,6 +47,9 @@ import dev.quoin.testkit.cluster.MemberSite;
 import dev.quoin.testkit.cluster.RunningMember;
 import dev.quoin.testkit.cluster.Scenario;
 import dev.quoin.testkit.host.SimHost;
+import dev.quoin.testkit.host.Simulation;
+import dev.quoin.testkit.log.MemoryLog;
+import dev.quoin.testkit.log.SimulatedLog;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;
@@ -85,6 +88,9 @@ public final class QuoinMembers implements MemberFactory {
 
     /** With repair, the limits leave room for the operator's learners and for repeated wipes. */
     private static final int REPAIR_LIMIT = 100;
+
+    /** The initial period in which members may start on a wrong log. */
+    private static final Duration MISTAKES = Duration.ofSeconds(6);
 
     private static final Path KEY_FILE = Path.of("/member/jwt.key");
     private static final Path SNAPSHOT_FILE = Path.of("/member/snapshot.db");
@@ -183,6 +189,26 @@ public final class QuoinMembers implements MemberFactory {
             txn.commit(store.appliedIndex());
         }
         return true;
+    }
+
+    /** Selects a copy of the shared log, or an empty log. */
+    @Override
+    public boolean misconfigure(MemberSite site) {
+        if (engine != Engine.SHARED_LOG) {
+            return false;
+        }
+        Simulation simulation = site.host().simulation();
+        SimulatedLog log = Engine.log(simulation);
+        RandomGenerator random = site.host().random("log settings");
+        boolean isWrong = simulation.now() < MISTAKES.toNanos() && random.nextBoolean();
+        if (isWrong) {
+            MemoryLog other =
+                    random.nextInt(4) == 0 ? new MemoryLog() : log.content().copy();
+            log.configure(site.identity().memberId(), "log at " + simulation.now(), other);
+        } else {
+            log.configure(site.identity().memberId(), "", log.content());
+        }
+        return isWrong;
     }
 
     @Override

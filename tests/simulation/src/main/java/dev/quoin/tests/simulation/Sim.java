@@ -75,6 +75,11 @@ public final class Sim implements Callable<Integer> {
     private boolean logLoss;
 
     @Option(
+            names = "--log-mistakes",
+            description = "Runs the shared-log engine alone, on logs that are copied, swapped, rewound and delayed.")
+    private boolean logMistakes;
+
+    @Option(
             names = "--threads",
             paramLabel = "T",
             description = "Number of parallel runs (default: one for each processor).")
@@ -127,9 +132,9 @@ public final class Sim implements Callable<Integer> {
             throw new CommandLine.ParameterException(
                     Objects.requireNonNull(spec).commandLine(), "--auto-repair needs --consensus raft");
         }
-        if (logLoss && engine != Engine.SHARED_LOG) {
+        if ((logLoss || logMistakes) && engine != Engine.SHARED_LOG) {
             throw new CommandLine.ParameterException(
-                    Objects.requireNonNull(spec).commandLine(), "--log-loss needs --consensus shared-log");
+                    Objects.requireNonNull(spec).commandLine(), logFlag().strip() + " needs --consensus shared-log");
         }
         Duration limit = timeLimit();
         long first = firstSeed != null ? firstSeed : limit == null ? 1 : new SecureRandom().nextLong(1L << 48);
@@ -150,7 +155,7 @@ public final class Sim implements Callable<Integer> {
                 end.get();
             }
         }
-        boolean covered = limit == null || logLoss || reportMarks();
+        boolean covered = limit == null || logLoss || logMistakes || reportMarks();
         // Each worker has drawn one seed that it did not run.
         out.println("seeds " + (next.get() - first - threads) + ", violations " + violations);
         return violations.get() == 0 && covered ? 0 : 1;
@@ -212,6 +217,9 @@ public final class Sim implements Callable<Integer> {
     }
 
     private SeedResult run(long seed, MemberFactory members, int lines) {
+        if (logMistakes) {
+            return LogMistakeRun.run(seed, lines);
+        }
         return logLoss ? LogLossRun.run(seed, lines) : ClusterRun.run(seed, members, lines);
     }
 
@@ -223,7 +231,11 @@ public final class Sim implements Callable<Integer> {
                 + Long.toHexString(result.fingerprint()));
         if (result.violation() != null) {
             out.println("replay it with: ./quoin sim --seeds 1 --first-seed " + result.seed() + engine.flag()
-                    + (repair ? " --auto-repair" : "") + (logLoss ? " --log-loss" : ""));
+                    + (repair ? " --auto-repair" : "") + logFlag());
         }
+    }
+
+    private String logFlag() {
+        return (logLoss ? " --log-loss" : "") + (logMistakes ? " --log-mistakes" : "");
     }
 }

@@ -72,6 +72,13 @@ class SeedsTest {
     }
 
     @Test
+    void membersKeepOneHistoryOnCopiedAndDelayedLogs() {
+        long seeds = Math.ceilDiv(SEEDS, 4);
+        run("--consensus", "shared-log", "--log-mistakes", "--seeds", "" + seeds, "--first-seed", "" + FIRST_SEED);
+        assertThat(bytes.toString(StandardCharsets.UTF_8)).endsWith("seeds " + seeds + ", violations 0\n");
+    }
+
+    @Test
     void membersNeverDivergeOnALogThatLosesRecords() {
         run("--consensus", "shared-log", "--log-loss", "--seeds", "" + SEEDS, "--first-seed", "" + FIRST_SEED);
         assertThat(bytes.toString(StandardCharsets.UTF_8)).endsWith("seeds " + SEEDS + ", violations 0\n");

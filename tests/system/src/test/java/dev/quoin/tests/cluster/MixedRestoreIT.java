@@ -58,7 +58,13 @@ class MixedRestoreIT {
                         .flag("--log", "folder")
                         .flag("--folder-path", home.resolve("log").toString()));
                 members.all().forEach(member -> restore(snapshot, member, "--consensus=shared-log"));
-                members.all().forEach(Member::start);
+                Member first = members.get(0);
+                first.launch();
+                Eventually.until(
+                        "the log is founded",
+                        () -> first.timesLogged("start a majority") + first.timesLogged("ready to serve") > 0);
+                members.get(1).start();
+                first.awaitReady();
                 requireOneCluster(members);
             }
         }

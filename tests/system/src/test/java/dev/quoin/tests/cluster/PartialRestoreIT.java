@@ -229,7 +229,8 @@ class PartialRestoreIT {
             Member odd = members.get(1);
             restore("snapshot", snapshot, members.get(0), "--consensus=shared-log");
             restore("snapshot", other, odd, "--consensus=shared-log");
-            members.get(0).start();
+            members.get(0).launch();
+            Eventually.until("the log is founded", () -> members.get(0).timesLogged("start a majority") > 0);
             odd.launch();
             Eventually.until(
                     "a decision", () -> odd.timesLogged("has another history") + odd.timesLogged("ready to serve") > 0);
@@ -240,6 +241,7 @@ class PartialRestoreIT {
             odd.wipe();
             restore("snapshot", snapshot, odd, "--consensus=shared-log");
             odd.start();
+            members.get(0).awaitReady();
             members.all().forEach(PartialRestoreIT::requireKey);
         }
     }

@@ -33,29 +33,27 @@ class PostgresLogIT {
                 Members members = start(directory, one.endpoint() + "," + other.endpoint(), "5s");
                 Load load = Load.on(members)) {
             for (int kill = 0; kill < KILLS; kill++) {
-                long begun = System.nanoTime();
-                long term = members.term();
+
                 LeaderLossIT.killAndRestart(members, 1, load);
                 failOver(kill % 2 == 0 ? one : other, kill % 2 == 0 ? other : one, members, load);
                 load.awaitPuts(100);
-                if (members.term() > term + 1) {
-                    // If a running leader is replaced, its in-flight writes fail.
-                    load.tolerate("unplanned leader change", begun);
-                }
             }
             load.verify();
         }
     }
 
     static Members start(Path directory, String hosts, String timeout) throws IOException {
+        return configure(directory, hosts, timeout).start();
+    }
+
+    static Members configure(Path directory, String hosts, String timeout) throws IOException {
         Path password = Files.writeString(directory.resolve("password"), PostgresServer.PASSWORD);
         return Members.initialMembers(directory, 3)
                 .each(spec -> spec.flag("--consensus", "shared-log")
                         .flag("--log", "postgres")
                         .flag("--postgres-url", "postgresql://" + PostgresServer.USER + "@" + hosts + "/postgres")
                         .flag("--postgres-timeout", timeout)
-                        .flag("--postgres-password-file", password.toString()))
-                .start();
+                        .flag("--postgres-password-file", password.toString()));
     }
 
     /** Promotes the standby. Each member reconnects independently, so requests may fail until all have reconnected. */

@@ -4,6 +4,7 @@ import dev.quoin.api.consensus.Entry;
 import dev.quoin.api.consensus.MemberChange;
 import dev.quoin.api.consensus.Membership;
 import dev.quoin.api.consensus.StateMachine;
+import dev.quoin.consensus.sharedlog.record.RecordName;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -14,11 +15,13 @@ final class Application {
 
     private final StateMachine machine;
     private final StateChecksums checksums;
+    private final Lineage lineage;
     private List<Entry> entries = new ArrayList<>();
     private Membership membership;
     private long applied;
 
-    Application(StateMachine machine, StateChecksums checksums) {
+    Application(StateMachine machine, StateChecksums checksums, Lineage lineage) {
+        this.lineage = lineage;
         this.checksums = checksums;
         this.machine = machine;
         this.membership = machine.membership();
@@ -44,16 +47,21 @@ final class Application {
     }
 
     /** Buffers an entry until the next {@link #flush}. */
-    void add(long index, long term, byte[] command) {
+    void add(RecordName name, long index, long term, byte[] command) {
+        lineage.add(name, index);
         checksums.applies(index, command.length > 0);
         entries.add(new Entry(index, term, command));
     }
 
     /** Applies a membership change. Returns the state machine's reason for rejecting it, or an empty string. */
-    String change(long index, long term, MemberChange change) {
+    String change(RecordName name, long index, long term, MemberChange change) {
         flush();
+        if (!name.equals(RecordName.NONE)) {
+            lineage.add(name, index);
+        }
         checksums.applies(index, true);
         checksums.save();
+        lineage.save();
         Membership after = Memberships.after(membership, change);
         if (after.voters().isEmpty() && !membership.voters().isEmpty() && change.kind() == MemberChange.Kind.REMOVE) {
             machine.applyMembership(index, term, membership);
@@ -71,6 +79,7 @@ final class Application {
             List<Entry> batch = entries;
             entries = new ArrayList<>();
             checksums.save();
+            lineage.save();
             machine.apply(batch);
             applied = batch.getLast().index();
         }
@@ -81,5 +90,6 @@ final class Application {
         membership = machine.membership();
         applied = machine.appliedIndex();
         checksums.load(applied);
+        lineage.load(applied);
     }
 }

@@ -2,24 +2,24 @@ package dev.quoin.consensus.sharedlog.order;
 
 import dev.quoin.api.peer.ClusterException;
 import dev.quoin.api.peer.ClusterException.Reason;
+import dev.quoin.consensus.sharedlog.place.Binding;
 import dev.quoin.consensus.sharedlog.place.Checkpoint;
 import dev.quoin.consensus.sharedlog.place.CheckpointFile;
 import dev.quoin.consensus.sharedlog.place.Claim;
 import dev.quoin.consensus.sharedlog.place.LogKey;
-import dev.quoin.consensus.sharedlog.place.Mismatch;
 import dev.quoin.consensus.sharedlog.place.Numbering;
 import dev.quoin.consensus.sharedlog.record.Founding;
 import dev.quoin.consensus.sharedlog.record.Writer;
 import java.io.IOException;
-import org.jspecify.annotations.Nullable;
 
 /** Manages the member's checkpoint ({@link Checkpoint}). Each change is made durable before it takes effect. */
 public final class CheckpointStore {
     private final CheckpointFile file;
     private final LogKey key;
     private Checkpoint checkpoint;
-    private boolean tooShort;
+    private boolean contradicted;
     private volatile boolean joinOnly;
+    private volatile Binding binding = new Binding(Binding.Stage.INHERITED, "", false);
 
     /**
      * Loads the checkpoint for a state with the given applied index.
@@ -37,12 +37,27 @@ public final class CheckpointStore {
                             + " add it again");
         }
         this.checkpoint = key.isKnown() ? found.withKey() : found;
-        tooShort = file.wasTooShort();
+        contradicted = file.wasContradicted();
         joinOnly = file.mayOnlyJoin();
         try {
+            loadBinding(applied);
             rewindKeys(applied);
         } catch (IOException e) {
-            throw new ClusterException(Reason.IO, key + ": " + e.getMessage(), e);
+            throw new ClusterException(Reason.IO, "cannot update the shared log checkpoint: " + e.getMessage(), e);
+        }
+    }
+
+    private void loadBinding(long applied) throws IOException {
+        Binding saved = file.binding();
+        Numbering numbering = checkpoint.numbering();
+        if (saved != null) {
+            binding = saved;
+        } else if (!numbering.isKnown()) {
+            saveBinding(binding.at(joinOnly ? Binding.Stage.UNBOUND : Binding.Stage.NEW, ""));
+        }
+        if (binding.isFounder() && numbering.isKnown() && numbering.isInitial(applied)) {
+            // The founding record may be that of a mistyped log, and the state does not depend on it.
+            save(checkpoint.unfounded(applied));
         }
     }
 
@@ -82,7 +97,7 @@ public final class CheckpointStore {
     }
 
     void found(long at, int sum, Founding founding, long applied) throws IOException {
-        if (founding.index() != applied) {
+        if (founding.index() != checkpoint.numbering().index()) {
             throw new ClusterException(
                     Reason.CORRUPT,
                     "the shared log starts from a state at index " + founding.index()
@@ -92,8 +107,8 @@ public final class CheckpointStore {
         Checkpoint next = checkpoint
                 .founded(new Numbering(at, founding.index(), founding.members().size()))
                 .durable(applied, at, sum);
-        file.saveMismatch(null);
-        saveTooShort(false);
+
+        saveContradicted(false);
         Claim previous = new Claim(founding.term(), Writer.NONE);
         save(founding.term() == 0 ? next : next.claimed(founding.index(), previous));
     }
@@ -109,8 +124,8 @@ public final class CheckpointStore {
 
     /** Prepares for installing a snapshot by saving a checkpoint that is valid for both the old and the new state. */
     public void replacing(Checkpoint other) throws IOException {
-        file.saveMismatch(null);
-        saveTooShort(false);
+
+        saveContradicted(false);
         Checkpoint both = new Checkpoint(
                 other.numbering(),
                 checkpoint.claims(),
@@ -142,16 +157,16 @@ public final class CheckpointStore {
         save(new Checkpoint(old.numbering(), old.claims(), old.index(), old.position(), old.sum(), false));
     }
 
-    /** Returns true if the log has ended before the state. Only a matching checksum then lets the member continue. */
-    public boolean wasTooShort() {
-        return tooShort && checkpoint.numbering().isKnown();
+    /** Returns true if the log has contradicted the state. Only a matching checksum then lets the member continue. */
+    public boolean wasContradicted() {
+        return contradicted && checkpoint.numbering().isKnown();
     }
 
-    /** Sets the result of {@link #wasTooShort}. */
-    public void saveTooShort(boolean value) throws IOException {
-        if (tooShort != value) {
-            file.saveTooShort(value);
-            tooShort = value;
+    /** Sets the result of {@link #wasContradicted}. */
+    public void saveContradicted(boolean value) throws IOException {
+        if (contradicted != value) {
+            file.saveContradicted(value);
+            contradicted = value;
         }
     }
 
@@ -166,16 +181,17 @@ public final class CheckpointStore {
         joinOnly = value;
     }
 
-    /**
-     * Returns the saved mismatch, or null. A member that has left its log ignores it, and deletes it in the next log.
-     */
-    public @Nullable Mismatch mismatch() {
-        return checkpoint.numbering().isKnown() ? file.mismatch() : null;
+    /** Returns the binding. Thread-safe. */
+    public Binding binding() {
+        return binding;
     }
 
-    /** Saves a mismatch, or deletes the saved one if the argument is null. */
-    public void saveMismatch(@Nullable Mismatch found) throws IOException {
-        file.saveMismatch(found);
+    /** Sets the result of {@link #binding}. */
+    public void saveBinding(Binding next) throws IOException {
+        if (!next.equals(binding)) {
+            file.saveBinding(next);
+            binding = next;
+        }
     }
 
     /** Leaves the log, and keeps the state as the seed of a new one. After a crash, the call can be repeated. */

@@ -1,6 +1,7 @@
 package dev.quoin.consensus.sharedlog.order;
 
 import dev.quoin.api.log.LogBatch;
+import java.util.Arrays;
 import java.util.function.LongToIntFunction;
 import java.util.zip.CRC32C;
 
@@ -10,15 +11,18 @@ import java.util.zip.CRC32C;
  * records. Members would diverge if they kept applying such a log. Thread-safe.
  */
 public final class History {
-    private static final int SIZE = 1 << 12;
+    private static final int SIZE = 1 << 15;
+
+    /** The number of checksums that are taken from a state. */
+    private static final int RESUMED = 1 << 12;
 
     private final int[] sums = new int[SIZE];
     private long last;
 
     /** The checkpoint's position. A state of an earlier release has no other checksum, so this one never expires. */
-    private long anchor;
+    private long pinned;
 
-    private int anchorSum;
+    private int pinnedSum;
 
     /** Records the checksums of a batch. */
     public synchronized void add(LogBatch batch) {
@@ -32,10 +36,11 @@ public final class History {
 
     /** Replaces the checksums with those of a state that covers the log up to a position. */
     synchronized void resume(long position, long checkpoint, LongToIntFunction sumAt) {
-        anchor = checkpoint;
-        anchorSum = sumAt.applyAsInt(checkpoint);
+        pinned = checkpoint;
+        pinnedSum = sumAt.applyAsInt(checkpoint);
         last = position;
-        for (long at = position; at > position - SIZE; at--) {
+        Arrays.fill(sums, 0);
+        for (long at = position; at > position - RESUMED; at--) {
             sums[slot(at)] = at > 0 ? sumAt.applyAsInt(at) : 0;
         }
     }
@@ -54,15 +59,15 @@ public final class History {
 
     /** Returns the checksum of a position, or 0 when it is not known. */
     public synchronized int at(long position) {
-        if (position == anchor) {
-            return anchorSum;
+        if (position == pinned) {
+            return pinnedSum;
         }
         return position > last || position <= last - SIZE ? 0 : sums[slot(position)];
     }
 
     /** Returns the given position, or the checkpoint's if only that one has a checksum. */
     public synchronized long comparable(long position) {
-        return at(position) == 0 && anchorSum != 0 ? anchor : position;
+        return at(position) == 0 && pinnedSum != 0 ? pinned : position;
     }
 
     /** Returns true if another record than the one with this checksum was read at a position. */

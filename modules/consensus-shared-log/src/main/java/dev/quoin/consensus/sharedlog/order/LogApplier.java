@@ -12,6 +12,7 @@ import dev.quoin.consensus.sharedlog.record.ChangeBody;
 import dev.quoin.consensus.sharedlog.record.Founding;
 import dev.quoin.consensus.sharedlog.record.LogRecord;
 import dev.quoin.consensus.sharedlog.record.RecordKind;
+import dev.quoin.consensus.sharedlog.record.RecordName;
 import dev.quoin.consensus.sharedlog.record.Writer;
 import java.io.IOException;
 import java.util.HashSet;
@@ -32,6 +33,7 @@ public final class LogApplier {
     private final OrderListener listener;
     private final History history;
     private final StateChecksums checksums;
+    private final Lineage lineage;
     private final Set<Long> writers = new HashSet<>();
     private long lastWriter;
     private Claim claim = Claim.NONE;
@@ -58,7 +60,8 @@ public final class LogApplier {
         this.restoreId = machine.restoreId();
         this.self = self;
         this.checksums = new StateChecksums(machine);
-        this.application = new Application(machine, checksums);
+        this.lineage = new Lineage(machine, checksums);
+        this.application = new Application(machine, checksums, lineage);
         this.checkpoint = checkpoint;
         this.listener = listener;
         this.history = history;
@@ -134,17 +137,30 @@ public final class LogApplier {
         return checksums;
     }
 
+    /** Returns the names of the records that the state has applied. */
+    public Lineage lineage() {
+        return lineage;
+    }
+
     /** Returns the current progress. */
     public Progress progress() {
-        Numbering numbering = checkpoint.now().numbering();
+        return progressAt(position, sum);
+    }
+
+    /** Returns the progress without the records after {@link #covered}. */
+    public Progress coveredProgress() {
+        return progressAt(covered(), storedSum(covered()));
+    }
+
+    private Progress progressAt(long at, int sumThere) {
         return new Progress(
-                position,
+                at,
                 application.applied(),
-                numbering,
+                checkpoint.now().numbering(),
                 application.membership(),
                 claim,
                 heartbeats,
-                sum,
+                sumThere,
                 checksums.at(application.applied()));
     }
 
@@ -198,7 +214,7 @@ public final class LogApplier {
 
     private void announce(LogRecord record) {
         // A removal may name another member as its writer.
-        if (record.writer().member() == self.member() && record.kind() != RecordKind.CHANGE) {
+        if (record.writer().member() == self.member() && !record.kind().changesMembers()) {
             listener.wrote(position, record);
         }
         switch (record.kind()) {
@@ -208,7 +224,7 @@ public final class LogApplier {
                 application.flush();
                 listener.wanted(record);
             }
-            case COMMAND, CHANGE, FOUNDING, CLAIM, KEY -> {}
+            case COMMAND, CHANGE, REMOVAL, FOUNDING, CLAIM, KEY -> {}
         }
     }
 
@@ -282,7 +298,7 @@ public final class LogApplier {
         long index = founding.index();
         for (MemberChange member : founding.members()) {
             if (++index > application.applied()) {
-                application.change(index, claim.term(), member);
+                application.change(RecordName.NONE, index, claim.term(), member);
             }
         }
         return true;
@@ -313,7 +329,7 @@ public final class LogApplier {
                 return false;
             }
             claim = next;
-            application.add(index, next.term(), NO_COMMAND);
+            application.add(RecordName.of(record), index, next.term(), NO_COMMAND);
         }
         return true;
     }
@@ -322,25 +338,39 @@ public final class LogApplier {
         switch (record.kind()) {
             case COMMAND -> {
                 if (record.term() == 0 || record.term() == claim.term()) {
-                    application.add(index, claim.term(), checkpoint.key().decrypt(at, record));
+                    application.add(
+                            RecordName.of(record),
+                            index,
+                            claim.term(),
+                            checkpoint.key().decrypt(at, record));
                 } else if (record.writer().equals(self)) {
                     listener.outdated(record.number());
                 }
             }
-            case CHANGE -> {
-                MemberChange change = ChangeBody.decode(checkpoint.key().decrypt(at, record));
-                String refusal = application.change(index, claim.term(), change);
-                removed = change.kind() == MemberChange.Kind.REMOVE
-                        && change.memberId() == self.member()
-                        && refusal.isEmpty();
-                // A removal may name another member as its writer, so only the incarnation identifies the process.
-                if (record.writer().incarnation() == self.incarnation()) {
-                    listener.changed(record.number(), application.membership(), refusal);
-                }
-            }
+            case CHANGE, REMOVAL -> applyChange(at, index, record);
             case FOUNDING, CLAIM, MARK, KEY, DURABLE, WANTED -> {
                 // Handled by the caller.
             }
+        }
+    }
+
+    private void applyChange(long at, long index, LogRecord record) {
+        // A removal may name another member as its writer, so only the incarnation identifies the process.
+        boolean isOwn = record.writer().incarnation() == self.incarnation();
+        if (record.kind() == RecordKind.REMOVAL && record.term() != claim.term()) {
+            // The entry moves the state past this record, which an earlier release could not read after a downgrade.
+            application.add(RecordName.of(record), index, claim.term(), NO_COMMAND);
+            if (isOwn) {
+                listener.voided(record.number());
+            }
+            return;
+        }
+        MemberChange change = ChangeBody.decode(checkpoint.key().decrypt(at, record));
+        listener.changing();
+        String refusal = application.change(RecordName.of(record), index, claim.term(), change);
+        removed = change.kind() == MemberChange.Kind.REMOVE && change.memberId() == self.member() && refusal.isEmpty();
+        if (isOwn) {
+            listener.changed(record.number(), application.membership(), refusal);
         }
     }
 }

@@ -3,7 +3,10 @@ package dev.quoin.consensus.sharedlog.order;
 import dev.quoin.api.consensus.MemberChange;
 import dev.quoin.api.consensus.Membership;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Set;
+import java.util.function.LongPredicate;
+import java.util.stream.Stream;
 
 /** Membership helpers. There is no voting, so a change takes one step and needs no joint configuration. */
 public final class Memberships {
@@ -43,5 +46,18 @@ public final class Memberships {
         return membership.learners().isEmpty()
                 && membership.voters().size() == 1
                 && membership.voters().contains(member);
+    }
+
+    /** Returns the IDs of the voters and learners, sorted. */
+    public static List<Long> all(Membership membership) {
+        return Stream.concat(membership.voters().stream(), membership.learners().stream())
+                .sorted()
+                .toList();
+    }
+
+    /** Returns whether a condition holds for more than half of the voters. */
+    public static boolean isMajority(Membership membership, LongPredicate counts) {
+        return 2 * membership.voters().stream().filter(counts::test).count()
+                > membership.voters().size();
     }
 }

@@ -21,6 +21,12 @@ public interface OrderListener {
      */
     void behind();
 
+    /** Called if a removal from this process was skipped, because its term has ended. */
+    void voided(long number);
+
+    /** Called before any membership change that follows the founding record. */
+    void changing();
+
     /** Called for a member's report that its state is durable up to a position. */
     void durable(LogRecord report);
 

@@ -12,10 +12,13 @@ import org.jspecify.annotations.Nullable;
  * leave the state at any entry. They remain valid when the state seeds a new log. Owned by the apply thread.
  */
 public final class StateChecksums {
+    /** The number of note slots that the checksums use. */
+    static final int SLOTS = 1024;
+
     private static final int BLOCK = 32;
 
     /** The maximum number of checksums. */
-    public static final int SIZE = BLOCK * EngineNotes.SLOTS;
+    public static final int SIZE = BLOCK * SLOTS;
 
     /** Stands for the unknown checksum of a record that did not become an entry. No checksum has this value. */
     public static final int NO_ENTRY = Integer.MIN_VALUE;
@@ -27,7 +30,7 @@ public final class StateChecksums {
     private final int[] sums = new int[SIZE];
 
     /** The number of the block that each slot holds. */
-    private final long[] blocks = new long[EngineNotes.SLOTS];
+    private final long[] blocks = new long[SLOTS];
 
     private final BitSet unsaved = new BitSet();
 

@@ -44,6 +44,15 @@ public record Checkpoint(
         return new Checkpoint(known, claims, index, position, sum, keyed);
     }
 
+    /**
+     * Returns the checkpoint with which an {@linkplain Numbering#isInitial initial} state reads a founding record
+     * again.
+     */
+    public Checkpoint unfounded(long applied) {
+        Numbering unknown = new Numbering(0, numbering.index(), numbering.members());
+        return new Checkpoint(unknown, claims.headMap(numbering.index(), true), applied, 0, 0, false);
+    }
+
     /** Returns a copy that records that the log has a key. */
     public Checkpoint withKey() {
         return new Checkpoint(numbering, claims, index, position, sum, true);

@@ -11,10 +11,13 @@ import org.jspecify.annotations.Nullable;
 
 /** The file that stores a member's checkpoint. */
 public final class CheckpointFile {
-    private static final int MISMATCH_BYTES = Long.BYTES + Integer.BYTES;
 
     private final AtomicFile file;
+    private final AtomicFile binding;
+
+    /** An earlier release wrote this file in place of {@link #tooShort}, if a record differed. */
     private final AtomicFile mismatch;
+
     private final AtomicFile tooShort;
     private final AtomicFile joinOnly;
     private final MemberIdentity identity;
@@ -25,6 +28,7 @@ public final class CheckpointFile {
         this.mismatch = new AtomicFile(disk, directory, "mismatch");
         this.tooShort = new AtomicFile(disk, directory, "too-short");
         this.joinOnly = new AtomicFile(disk, directory, "join-only");
+        this.binding = new AtomicFile(disk, directory, "binding");
         this.identity = identity;
     }
 
@@ -38,7 +42,8 @@ public final class CheckpointFile {
     public Checkpoint open(long applied) {
         try {
             Checkpoint found = load();
-            if (found != null && (found.numbering().isKnown() || found.index() == applied)) {
+            if (found != null
+                    && (found.numbering().isKnown() || found.numbering().isInitial(applied))) {
                 Checkpoint kept = found.upTo(applied);
                 if (!kept.equals(found)) {
                     // If the log has lost a later claim, that claim must not take effect once the state passes its
@@ -88,41 +93,30 @@ public final class CheckpointFile {
         file.write(CheckpointCodec.encode(new CheckpointCodec.Owned(identity, checkpoint)));
     }
 
-    /** Returns the saved mismatch, or null. A damaged file counts as a mismatch that no log can resolve. */
-    public @Nullable Mismatch mismatch() {
-        try {
-            ByteBuffer in = mismatch.read();
-            if (in == null) {
-                return null;
-            }
-            return in.remaining() == MISMATCH_BYTES
-                    ? new Mismatch(Math.max(1, in.getLong()), in.getInt())
-                    : new Mismatch(1, 0);
-        } catch (IOException e) {
-            throw new ClusterException(Reason.IO, mismatch.path() + ": " + e.getMessage(), e);
+    /** Returns the saved binding, or null. */
+    public @Nullable Binding binding() throws IOException {
+        ByteBuffer bytes = binding.read();
+        Binding found = bytes == null ? null : Binding.decode(bytes);
+        if (bytes != null && found == null) {
+            throw new ClusterException(Reason.CORRUPT, binding.path() + " is damaged");
         }
+        return found;
     }
 
-    /** Durably saves a mismatch, or deletes the saved one if the argument is null. */
-    public void saveMismatch(@Nullable Mismatch found) throws IOException {
-        if (found == null) {
-            mismatch.delete();
-        } else {
-            mismatch.write(ByteBuffer.allocate(MISMATCH_BYTES)
-                    .putLong(found.position())
-                    .putInt(found.sum())
-                    .flip());
-        }
+    /** Durably saves a binding. */
+    public void saveBinding(Binding next) throws IOException {
+        binding.write(next.encode());
     }
 
-    /** Returns true if the log has ended before the state, and has not been found to match it since. */
-    public boolean wasTooShort() {
-        return tooShort.exists();
+    /** Returns true if the log has lacked a record of the state, and has not been found to match it since. */
+    public boolean wasContradicted() {
+        return tooShort.exists() || mismatch.exists();
     }
 
-    /** Durably sets the result of {@link #wasTooShort}. */
-    public void saveTooShort(boolean value) throws IOException {
+    /** Durably sets the result of {@link #wasContradicted}. */
+    public void saveContradicted(boolean value) throws IOException {
         tooShort.setExists(value);
+        mismatch.delete();
     }
 
     /** Returns true if the last recovery chose another member's state. */

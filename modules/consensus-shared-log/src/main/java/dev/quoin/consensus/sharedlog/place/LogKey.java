@@ -222,7 +222,7 @@ public final class LogKey {
      */
     public LogRecord encrypt(LogRecord record) {
         boolean secret = switch (record.kind()) {
-            case COMMAND, CHANGE, FOUNDING -> sealing.isOn();
+            case COMMAND, CHANGE, REMOVAL, FOUNDING -> sealing.isOn();
             case MARK, CLAIM, DURABLE, WANTED, KEY -> false;
         };
         if (!secret) {

@@ -7,9 +7,8 @@ import dev.quoin.api.peer.ClusterException.Reason;
  * The finding that a member's state covers a record that the log does not hold.
  *
  * @param position the position of that record
- * @param sum the checksum of that record, or 0 if unknown
  */
-public record Mismatch(long position, int sum) {
+public record Mismatch(long position) {
     /** The end of every message about lost records. */
     public static final String ADVICE = "; run quoin recover-log";
 

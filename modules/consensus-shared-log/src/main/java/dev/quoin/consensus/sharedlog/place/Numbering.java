@@ -37,4 +37,9 @@ public record Numbering(long founded, long index, int members) {
     public long lastFounder() {
         return index + members;
     }
+
+    /** Returns true if a state at this index holds nothing but the initial state and founding members. */
+    public boolean isInitial(long applied) {
+        return applied >= index && applied <= lastFounder();
+    }
 }

@@ -10,15 +10,15 @@ import java.nio.ByteBuffer;
  *
  * @param kind the record type
  * @param writer the process that appended the record
- * @param term for a claim, the claimed term. For a command, the only term in which the command is valid, or 0 if it is
- *     valid in any term. For a {@link RecordKind#MARK}, the last position that the writer has read. For
+ * @param term for a claim, the claimed term. For a command or a removal, the only term in which it is valid, or 0 if it
+ *     is valid in any term. For a {@link RecordKind#MARK}, the last position that the writer has read. For
  *     {@link RecordKind#WANTED}, the ID of the snapshot request. For {@link RecordKind#DURABLE}, the number of records
  *     that the writer retains, plus 1. For {@link RecordKind#KEY}, the key's generation
  * @param number for a command, claim or membership change, the writer's sequence number. For {@code DURABLE}, the
  *     durable position. For {@code WANTED}, the number of earlier requests. For {@code MARK} and {@code KEY}, the
  *     cluster ID. For the founding record, the checksum of the initial state's last entry, or 0
  * @param body the command, the encoded membership change, founding record or {@link Mark}, or the wrapped key. For
- *     {@code WANTED}, the writer's applied index and a sequence number
+ *     {@code WANTED}, a {@link StateEnd}
  * @param encrypted whether the body is encrypted with the log's key
  */
 public record LogRecord(RecordKind kind, Writer writer, long term, long number, byte[] body, boolean encrypted) {

@@ -4,18 +4,19 @@ import java.nio.ByteBuffer;
 import java.util.Arrays;
 
 /**
- * The body of a {@link RecordKind#MARK} record. Earlier releases write and read only the checksum.
+ * The body of a {@link RecordKind#MARK} record. Earlier releases write and read only its first fields.
  *
  * @param sum the checksum of the last record that the writer has read, or 0
  * @param sequence a number that makes the record unique
  * @param since the position of the writing process's first record, or {@link #NOT_READ}
  * @param leaving the ID of a member that the writer is about to remove, or 0
+ * @param stance the writer's binding to this log
  */
-public record Mark(int sum, long sequence, long since, long leaving) {
+public record Mark(int sum, long sequence, long since, long leaving, Stance stance) {
     /** The value of {@code since} until the process has read a record of its own. */
     public static final long NOT_READ = Long.MAX_VALUE;
 
-    private static final int BYTES = Integer.BYTES + 3 * Long.BYTES;
+    private static final int BYTES = Integer.BYTES + 4 * Long.BYTES + 1;
 
     /** Returns the body of the record. */
     public byte[] encode() {
@@ -24,12 +25,19 @@ public record Mark(int sum, long sequence, long since, long leaving) {
                 .putLong(sequence)
                 .putLong(since)
                 .putLong(leaving)
+                .putLong(stance.since())
+                .put((byte) (stance.isFounder() ? 1 : 0))
                 .array();
     }
 
     /** Reads the body of a record. Missing fields are 0. */
     public static Mark decode(byte[] body) {
         ByteBuffer in = ByteBuffer.wrap(Arrays.copyOf(body, BYTES));
-        return new Mark(in.getInt(), in.getLong(), in.getLong(), in.getLong());
+        return new Mark(in.getInt(), in.getLong(), in.getLong(), in.getLong(), new Stance(in.getLong(), in.get() != 0));
+    }
+
+    /** Returns true if a body was written by a release without bindings. */
+    public static boolean isOfEarlierRelease(byte[] body) {
+        return body.length < BYTES;
     }
 }

@@ -22,13 +22,22 @@ public enum RecordKind {
     /** The writer requests a snapshot, because the log was trimmed past the writer's read position. */
     WANTED(7),
     /** An encryption key of the log. It is valid if its generation is higher than that of all earlier keys. */
-    KEY(8);
+    KEY(8),
+    /**
+     * A removal that is valid in one term. It has its own kind, so that an earlier release cannot apply it in another.
+     */
+    REMOVAL(9);
 
     private static final RecordKind[] ALL = values();
     private final byte code;
 
     RecordKind(int code) {
         this.code = (byte) code;
+    }
+
+    /** Returns true for a membership change. Its record may name another member as the writer. */
+    public boolean changesMembers() {
+        return this == CHANGE || this == REMOVAL;
     }
 
     byte code() {

@@ -15,6 +15,11 @@ public record MoveRequest(long member, long applied, long position, int sum) {
     /** The name of the peer RPC, whose response is empty. */
     public static final String RPC = "log-move";
 
+    /**
+     * The name of the peer RPC that keeps a member from returning to its old log. Its request and response are empty.
+     */
+    public static final String UNBIND_RPC = "log-unbind";
+
     private static final int BYTES = 3 * Long.BYTES + Integer.BYTES;
 
     byte[] encode() {

@@ -46,6 +46,7 @@ public final class RecoveryRun {
             tool.print("dry run: the cluster would continue from member " + source.name());
             return;
         }
+        waiting.forEach(this::unbind);
         if (!hasLog(source)) {
             move(source, 0, 0);
             tool.print("member " + source.name() + " starts a new log at index " + source.applied());
@@ -151,6 +152,18 @@ public final class RecoveryRun {
         tool.print("member " + member.name() + " joins the new log");
     }
 
+    /** A member that stayed bound to the old log could serve from it beside the new one. */
+    private void unbind(MemberReport member) {
+        try {
+            tool.call(member.id(), MoveRequest.UNBIND_RPC, new byte[0]);
+        } catch (ClusterException e) {
+            // An earlier release has no binding.
+            if (e.reason() != Reason.UNSUPPORTED) {
+                throw cannotMove(member, e);
+            }
+        }
+    }
+
     private void move(MemberReport member, long position, int sum) {
         try {
             tool.call(
@@ -158,8 +171,7 @@ public final class RecoveryRun {
                     MoveRequest.RPC,
                     new MoveRequest(member.id(), member.applied(), position, sum).encode());
         } catch (ClusterException e) {
-            throw refusal(
-                    "cannot move member " + member.name() + ": " + e.getMessage() + "; then run this command again");
+            throw cannotMove(member, e);
         }
     }
 
@@ -191,5 +203,10 @@ public final class RecoveryRun {
 
     private static ClusterException refusal(String message) {
         return new ClusterException(Reason.REJECTED, message);
+    }
+
+    private static ClusterException cannotMove(MemberReport member, ClusterException cause) {
+        return refusal(
+                "cannot move member " + member.name() + ": " + cause.getMessage() + "; then run this command again");
     }
 }

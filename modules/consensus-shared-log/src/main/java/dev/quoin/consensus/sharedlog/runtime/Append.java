@@ -55,9 +55,9 @@ final class Append {
         position = last;
     }
 
-    /** Returns true if this member has read another record at the acknowledged position. */
-    boolean isLost(History history) {
-        return history.contradicts(position, sum);
+    /** Returns true if this member is known to have read the last record at its acknowledged position. */
+    boolean isIn(History history) {
+        return history.at(position) == sum;
     }
 
     boolean isReadAt(long upTo) {

@@ -5,12 +5,14 @@ import dev.quoin.api.peer.ClusterException.Reason;
 import dev.quoin.consensus.sharedlog.order.History;
 import dev.quoin.consensus.sharedlog.place.LogKey;
 import dev.quoin.consensus.sharedlog.record.LogRecord;
+import dev.quoin.consensus.sharedlog.record.RecordKind;
 import dev.quoin.consensus.sharedlog.record.Writer;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.Iterator;
 import java.util.List;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -35,7 +37,7 @@ final class Appends {
     /** Commands to retry, because the log certainly did not accept them. */
     private final Deque<Proposal> again = new ArrayDeque<>();
 
-    private List<Control> controls = new ArrayList<>();
+    private final List<Control> controls = new ArrayList<>();
     /**
      * The term of the append in flight that has ordered commands, or 0. The log may reorder concurrent appends, so the
      * next ordered command of that term waits for the result.
@@ -54,7 +56,11 @@ final class Appends {
          * Sends an append. Afterwards, exactly one of {@link Appends#acknowledged} and {@link Appends#failed} is
          * called, on the engine thread.
          */
-        void send(Append append, List<byte[]> records);
+        void send(Append append, @Nullable Anchor anchor, List<byte[]> records);
+
+        /** Returns the current anchor, or null. The apply thread may change it at any time. */
+        @Nullable
+        Anchor anchor();
     }
 
     /**
@@ -91,19 +97,25 @@ final class Appends {
     /**
      * Starts appends for the queued work, up to the in-flight limit.
      *
+     * @param serves whether this member may serve clients from this log
      * @param founded whether the log is ready for commands
      * @param term the current term. A command that is valid only in another term is dropped
      */
-    void begin(long now, boolean founded, long term) {
+    void begin(long now, boolean serves, boolean founded, long term) {
         while (inFlight < MAX_IN_FLIGHT) {
-            Append next = new Append(controls, barriers.take(), numbers, now);
-            if (founded) {
+            Anchor anchor = sender.anchor();
+            boolean isAnchored = anchor != null;
+            Append next = new Append(
+                    takeControls(kind -> maySend(kind, serves, isAnchored)),
+                    serves ? barriers.take() : barriers.takeInternal(),
+                    numbers,
+                    now);
+            if (serves && founded && isAnchored) {
                 fill(next, term);
             }
             if (next.controls.isEmpty() && next.commands.isEmpty() && next.reads.isEmpty()) {
                 return;
             }
-            controls = new ArrayList<>();
             numbers += next.commands.size();
             unread.add(next);
             inFlight++;
@@ -112,12 +124,48 @@ final class Appends {
             List<byte[]> records;
             try {
                 records = next.records(self, key, mark);
+                anchor = anchor == null ? null : anchorAfterKey(anchor);
             } catch (ClusterException e) {
                 failed(next, e);
                 return;
             }
-            sender.send(next, records);
+            sender.send(next, anchor, records);
         }
+    }
+
+    /** Returns an anchor that follows the record of any key that was in use since an earlier anchor. */
+    private Anchor anchorAfterKey(Anchor earlier) {
+        Anchor latest = sender.anchor();
+        if (latest == null || latest.pass() != earlier.pass()) {
+            throw new ClusterException(Reason.IO, "the log is being read again");
+        }
+        return latest;
+    }
+
+    /** A record without an anchor may enter any log, so it must be harmless there. */
+    private boolean maySend(RecordKind kind, boolean serves, boolean isAnchored) {
+        return switch (kind) {
+            case MARK, WANTED, CLAIM, KEY -> true;
+            case FOUNDING -> isAnchored || !key.isKnown();
+            case COMMAND, CHANGE, REMOVAL, DURABLE -> isAnchored && serves;
+        };
+    }
+
+    private List<Control> takeControls(Predicate<RecordKind> wanted) {
+        List<Control> taken = new ArrayList<>();
+        for (Iterator<Control> each = controls.iterator(); each.hasNext(); ) {
+            Control control = each.next();
+            if (wanted.test(control.record().kind())) {
+                each.remove();
+                taken.add(control);
+            }
+        }
+        return taken;
+    }
+
+    /** Returns true if a mark is queued. */
+    boolean hasMark() {
+        return controls.stream().anyMatch(control -> control.record().kind() == RecordKind.MARK);
     }
 
     private void fill(Append next, long term) {
@@ -131,9 +179,9 @@ final class Appends {
             }
             if (again.poll() == null) {
                 proposals.remove();
-                proposal.listener().begun();
+                proposal = proposal.begin(term);
             }
-            if (proposal.term() != 0 && proposal.term() != term) {
+            if (proposal.term() != term) {
                 proposal.listener().dropped(Reason.LEADER_CHANGED);
             } else {
                 next.add(proposal);
@@ -180,7 +228,7 @@ final class Appends {
             if (append.isReadAt(position)) {
                 each.remove();
                 forget(append);
-                if (append.isLost(history)) {
+                if (!append.isIn(history)) {
                     barriers.requeue(append.reads);
                 } else {
                     barriers.done(append.reads, applied);
@@ -199,8 +247,10 @@ final class Appends {
         }
     }
 
-    /** Fails the reads that have timed out. */
+    /** Fails the reads that have timed out. Hands back unsent membership changes, so that none outlives its request. */
     void expire(long now, Reason reason, String why) {
+        takeControls(RecordKind::changesMembers)
+                .forEach(control -> control.failed().accept(Reason.NO_LEADER));
         barriers.expire(now, reason, why);
         unread.forEach(append -> append.reads = barriers.expire(append.reads, now, reason, why));
     }

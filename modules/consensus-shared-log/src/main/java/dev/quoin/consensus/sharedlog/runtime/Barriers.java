@@ -21,20 +21,24 @@ final class Barriers {
     private final AtomicInteger count = new AtomicInteger();
     private List<Read> waiting = new ArrayList<>();
 
-    /** A pending read and its deadline. */
-    record Read(Completion<Long> done, long deadline) {}
+    /**
+     * A pending read and its deadline.
+     *
+     * @param isInternal true for a barrier of the engine, which also runs while this member must not serve
+     */
+    record Read(Completion<Long> done, long deadline, boolean isInternal) {}
 
     Barriers(long timeoutNanos) {
         this.timeoutNanos = timeoutNanos;
     }
 
     /** Returns false if too many reads are pending. */
-    boolean add(Completion<Long> done, long now) {
+    boolean add(Completion<Long> done, long now, boolean isInternal) {
         if (count.incrementAndGet() > MAX) {
             count.decrementAndGet();
             return false;
         }
-        incoming.add(new Read(done, now + timeoutNanos));
+        incoming.add(new Read(done, now + timeoutNanos, isInternal));
         return true;
     }
 
@@ -44,6 +48,15 @@ final class Barriers {
         waiting = new ArrayList<>();
         for (Read next = incoming.poll(); next != null; next = incoming.poll()) {
             taken.add(next);
+        }
+        return taken;
+    }
+
+    /** Removes only the engine's own barriers. */
+    List<Read> takeInternal() {
+        List<Read> taken = new ArrayList<>();
+        for (Read read : take()) {
+            (read.isInternal ? taken : waiting).add(read);
         }
         return taken;
     }

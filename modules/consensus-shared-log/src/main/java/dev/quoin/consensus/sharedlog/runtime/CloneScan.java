@@ -4,7 +4,6 @@ import dev.quoin.api.log.LogBatch;
 import dev.quoin.api.peer.ClusterException;
 import dev.quoin.consensus.sharedlog.order.History;
 import dev.quoin.consensus.sharedlog.record.LogRecord;
-import dev.quoin.consensus.sharedlog.record.RecordKind;
 import dev.quoin.consensus.sharedlog.record.Writer;
 import java.util.List;
 
@@ -35,7 +34,7 @@ final class CloneScan {
             history.add(new LogBatch(++position, List.of(bytes)));
             try {
                 LogRecord record = LogRecord.decode(bytes, position);
-                if (record.writer().member() == self.member() && record.kind() != RecordKind.CHANGE) {
+                if (record.writer().member() == self.member() && !record.kind().changesMembers()) {
                     detector.wrote(position, record);
                 }
             } catch (ClusterException unreadable) {

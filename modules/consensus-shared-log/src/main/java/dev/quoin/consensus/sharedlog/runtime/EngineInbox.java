@@ -1,6 +1,7 @@
 package dev.quoin.consensus.sharedlog.runtime;
 
 import dev.quoin.api.consensus.Membership;
+import dev.quoin.consensus.sharedlog.record.StateEnd;
 
 /** Messages from the apply thread to the engine thread. */
 interface EngineInbox {
@@ -14,7 +15,7 @@ interface EngineInbox {
     void appendDurable(long position);
 
     /** Appends a snapshot request. Engine thread only. */
-    void appendWanted(long request, long earlierRequests);
+    void appendWanted(long request, long earlierRequests, StateEnd end);
 
     /** Drops a command of an earlier term. Engine thread only. */
     void outdated(long number);
@@ -23,7 +24,13 @@ interface EngineInbox {
     void changed(long number, Membership after, String refusal);
 
     /** Continues a removal; see {@link MemberChanges#survivorChosen}. Engine thread only. */
-    void survivorChosen(long removed, long survivor);
+    void survivorChosen(long removed, long survivor, long term);
+
+    /** Announces a removal again, after its term has ended. Engine thread only. */
+    void voided(long number);
+
+    /** Claims the term after the given one, unless that has already ended. Thread-safe. */
+    void takeOver(long term);
 
     /** Appends a mark. Engine thread only. */
     void sendHeartbeat();

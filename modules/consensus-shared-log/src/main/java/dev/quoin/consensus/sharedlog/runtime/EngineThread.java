@@ -11,10 +11,12 @@ import dev.quoin.api.peer.Completion;
 import dev.quoin.consensus.sharedlog.order.CheckpointStore;
 import dev.quoin.consensus.sharedlog.order.Progress;
 import dev.quoin.consensus.sharedlog.record.LogRecord;
+import dev.quoin.consensus.sharedlog.record.StateEnd;
 import dev.quoin.consensus.sharedlog.record.Writer;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.Stream;
 
 /** The engine thread, which makes all of this member's appends. */
 final class EngineThread implements EngineInbox, Leadership.Steps {
@@ -35,10 +37,17 @@ final class EngineThread implements EngineInbox, Leadership.Steps {
     private final MemberChanges changes;
     private final LeaderTransfer handover;
     private final LogWriter writer;
+    private final SplitDetector splits;
+    private final Outage refusal = new Outage("serve from");
     private final Queue<Runnable> pendingTasks = new ConcurrentLinkedQueue<>();
     private final AtomicBoolean woken = new AtomicBoolean();
     /** True once every record that was in the log at startup has been applied. */
     private boolean caughtUp;
+
+    private boolean wasReady;
+
+    /** The last time at which nothing kept this member from serving from its log. */
+    private long unobstructedAt;
 
     private long appendedPosition;
     private long appliedPosition;
@@ -64,6 +73,8 @@ final class EngineThread implements EngineInbox, Leadership.Steps {
         handover = new LeaderTransfer(context.peers(), options.electionNanos());
         feeder = new LogFeeder(context, log, checkpoint, self, options, this);
         memberStatus = new MemberStatus(self, context.stateMachine(), feeder);
+        splits = new SplitDetector(self.member(), context.peers(), options, feeder, this::onceRead);
+        unobstructedAt = now();
         changes = new MemberChanges(self, timeout, appends::add, records);
         context.host()
                 .meters()
@@ -107,12 +118,17 @@ final class EngineThread implements EngineInbox, Leadership.Steps {
     }
 
     private void begin() {
-        onceRead(() -> {
-            caughtUp = true;
-            // Run the leader check immediately. If this member is the only member or was the last leader, it must claim
-            // leadership itself, because no other member will.
-            leadership.tick(now(), appends.lastBegun());
-        });
+        onceRead(() -> caughtUp = true);
+    }
+
+    /** Returns true if the log is the cluster's, as far as this member can tell. */
+    private boolean mayServe() {
+        return feeder.isBound() && splits.obstacle().isEmpty();
+    }
+
+    /** Returns true if this member may lead. One that has stopped applying must not. */
+    private boolean isReady() {
+        return caughtUp && mayServe() && !feeder.hasEnded();
     }
 
     /** Processes all new progress and queued work. Runs after each batch of tasks. */
@@ -128,7 +144,8 @@ final class EngineThread implements EngineInbox, Leadership.Steps {
             appliedPosition = progress.position();
             keptUpAt = now;
         }
-        boolean silent = writer.isSilent(now, appends.waitingSince(now))
+        boolean silent = !mayServe()
+                || writer.isSilent(now, appends.waitingSince(now))
                 || feeder.outage().isLongerThan(options.outageNanos(), now);
         if (silent && memberStatus.ownTerm() > 0) {
             leadership.resign(memberStatus.ownTerm());
@@ -138,6 +155,11 @@ final class EngineThread implements EngineInbox, Leadership.Steps {
             next.run();
         }
         appends.read(progress.position(), progress.applied(), feeder.history());
+        if (isReady() && !wasReady) {
+            // The only member, or the last leader, must claim leadership itself, and need not wait for the next tick.
+            leadership.tick(now, appends.lastBegun());
+        }
+        wasReady = isReady();
         if (memberStatus.isLeaderless()) {
             // The node takes over the dropped requests. It holds them until there is a leader, but fails any request
             // that must not wait.
@@ -149,19 +171,14 @@ final class EngineThread implements EngineInbox, Leadership.Steps {
     private void beginAppends(long now) {
         boolean mayAppend = !initializer.awaitsFounder() || feeder.transfer().isWaiting();
         if (mayAppend && !writer.isPaused(now) && !feeder.hasEnded() && !isStalledLeader(now)) {
-            appends.begin(now, initializer.ensureInitialized() && !isKeyInDoubt(), leadership.term());
+            appends.begin(now, mayServe(), initializer.ensureInitialized(), leadership.term());
         }
-    }
-
-    /** A command that is encrypted with a lost key would stop all members. */
-    private boolean isKeyInDoubt() {
-        return initializer.hasKey() && feeder.isInDoubt();
     }
 
     private void tick() {
         long now = now();
-        // A member that has stopped applying must not lead.
-        if (caughtUp && !feeder.hasEnded() && !isStalledLeader(now)) {
+        compareLogs(now);
+        if (isReady() && !isStalledLeader(now)) {
             leadership.tick(now, appends.lastBegun());
             if (initializer.ensureInitialized()) {
                 initializer.rotateKey(options.keyGeneration());
@@ -174,12 +191,42 @@ final class EngineThread implements EngineInbox, Leadership.Steps {
         appends.expire(now, leaderless ? Reason.NO_LEADER : Reason.TIMEOUT, "the shared log did not respond in time");
         // A failed read is over only when a new record arrives, and the only member appends none while it is idle.
         boolean awaitsRecord =
-                leadership.isAlone() && (!feeder.outage().message().isEmpty() || isKeyInDoubt());
+                leadership.isAlone() && (!feeder.outage().message().isEmpty() || feeder.isInDoubt());
         if ((writer.isFailing() || awaitsRecord) && appends.isIdle() && !feeder.hasEnded()) {
             // Find out whether the log has recovered.
             sendHeartbeat();
+        } else if (awaitsAdmission() && now - appends.lastBegun() > options.electionNanos() && !appends.hasMark()) {
+            sendHeartbeat();
         }
         agent.schedule(options.tickNanos(), this::tick);
+    }
+
+    /** Returns true if no leader may be appending the records that this member needs before it can serve. */
+    private boolean awaitsAdmission() {
+        return !feeder.transfer().isWaiting()
+                && (!feeder.isBound() || !feeder.progress().numbering().isKnown());
+    }
+
+    private void compareLogs(long now) {
+        splits.tick(
+                now,
+                caughtUp
+                        && feeder.isBound()
+                        && !feeder.hasEnded()
+                        && !feeder.transfer().isWaiting()
+                        && feeder.outage().message().isEmpty());
+        String obstacle = feeder.isBound() ? splits.obstacle() : feeder.obstacle();
+        if (obstacle.isEmpty()) {
+            unobstructedAt = now;
+            refusal.over(now);
+        } else if (feeder.isBound() || now - unobstructedAt > options.electionNanos()) {
+            refusal.failed(new ClusterException(Reason.REJECTED, obstacle), now);
+        }
+    }
+
+    /** Handles a peer's report of its position. Thread-safe. */
+    void reported(long from, byte[] report) {
+        request(() -> splits.received(from, report, now()));
     }
 
     /**
@@ -215,11 +262,16 @@ final class EngineThread implements EngineInbox, Leadership.Steps {
         long now = now();
         String reading = feeder.outage().text(options.electionNanos(), now);
         String appending = writer.outage().text(options.electionNanos(), now);
-        return reading.isEmpty() ? appending.isEmpty() ? feeder.transfer().text() : appending : reading;
+        return Stream.of(reading, appending, feeder.transfer().text(), refusal.message())
+                .filter(text -> !text.isEmpty())
+                .findFirst()
+                .orElse("");
     }
 
     void change(MemberChange change, Completion<Membership> done) {
-        if (initializer.ensureInitialized()) {
+        if (!refusal.message().isEmpty()) {
+            done.failed(new ClusterException(Reason.NO_LEADER, refusal.message()));
+        } else if (initializer.ensureInitialized()) {
             changes.begin(change, done, now());
         } else {
             done.failed(new ClusterException(Reason.NO_LEADER, "the shared log is not initialized yet"));
@@ -227,18 +279,23 @@ final class EngineThread implements EngineInbox, Leadership.Steps {
     }
 
     @Override
-    public void survivorChosen(long removed, long survivor) {
-        changes.survivorChosen(removed, survivor);
+    public void survivorChosen(long removed, long survivor, long term) {
+        changes.survivorChosen(removed, survivor, term);
+    }
+
+    @Override
+    public void voided(long number) {
+        changes.voided(number);
     }
 
     void transfer(long member, Completion<Void> done) {
         handover.begin(member, leadership, done, now());
     }
 
-    /** Handles a leadership transfer request, in which the leader of {@code term} asks this member to take over. */
-    void takeOver(long term) {
+    @Override
+    public void takeOver(long term) {
         request(() -> {
-            if (caughtUp
+            if (isReady()
                     && term == leadership.term()
                     && leadership.membership().voters().contains(self.member())) {
                 leadership.claim(now());
@@ -265,8 +322,8 @@ final class EngineThread implements EngineInbox, Leadership.Steps {
     }
 
     @Override
-    public void appendWanted(long request, long earlierRequests) {
-        append(records.wanted(request, earlierRequests));
+    public void appendWanted(long request, long earlierRequests, StateEnd end) {
+        append(records.wanted(request, earlierRequests, end));
     }
 
     @Override
@@ -309,7 +366,7 @@ final class EngineThread implements EngineInbox, Leadership.Steps {
                 }
             }
         };
-        if (!barriers.add(read, now())) {
+        if (!barriers.add(read, now(), true)) {
             leadership.abandonBarrier();
         }
     }

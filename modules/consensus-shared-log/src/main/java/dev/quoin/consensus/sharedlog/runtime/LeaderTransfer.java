@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * has made its claim. Runs on the engine thread.
  */
 final class LeaderTransfer {
-    /** The type code of a transfer request, which is the only message that engines send to each other. */
+    /** The type code of a transfer request. */
     private static final byte CLAIM = 1;
 
     private static final int LENGTH = 1 + Long.BYTES;

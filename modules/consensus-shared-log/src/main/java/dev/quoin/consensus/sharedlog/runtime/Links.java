@@ -8,13 +8,18 @@ import dev.quoin.consensus.sharedlog.recovery.MemberReport;
 import dev.quoin.consensus.sharedlog.recovery.MoveRequest;
 import java.io.IOException;
 
-/** Handles peer messages: snapshots, leadership transfers and log recovery. All other communication uses the log. */
+/**
+ * Handles peer messages: snapshots, leadership transfers, position reports and log recovery. All other communication
+ * uses the log.
+ */
 record Links(EngineThread engine) implements PeerHandler {
     @Override
     public void received(long from, byte[] message) {
         long term = LeaderTransfer.termOf(message);
         if (term >= 0) {
             engine.takeOver(term);
+        } else if (SplitDetector.isReport(message)) {
+            engine.reported(from, message);
         }
     }
 
@@ -35,7 +40,9 @@ record Links(EngineThread engine) implements PeerHandler {
 
     @Override
     public void called(String method, byte[] request, Completion<byte[]> response) {
-        if (method.equals(MemberReport.RPC) || method.equals(MoveRequest.RPC)) {
+        if (method.equals(MemberReport.RPC)
+                || method.equals(MoveRequest.RPC)
+                || method.equals(MoveRequest.UNBIND_RPC)) {
             engine.feeder.recover(method, request, response);
         } else {
             response.failed(new ClusterException(Reason.UNSUPPORTED, "unknown question " + method));

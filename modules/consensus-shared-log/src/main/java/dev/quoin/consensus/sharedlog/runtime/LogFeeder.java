@@ -17,6 +17,7 @@ import dev.quoin.consensus.sharedlog.order.Progress;
 import dev.quoin.consensus.sharedlog.place.Mismatch;
 import dev.quoin.consensus.sharedlog.record.LogRecord;
 import dev.quoin.consensus.sharedlog.record.Mark;
+import dev.quoin.consensus.sharedlog.record.Stance;
 import dev.quoin.consensus.sharedlog.record.Writer;
 import java.io.IOException;
 import java.util.ArrayDeque;
@@ -31,7 +32,6 @@ final class LogFeeder implements OrderListener, LogInput.Reader, StateTransfer.L
     private static final int INBOX = 1024;
     private static final int MAX_READ_AHEAD = 2;
     private static final long SCAN_NANOS = 100_000_000;
-    private static final long PROBE_NANOS = 1_000_000_000;
 
     private final ConsensusContext context;
     private final Writer self;
@@ -39,6 +39,7 @@ final class LogFeeder implements OrderListener, LogInput.Reader, StateTransfer.L
     private final CheckpointStore checkpoint;
     private final History history = new History();
     private final CloneDetector clones;
+    private final Admission admission;
     private final RecoveryHandler recovery;
     private final LogApplier order;
     private final Agent agent;
@@ -53,7 +54,10 @@ final class LogFeeder implements OrderListener, LogInput.Reader, StateTransfer.L
     private volatile boolean ended;
 
     private volatile Progress progress;
-    private volatile @Nullable Mismatch mismatch;
+    private volatile boolean mismatched;
+
+    /** The stance of {@link #admission}, after the binding that it states has become durable. */
+    private volatile Stance stance = Stance.VISITING;
 
     /** True once this process has continued its state from a log. */
     private volatile boolean hasFollowed;
@@ -73,47 +77,19 @@ final class LogFeeder implements OrderListener, LogInput.Reader, StateTransfer.L
         this.engine = engine;
         this.checkpoint = checkpoint;
         clones = new CloneDetector(self, history);
-        mismatch = checkpoint.mismatch();
-        ended = mismatch != null;
+        admission = new Admission(self, log, checkpoint);
         order = new LogApplier(context.identity().clusterId(), self, context.stateMachine(), checkpoint, history, this);
         progress = order.progress();
         agent = context.host().startAgent("shared-log-apply", INBOX, () -> {});
         input = new LogInput(log, agent, context.host().clock(), history, this, options.electionNanos());
         trimmer = new Trimmer(log, options);
         durability = new Durability(checkpoint, order.checksums(), options.catchUpEntries());
-        transfer = new StateTransfer(context, self, options, checkpoint, agent, engine, order.checksums(), this);
+        transfer = new StateTransfer(context, self, options, checkpoint, agent, engine, order.lineage(), this);
         recovery = new RecoveryHandler(context.identity(), this, input, order.checksums());
     }
 
     void start() {
-        agent.offer(() -> {
-            Mismatch saved = mismatch;
-            if (saved == null) {
-                readFromProgress();
-                return;
-            }
-            broken(saved.error());
-            lookFor(saved);
-        });
-    }
-
-    /** Polls for the lost record, whose return lifts the refusal. If it is trimmed, a proven snapshot does. */
-    private void lookFor(Mismatch lost) {
-        if (!lost.equals(mismatch) || lost.sum() == 0) {
-            return;
-        }
-        agent.schedule(PROBE_NANOS, () -> lookFor(lost));
-        if (input.isIdle()) {
-            input.find(lost, this::dropMismatch, () -> {
-                save(() -> checkpoint.saveTooShort(true)); // Saved first, so that proof is required after a crash too.
-                dropMismatch();
-            });
-        }
-    }
-
-    private void dropMismatch() {
-        save(() -> checkpoint.saveMismatch(null));
-        resume();
+        agent.offer(this::readFromProgress);
     }
 
     /** Handles an RPC of the recovery command. Thread-safe. */
@@ -130,6 +106,7 @@ final class LogFeeder implements OrderListener, LogInput.Reader, StateTransfer.L
     /** Forgets the old log, and reads the configured one from its start. */
     void leaveLog(boolean joinOnly) {
         save(() -> checkpoint.saveJoinOnly(joinOnly));
+        save(joinOnly ? admission::unbind : admission::bind);
         save(() -> checkpoint.leaveLog(progress.applied()));
         trimmer.leaveLog();
         sawShortLog = false;
@@ -141,18 +118,59 @@ final class LogFeeder implements OrderListener, LogInput.Reader, StateTransfer.L
     }
 
     void allowFounding() {
+        save(admission::bind);
         save(() -> checkpoint.saveJoinOnly(false));
+    }
+
+    /** Gives up the binding, and runs a task when that is durable. */
+    void unbind(Runnable done) {
+        stance = Stance.VISITING;
+        save(admission::unbind);
+        Tasks.deliver(agent, done);
+    }
+
+    /** Returns what this member's marks say about its binding. Thread-safe. */
+    Stance stance() {
+        return stance;
+    }
+
+    boolean isBound() {
+        return stance.equals(Stance.BOUND);
+    }
+
+    /** Returns the reason why this member is not bound, or an empty string. Thread-safe. */
+    String obstacle() {
+        return admission.obstacle();
+    }
+
+    /** Records the members' common format level. Thread-safe. */
+    void allowFormats(int level) {
+        agent.offer(() -> save(() -> admission.formatsReported(level)));
+    }
+
+    @Nullable
+    Anchor anchor() {
+        return input.anchor();
+    }
+
+    /** Reports that the log has refused an append, possibly because it lacks the anchor. Thread-safe. */
+    void refused(Anchor anchor) {
+        agent.offer(() -> {
+            if (anchor.equals(input.anchor())) {
+                input.doubt();
+            }
+        });
     }
 
     @Override
     public boolean needsProof() {
-        return (sawShortLog || checkpoint.wasTooShort())
+        return (sawShortLog || checkpoint.wasContradicted())
                 && progress.applied() >= progress.numbering().lastFounder();
     }
 
     /** Returns true if the log lacks records that the state covers. Thread-safe. */
     boolean isMismatched() {
-        return mismatch != null || input.isTooShort();
+        return mismatched || input.isTooShort();
     }
 
     boolean isInDoubt() {
@@ -177,11 +195,11 @@ final class LogFeeder implements OrderListener, LogInput.Reader, StateTransfer.L
      * from the log. At most one batch waits, so that a busy apply thread collects neither tasks nor copies of commands.
      * Skipped records are applied when they are read back. Thread-safe.
      */
-    void appended(LogBatch own) {
+    void appended(Anchor after, LogBatch own) {
         if (ownRecordsQueued.compareAndSet(false, true)) {
             Tasks.deliver(agent, () -> {
                 ownRecordsQueued.set(false);
-                input.appended(own);
+                input.appended(after, own);
             });
         }
     }
@@ -225,9 +243,13 @@ final class LogFeeder implements OrderListener, LogInput.Reader, StateTransfer.L
             rewind();
         } else if (progress.numbering().isKnown()) {
             sawShortLog = true;
-            if (!checkpoint.wasTooShort()) {
-                input.ifSameLog(() -> save(() -> checkpoint.saveTooShort(true)));
-            }
+            saveContradiction();
+        }
+    }
+
+    private void saveContradiction() {
+        if (!checkpoint.wasContradicted()) {
+            input.ifSameLog(() -> save(() -> checkpoint.saveContradicted(true)));
         }
     }
 
@@ -241,24 +263,26 @@ final class LogFeeder implements OrderListener, LogInput.Reader, StateTransfer.L
         if (found.position() > order.covered()) {
             rewind();
         } else {
-            mismatch = found;
-            save(() -> checkpoint.saveMismatch(found));
+            mismatched = true;
             broken(found.error());
+            saveContradiction();
         }
     }
 
     @Override
     public void forked() {
-        differs(new Mismatch(order.covered(), history.at(order.covered())));
+        mismatched = true;
+        save(() -> checkpoint.saveContradicted(true));
+        broken(new Mismatch(order.covered()).error());
     }
 
     @Override
     public void unproven() {
         // This is not saved, so that a restart asks the other members again.
-        mismatch = new Mismatch(order.covered(), 0);
+        mismatched = true;
         broken(new ClusterException(
                 Reason.CORRUPT,
-                "no snapshot confirms this member's last entry, and the shared log was once too short:"
+                "no snapshot confirms this member's last entry in the shared log:"
                         + " if it has lost records, run quoin recover-log; otherwise restart this member after all"
                         + " others are upgraded and running, or remove it and add it again"));
     }
@@ -326,14 +350,19 @@ final class LogFeeder implements OrderListener, LogInput.Reader, StateTransfer.L
     public void transferred() {
         sawShortLog = false;
         hasFollowed = true;
+        if (!checkpoint.now().numbering().isInitial(checkpoint.now().index())) {
+            changing();
+        }
         resume();
     }
 
     private void resume() {
         batches.clear();
         order.resume();
+        admission.resumed();
+        stance = admission.isBound() ? stance : Stance.VISITING;
         publish();
-        mismatch = null;
+        mismatched = false;
         ended = false;
         readFromProgress();
     }
@@ -347,10 +376,11 @@ final class LogFeeder implements OrderListener, LogInput.Reader, StateTransfer.L
     @Override
     public void took(LogBatch batch) {
         sawShortLog = false;
-        if (checkpoint.wasTooShort()) {
-            save(() -> checkpoint.saveTooShort(false));
+        if (checkpoint.wasContradicted()) {
+            save(() -> checkpoint.saveContradicted(false));
         }
         hasFollowed = true;
+        save(admission::followed);
         batches.add(batch);
         readOn();
         if (batches.size() == 1) {
@@ -384,6 +414,7 @@ final class LogFeeder implements OrderListener, LogInput.Reader, StateTransfer.L
             pendingTasks.add(engine::sendHeartbeat);
         }
         publish();
+        publishStance();
         if (order.isRemoved()) {
             ended = true;
         }
@@ -403,6 +434,17 @@ final class LogFeeder implements OrderListener, LogInput.Reader, StateTransfer.L
         engine.wake();
     }
 
+    private void publishStance() {
+        boolean isMarkDue = progress.numbering().isKnown() && admission.takeMark();
+        if (isMarkDue || !admission.stance().equals(stance)) {
+            // Use a new task, which runs after the disk write has completed.
+            Tasks.deliver(agent, () -> {
+                stance = admission.stance();
+                engine.post(isMarkDue ? engine::sendHeartbeat : () -> {});
+            });
+        }
+    }
+
     /** Records that the state machine is durable up to an index. Thread-safe. */
     void durable(long index) {
         agent.offer(() -> {
@@ -413,7 +455,8 @@ final class LogFeeder implements OrderListener, LogInput.Reader, StateTransfer.L
 
     private void keep() {
         // The position of a state that has not been compared with this log must not let the log be trimmed.
-        if (!hasFollowed || isMismatched()) {
+        // A position in a log that this member only visits would keep it from returning to its own.
+        if (!hasFollowed || isMismatched() || !admission.isBound()) {
             return;
         }
         save(() -> {
@@ -457,32 +500,55 @@ final class LogFeeder implements OrderListener, LogInput.Reader, StateTransfer.L
     }
 
     @Override
+    public void voided(long number) {
+        pendingTasks.add(() -> engine.voided(number));
+    }
+
+    @Override
+    public void changing() {
+        save(admission::foundingEnded);
+    }
+
+    @Override
     public void durable(LogRecord report) {
+        // A busy member of an earlier release appends reports, but no marks.
+        save(() -> admission.witnessed(report.number()));
         Progress now = order.progress();
-        trimmer.durable(report, now, now.claim().leader().equals(self), now());
+        boolean leads = now.claim().leader().equals(self);
+        trimmer.durable(report, now, leads, now());
+        if (leads && trimmer.needsNewTerm(now())) {
+            engine.takeOver(now.claim().term());
+        }
     }
 
     @Override
     public void wanted(LogRecord request) {
         Progress now = order.progress();
         trimmer.wanted(request.writer().member(), now.position(), request.term(), now());
-        transfer.wanted(request, now);
+        // The receiver stores the snapshot's position, which must also be valid if both members return to another log.
+        transfer.wanted(request, admission.isBound() ? now : order.coveredProgress());
     }
 
     @Override
     public void marked(LogRecord record) {
         Mark mark = Mark.decode(record.body());
+        Progress now = order.progress();
         if (history.contradicts(record.term(), mark.sum())) {
             // Either member may be wrong, and only the log can tell.
             input.doubt(record.term());
+        } else if (mark.sum() != 0) {
+            save(() -> admission.marked(now.position(), record, mark.stance(), now.membership()));
+        }
+        if (Mark.isOfEarlierRelease(record.body())) {
+            save(() -> admission.saveUpgraded(false));
         }
         long removed = mark.leaving();
         if (removed != 0) {
-            trimmer.leaving(removed, now());
+            trimmer.leaving(removed, now, now());
             if (record.writer().equals(self)) {
-                long survivor = trimmer.survivor(
-                        removed, self.member(), durability.position(), order.progress(), order::hasWritten);
-                pendingTasks.add(() -> engine.survivorChosen(removed, survivor));
+                long survivor = trimmer.survivor(removed, self.member(), durability.position(), now, order::hasWritten);
+                long term = checkpoint.binding().allUpgraded() ? now.claim().term() : 0;
+                pendingTasks.add(() -> engine.survivorChosen(removed, survivor, term));
             }
         }
     }

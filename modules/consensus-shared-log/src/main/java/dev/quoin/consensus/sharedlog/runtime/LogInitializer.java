@@ -59,13 +59,8 @@ final class LogInitializer {
         Progress progress = records.progress();
         return !progress.numbering().isKnown()
                 && (checkpoint.mayOnlyJoin()
-                        || (progress.applied() == 0
+                        || (progress.numbering().index() == 0
                                 && context.bootstrap().initialMembers().isEmpty()));
-    }
-
-    /** Returns true if commands are encrypted with a key that the log could lose. */
-    boolean hasKey() {
-        return key.isKnown();
     }
 
     /** Proposes a new key if the log's is older than a generation. The log must be initialized, and read to its end. */
@@ -92,12 +87,12 @@ final class LogInitializer {
     private void found() {
         Progress progress = records.progress();
         List<MemberChange> members = context.bootstrap().initialMembers();
-        boolean seeded = progress.applied() > 0;
+        boolean seeded = progress.numbering().index() > 0;
         if (!foundingOffered && !awaitsFounder()) {
             foundingOffered = true;
             Founding founding = new Founding(
                     context.identity().clusterId(),
-                    progress.applied(),
+                    progress.numbering().index(),
                     Math.max(FIRST_TERM, progress.claim().term()),
                     seeded ? List.of() : members,
                     context.stateMachine().restoreId());

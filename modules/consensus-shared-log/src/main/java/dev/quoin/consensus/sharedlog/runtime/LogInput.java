@@ -19,8 +19,8 @@ import org.jspecify.annotations.Nullable;
  * Reads the log with one request at a time, and retries during an outage. Runs on the apply thread.
  *
  * <p>This member's own records can be applied early, which saves the client a round trip. A record is applied as soon
- * as the log acknowledges it, if its position directly follows the last known position. The record is still read from
- * the log later, and must then match the applied copy.
+ * as the log acknowledges it, if it directly follows its anchor and nothing was read since. The record is still read
+ * from the log later, and must then match the applied copy.
  *
  * <p>The log may have been replaced after a restart, a snapshot, a failed read or a long silence. The input is then in
  * doubt. It waits for a new record, which shows that the log is long enough, and reads the last known records again
@@ -60,8 +60,9 @@ final class LogInput {
 
     private long lastReadAt;
     private boolean knowsStart;
-    private boolean reportedTrimmed;
+
     private @Nullable Runnable probe;
+    private volatile @Nullable Anchor anchor;
     private volatile boolean inDoubt;
     private volatile boolean tooShort;
 
@@ -123,6 +124,19 @@ final class LogInput {
         return inDoubt;
     }
 
+    /**
+     * Returns the last record that was read, or null if there is none or the input is in doubt or paused. Thread-safe.
+     */
+    @Nullable
+    Anchor anchor() {
+        return anchor;
+    }
+
+    /** Compares the last known records with the log, after it has refused an append. */
+    void doubt() {
+        doubt(position - OVERLAP);
+    }
+
     /** Returns true if the last read found that the log has lost records. Thread-safe. */
     boolean isTooShort() {
         return tooShort;
@@ -130,6 +144,7 @@ final class LogInput {
 
     /** Compares the known records from a position with the log, before any new record is passed on. */
     void doubt(long from) {
+        anchor = null;
         inDoubt = position > 0;
         long comparable = history.comparable(position);
         long first = Math.min(from, history.at(comparable) == 0 ? founded() : comparable);
@@ -142,6 +157,7 @@ final class LogInput {
 
     /** Suspends reading until {@link #moveTo} is called. */
     void pause() {
+        anchor = null;
         paused = true;
     }
 
@@ -172,41 +188,12 @@ final class LogInput {
     }
 
     /**
-     * Runs {@code found} if the log holds a lost record again. Runs {@code trimmed} instead, at most once per process,
-     * if only a snapshot can still confirm the state.
+     * Runs a task unless the log that contradicts the state is empty or is another log. No other read may be in flight.
      */
-    void find(Mismatch lost, Runnable found, Runnable trimmed) {
-        Runnable compare = () -> request(
-                lost.position() - 1,
-                1,
-                batch -> {
-                    if (History.startsWith(batch, lost.position(), lost.sum())) {
-                        found.run();
-                    } else if (!reportedTrimmed && isProvableOnlyBySnapshot(batch.first())) {
-                        reportedTrimmed = true;
-                        trimmed.run();
-                    }
-                    read();
-                },
-                cause -> read());
-        if (lost.position() > 1) {
-            compare.run();
-        } else {
-            // Reading an empty log from its start would wait, and block the probes of a recovery.
-            request(1, 1, batch -> compare.run(), cause -> read());
-        }
-    }
-
-    private boolean isProvableOnlyBySnapshot(long firstRetained) {
-        Progress state = reader.progress();
-        return firstRetained > state.position() && state.sum() != 0 && state.entrySum() != 0;
-    }
-
-    /** Runs a task unless the short log is empty or is another log. No other read may be in flight. */
     void ifSameLog(Runnable task) {
         long founded = founded();
         Consumer<LogBatch> compare = batch -> {
-            if (tooShort && reader.isOwnLog(batch)) {
+            if ((tooShort || ended) && reader.isOwnLog(batch)) {
                 task.run();
             }
             readLater();
@@ -309,8 +296,12 @@ final class LogInput {
      * Accepts records that this member appended and the log has acknowledged. If the records directly follow the
      * current position, they are applied without waiting until they are read back.
      */
-    void appended(LogBatch own) {
-        if (!ended && !paused && !inDoubt && own.first() == position + 1 && position - seen < OVERLAP && !wasSilent()) {
+    void appended(Anchor after, LogBatch own) {
+        if (!ended
+                && after.equals(anchor)
+                && own.first() == position + 1
+                && position - seen < OVERLAP
+                && !wasSilent()) {
             take(own);
         }
     }
@@ -329,7 +320,7 @@ final class LogInput {
             return;
         }
         if (reader.needsProof() && history.at(position) == 0) {
-            reader.differs(new Mismatch(position, 0));
+            reader.differs(new Mismatch(position));
             return;
         }
         tooShort = false;
@@ -354,7 +345,7 @@ final class LogInput {
             long at = batch.first() + i;
             byte[] record = batch.records().get(i);
             if (history.contradicts(at, History.sum(record))) {
-                reader.differs(new Mismatch(at, history.at(at)));
+                reader.differs(new Mismatch(at));
                 return false;
             }
             if (at == founded() && history.at(position) == 0 && !reader.isOwnLog(new LogBatch(at, List.of(record)))) {
@@ -392,6 +383,7 @@ final class LogInput {
         inDoubt = false;
         history.add(batch);
         position = batch.first() + batch.records().size() - 1;
+        anchor = Anchor.of(position, batch.records().getLast(), moves);
         reader.took(batch);
     }
 }

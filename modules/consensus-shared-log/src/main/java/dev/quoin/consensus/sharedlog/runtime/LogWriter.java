@@ -6,8 +6,10 @@ import dev.quoin.api.host.Meters;
 import dev.quoin.api.log.LogBatch;
 import dev.quoin.api.log.SharedLog;
 import dev.quoin.api.peer.ClusterException;
+import dev.quoin.api.peer.ClusterException.Reason;
 import dev.quoin.api.peer.Completion;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** Sends appends to the log, with exponential backoff after failures. */
 final class LogWriter implements Appends.Sender {
@@ -43,8 +45,13 @@ final class LogWriter implements Appends.Sender {
     }
 
     @Override
-    public void send(Append append, List<byte[]> records) {
-        log.append(engine.feeder.progress().position(), records, new Completion<>() {
+    public @Nullable Anchor anchor() {
+        return engine.feeder.anchor();
+    }
+
+    @Override
+    public void send(Append append, @Nullable Anchor anchor, List<byte[]> records) {
+        Completion<Long> result = new Completion<>() {
             @Override
             public void done(Long position) {
                 engine.deliver(() -> {
@@ -53,10 +60,10 @@ final class LogWriter implements Appends.Sender {
                     outage.over(now);
                     pause = 0;
                     engine.acknowledged(append, position);
-                    if (tuning.ownRecords() && records.size() == 1) {
+                    if (tuning.ownRecords() && anchor != null && records.size() == 1) {
                         // Apply early only if the append has a single record. If it has several, other members' records
                         // may lie between them.
-                        engine.feeder.appended(new LogBatch(position, records));
+                        engine.feeder.appended(anchor, new LogBatch(position, records));
                     }
                 });
             }
@@ -69,9 +76,17 @@ final class LogWriter implements Appends.Sender {
                     pause = Math.clamp(2 * pause, MIN_BACKOFF, MAX_BACKOFF);
                     pausedUntil = now + pause;
                     engine.failed(append, cause);
+                    if (anchor != null && cause.reason() != Reason.TIMEOUT) {
+                        engine.feeder.refused(anchor);
+                    }
                 });
             }
-        });
+        };
+        if (anchor == null) {
+            log.append(engine.feeder.progress().position(), records, result);
+        } else {
+            log.appendAnchored(anchor.position(), anchor.prefix(), records, result);
+        }
     }
 
     boolean isFailing() {

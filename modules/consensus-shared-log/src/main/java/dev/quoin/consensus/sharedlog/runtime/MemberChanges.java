@@ -22,7 +22,8 @@ import org.slf4j.LoggerFactory;
  * removed member, so two concurrent removals cannot remove each other's survivor.
  *
  * <p>A mark announces the removal first, and the survivor is chosen at that mark. From there on, {@link Trimmer} keeps
- * what any member needs, so that the choice stays valid.
+ * what any member needs, so that the choice stays valid. A later leader may not have read the mark, so the removal is
+ * valid only in the term of the mark.
  */
 final class MemberChanges {
     private static final Logger LOG = LoggerFactory.getLogger(MemberChanges.class);
@@ -36,6 +37,7 @@ final class MemberChanges {
     /** The pending removal, while it waits for its mark. */
     private @Nullable MemberChange announced;
 
+    private @Nullable MemberChange requested;
     private @Nullable Completion<Membership> pending;
     private long number;
     private long deadline;
@@ -53,6 +55,7 @@ final class MemberChanges {
             return;
         }
         pending = done;
+        requested = change;
         deadline = now + timeoutNanos;
         attempt(change, ++number);
     }
@@ -60,7 +63,7 @@ final class MemberChanges {
     private void attempt(MemberChange change, long which) {
         announced = null;
         if (change.kind() != MemberChange.Kind.REMOVE) {
-            append(change, which, self);
+            append(change, which, self, 0);
             return;
         }
         announced = change;
@@ -71,8 +74,11 @@ final class MemberChanges {
         }));
     }
 
-    /** Continues a removal after its mark was read. The survivor is 0 if there is none. */
-    void survivorChosen(long removed, long survivor) {
+    /**
+     * Continues a removal after its mark was read. The survivor is 0 if there is none. The term is 0 if some member may
+     * be unable to read a term-bound removal.
+     */
+    void survivorChosen(long removed, long survivor, long term) {
         MemberChange change = announced;
         if (pending == null || change == null || change.memberId() != removed) {
             return;
@@ -84,13 +90,21 @@ final class MemberChanges {
                     .log("refusing a removal: " + NO_SURVIVOR + "; send the request to a member that remains");
             end(number, Reason.REJECTED, NO_SURVIVOR);
         } else {
-            append(change, number, new Writer(survivor, self.incarnation()));
+            append(change, number, new Writer(survivor, self.incarnation()), term);
         }
     }
 
-    private void append(MemberChange change, long which, Writer writer) {
+    /** Announces a removal again, after all members have skipped it. */
+    void voided(long which) {
+        if (isPending(which) && requested != null) {
+            attempt(requested, ++number);
+        }
+    }
 
-        LogRecord record = new LogRecord(RecordKind.CHANGE, writer, 0, which, ChangeBody.encode(change));
+    private void append(MemberChange change, long which, Writer writer, long term) {
+        RecordKind kind = term == 0 ? RecordKind.CHANGE : RecordKind.REMOVAL;
+
+        LogRecord record = new LogRecord(kind, writer, term, which, ChangeBody.encode(change));
         append.accept(new Control(record, reason -> {
             if (reason == Reason.TIMEOUT) {
                 end(which, reason, "the shared log did not acknowledge the change");

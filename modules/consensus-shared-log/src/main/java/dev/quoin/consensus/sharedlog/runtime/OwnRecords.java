@@ -6,8 +6,9 @@ import dev.quoin.consensus.sharedlog.record.Founding;
 import dev.quoin.consensus.sharedlog.record.LogRecord;
 import dev.quoin.consensus.sharedlog.record.Mark;
 import dev.quoin.consensus.sharedlog.record.RecordKind;
+import dev.quoin.consensus.sharedlog.record.Stance;
+import dev.quoin.consensus.sharedlog.record.StateEnd;
 import dev.quoin.consensus.sharedlog.record.Writer;
-import java.nio.ByteBuffer;
 import java.util.function.Supplier;
 
 /**
@@ -37,10 +38,12 @@ final class OwnRecords {
 
     /** Creates a mark that announces the removal of a member. */
     LogRecord leaving(long member) {
+        // The stance is read first, so that it has held at the reported position.
+        Stance stance = feeder.get().stance();
         Progress now = progress();
         // A member of an earlier release stops at a wrong checksum, even if its own state is right.
         int sum = feeder.get().isInDoubt() ? 0 : now.sum();
-        Mark mark = new Mark(sum, ++sequence, feeder.get().since(), member);
+        Mark mark = new Mark(sum, ++sequence, feeder.get().since(), member, stance);
         return new LogRecord(RecordKind.MARK, self, now.position(), cluster, mark.encode());
     }
 
@@ -63,11 +66,7 @@ final class OwnRecords {
     }
 
     /** Creates a snapshot request; {@code earlierRequests} is the number of earlier requests. */
-    LogRecord wanted(long request, long earlierRequests) {
-        byte[] body = ByteBuffer.allocate(2 * Long.BYTES)
-                .putLong(progress().applied())
-                .putLong(++sequence)
-                .array();
-        return new LogRecord(RecordKind.WANTED, self, request, earlierRequests, body);
+    LogRecord wanted(long request, long earlierRequests, StateEnd end) {
+        return new LogRecord(RecordKind.WANTED, self, request, earlierRequests, end.encode(++sequence));
     }
 }

@@ -23,6 +23,14 @@ record RecoveryHandler(MemberIdentity identity, LogFeeder feeder, LogInput input
             response.done(report().encode());
             return;
         }
+        if (method.equals(MoveRequest.UNBIND_RPC)) {
+            if (status() == Status.FOLLOWING) {
+                refuse(response, "it follows a log again");
+            } else {
+                feeder.unbind(() -> response.done(new byte[0]));
+            }
+            return;
+        }
         MoveRequest move = MoveRequest.decode(request);
         if (move == null || move.member() != identity.memberId() || move.position() < 0) {
             refuse(response, "the request is malformed");
@@ -63,7 +71,10 @@ record RecoveryHandler(MemberIdentity identity, LogFeeder feeder, LogInput input
         if (!feeder.progress().numbering().isKnown()) {
             return feeder.mayOnlyJoin() ? Status.WAITING : Status.JOINING;
         }
-        return input.isInDoubt() ? Status.UNKNOWN : Status.FOLLOWING;
+        if (input.isInDoubt()) {
+            return Status.UNKNOWN;
+        }
+        return feeder.isBound() ? Status.FOLLOWING : Status.JOINING;
     }
 
     private boolean mayMove(MoveRequest move, Completion<byte[]> response) {

@@ -77,7 +77,7 @@ final class SharedLogMember implements ConsensusNode {
         EngineThread running = running();
         if (running == null) {
             done.failed(stoppedException());
-        } else if (running.barriers.add(done, context.host().clock().nanoTime())) {
+        } else if (running.barriers.add(done, context.host().clock().nanoTime(), false)) {
             running.wake();
         } else {
             done.failed(new ClusterException(Reason.OVERLOADED, "too many pending reads"));
@@ -124,6 +124,19 @@ final class SharedLogMember implements ConsensusNode {
         if (running != null) {
             running.feeder.durable(upTo);
         }
+    }
+
+    @Override
+    public void allowFormats(int level) {
+        EngineThread running = running();
+        if (running != null) {
+            running.feeder.allowFormats(level);
+        }
+    }
+
+    @Override
+    public boolean reportsTerms() {
+        return true;
     }
 
     @Override

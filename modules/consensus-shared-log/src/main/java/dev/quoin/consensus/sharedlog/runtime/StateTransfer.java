@@ -1,23 +1,24 @@
 package dev.quoin.consensus.sharedlog.runtime;
 
 import dev.quoin.api.consensus.ConsensusContext;
-import dev.quoin.api.consensus.Membership;
 import dev.quoin.api.host.Agent;
 import dev.quoin.api.peer.ClusterException;
 import dev.quoin.api.peer.ClusterException.Reason;
 import dev.quoin.api.peer.PeerHandler.SnapshotReceiver;
 import dev.quoin.consensus.sharedlog.order.CheckpointStore;
-import dev.quoin.consensus.sharedlog.order.History;
+import dev.quoin.consensus.sharedlog.order.Lineage;
+import dev.quoin.consensus.sharedlog.order.Memberships;
 import dev.quoin.consensus.sharedlog.order.Progress;
-import dev.quoin.consensus.sharedlog.order.StateChecksums;
 import dev.quoin.consensus.sharedlog.place.Numbering;
 import dev.quoin.consensus.sharedlog.record.LogRecord;
+import dev.quoin.consensus.sharedlog.record.StateEnd;
 import dev.quoin.consensus.sharedlog.record.Writer;
 import dev.quoin.consensus.sharedlog.snapshot.OutgoingSnapshots;
+import dev.quoin.consensus.sharedlog.snapshot.SnapshotCheck;
+import dev.quoin.consensus.sharedlog.snapshot.SnapshotCheck.Verdict;
 import dev.quoin.consensus.sharedlog.snapshot.SnapshotHead;
 import dev.quoin.consensus.sharedlog.snapshot.Spool;
 import java.io.IOException;
-import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -47,11 +48,12 @@ final class StateTransfer {
     private final CheckpointStore checkpoint;
     private final Agent agent;
     private final EngineInbox engine;
-    private final StateChecksums checksums;
+    private final Lineage lineage;
     private final Listener listener;
     private final Spool spool;
     private final OutgoingSnapshots outgoing;
     private volatile boolean waiting;
+    private volatile SnapshotCheck check;
     /** The reason that snapshots cannot be used, or empty. Only a restart clears it. */
     private volatile String refusal = "";
 
@@ -84,7 +86,7 @@ final class StateTransfer {
             CheckpointStore checkpoint,
             Agent agent,
             EngineInbox engine,
-            StateChecksums checksums,
+            Lineage lineage,
             Listener listener) {
         this.context = context;
         this.self = self;
@@ -92,8 +94,9 @@ final class StateTransfer {
         this.checkpoint = checkpoint;
         this.agent = agent;
         this.engine = engine;
-        this.checksums = checksums;
+        this.lineage = lineage;
         this.listener = listener;
+        this.check = newCheck();
         this.spool = new Spool(context.host().disk(), context.directory());
         this.outgoing = new OutgoingSnapshots(context.peers());
         try {
@@ -108,10 +111,19 @@ final class StateTransfer {
         LOG.atInfo()
                 .addKeyValue("index", progress.applied())
                 .log("the shared log was trimmed past this member's state; requesting a snapshot");
+        check = newCheck();
         waiting = true;
         earlierRequests = 0;
         unprovenSnapshots = 0;
         requestSnapshot();
+    }
+
+    private SnapshotCheck newCheck() {
+        StateEnd own = lineage.end(context.stateMachine().appliedIndex());
+        Numbering numbering = checkpoint.now().numbering();
+        boolean isProvable = checkpoint.binding().allUpgraded() && own.namedIndex() > 0;
+        boolean mayHaveLostWrites = checkpoint.wasContradicted() && own.applied() > numbering.members();
+        return new SnapshotCheck(own, numbering, isProvable || mayHaveLostWrites);
     }
 
     /** Returns a one-line status for the operator, or an empty string. Thread-safe. */
@@ -161,7 +173,7 @@ final class StateTransfer {
 
     private void append(long which, long before) {
         appended = new Appended(which, before, context.host().clock().nanoTime());
-        engine.appendWanted(which, before);
+        engine.appendWanted(which, before, check.own());
     }
 
     /**
@@ -182,8 +194,8 @@ final class StateTransfer {
         if (!others.isEmpty() && others.get(Math.floorMod(asked.number(), others.size())) == self.member()) {
             SnapshotHead.Proof proof = SnapshotHead.Proof.NONE;
             if (asked.body().length >= Long.BYTES) {
-                long index = ByteBuffer.wrap(asked.body()).getLong();
-                proof = new SnapshotHead.Proof(progress.sum(), index, checksums.proofAt(index));
+                StateEnd end = StateEnd.decode(asked.body());
+                proof = new SnapshotHead.Proof(progress.sum(), end.applied(), lineage.checksumAt(end));
             }
             outgoing.send(
                     member,
@@ -197,7 +209,15 @@ final class StateTransfer {
 
     /** Starts receiving a snapshot. Called on the receiving thread, not the apply thread. */
     SnapshotReceiver receive(byte[] message) throws IOException {
-        return spool.receive(SnapshotHead.decode(message), head -> {
+        SnapshotHead offered = SnapshotHead.decode(message);
+        if (!waiting) {
+            throw new IOException("this member needs no snapshot");
+        }
+        if (check.verdict(offered) != Verdict.ACCEPTED) {
+            agent.offer(() -> refused(offered));
+            throw new IOException("the snapshot is not known to contain this member's last entry");
+        }
+        return spool.receive(offered, head -> {
             if (!agent.offer(() -> arrived(head))) {
                 spool.forget();
             }
@@ -206,15 +226,8 @@ final class StateTransfer {
 
     private void arrived(SnapshotHead head) {
         long applied = context.stateMachine().appliedIndex();
-        if (waiting && isFork(head, applied)) {
-            waiting = false;
-            listener.forked();
-        }
-        if (waiting && lacksProof(head.proof(), applied)) {
-            discardUnproven(head.meta().membership());
-            return;
-        }
         if (!waiting
+                || check.verdict(head) != Verdict.ACCEPTED
                 || head.meta().index() < applied
                 || head.position() <= checkpoint.now().resume(applied)) {
             spool.forget();
@@ -239,42 +252,24 @@ final class StateTransfer {
     }
 
     /** The senders take turns, so the requests end after one snapshot for each other member. */
-    private void discardUnproven(Membership members) {
-        spool.forget();
-        LOG.warn("discarded a snapshot whose sender cannot confirm this member's last entry");
-        unprovenSnapshots++;
-        if (unprovenSnapshots >= members.voters().size() + members.learners().size() - 1) {
+    private void refused(SnapshotHead head) {
+        Verdict verdict = waiting && !spool.isBusy() ? check.verdict(head) : Verdict.OUTDATED;
+        if (verdict == Verdict.FORKED) {
             waiting = false;
-            listener.unproven();
+            listener.forked();
+        } else if (verdict == Verdict.UNPROVEN) {
+            LOG.warn("refused a snapshot whose sender cannot confirm this member's last entry");
+            if (++unprovenSnapshots >= Memberships.all(head.meta().membership()).size() - 1) {
+                waiting = false;
+                listener.unproven();
+            }
         }
-    }
-
-    /** After the log was too short, this member may have the only copy of some writes. */
-    private boolean lacksProof(SnapshotHead.Proof proof, long applied) {
-        return checkpoint.wasTooShort()
-                && applied > checkpoint.now().numbering().members()
-                && !confirms(proof, applied);
-    }
-
-    private boolean confirms(SnapshotHead.Proof proof, long applied) {
-        int own = checksums.at(applied);
-        return own != 0 && proof.askedIndex() == applied && proof.askedSum() == own;
-    }
-
-    private boolean isFork(SnapshotHead head, long applied) {
-        Numbering own = checkpoint.now().numbering();
-        SnapshotHead.Proof proof = head.proof();
-        boolean lacksLastEntry = head.meta().index() < applied && head.position() >= own.positionOf(applied);
-        boolean contradicts = proof.askedSum() == StateChecksums.NO_ENTRY
-                ? proof.askedIndex() == applied
-                : proof.askedIndex() <= applied && History.differ(checksums.at(proof.askedIndex()), proof.askedSum());
-        return contradicts || (own.isKnown() && (!own.equals(head.numbering()) || lacksLastEntry));
     }
 
     private void install(SnapshotHead head) {
         long applied = context.stateMachine().appliedIndex();
-        if (checksums.at(applied) != 0 && !confirms(head.proof(), applied)) {
-            // A refusal would block rolling upgrades, because earlier releases send no proof.
+        if (check.own().sum() != 0 && !check.isConfirmed(head)) {
+            // A refusal would block rolling upgrades, because earlier releases keep no lineage.
             LOG.atWarn()
                     .addKeyValue("index", applied)
                     .log("installing a snapshot whose sender cannot confirm this member's last entry:"

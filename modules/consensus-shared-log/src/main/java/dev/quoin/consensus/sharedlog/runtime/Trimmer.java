@@ -39,10 +39,10 @@ final class Trimmer {
     /** The position up to which each member's last report allows a trim, given the retention of that member. */
     private final Map<Long, Long> allowed = new HashMap<>();
 
-    /** The members whose removal was announced, each with the time at which the announcement expires. */
-    private final Map<Long, Long> leaving = new HashMap<>();
+    /** The members whose removal was announced. */
+    private final Map<Long, Announcement> leaving = new HashMap<>();
 
-    /** Until this time, a removal may be in flight whose announcement precedes {@link #resumedAt}. */
+    /** Until this time, a removal without a term may be in flight whose announcement precedes {@link #resumedAt}. */
     private long uninformedUntil;
 
     private volatile long trimmed;
@@ -64,6 +64,11 @@ final class Trimmer {
      *     member is behind the trim position that would apply without holds
      */
     private record Hold(long request, long position, long until, long smallestLag) {}
+
+    /**
+     * An announcement lasts for its whole term. It also lasts until a time, for a removal that is valid in any term.
+     */
+    private record Announcement(long term, long until) {}
 
     Trimmer(SharedLog log, EngineOptions options) {
         this.log = log;
@@ -94,9 +99,17 @@ final class Trimmer {
     }
 
     /** Records that the removal of a member was announced. */
-    void leaving(long member, long now) {
-        leaving.values().removeIf(until -> now - until > 0);
-        leaving.put(member, now + HOLD_NANOS);
+    void leaving(long member, Progress progress, long now) {
+        if (Memberships.include(progress.membership(), member)) {
+            leaving.put(member, new Announcement(progress.claim().term(), now + HOLD_NANOS));
+        }
+    }
+
+    /** Returns true if only overdue removals keep the log from being trimmed. A new term voids them. */
+    boolean needsNewTerm(long now) {
+        return !leaving.isEmpty()
+                && limitByHolds(released) > trimmed
+                && leaving.values().stream().allMatch(each -> now - each.until > 0);
     }
 
     /** Records that reading starts after a position. */
@@ -149,7 +162,7 @@ final class Trimmer {
         if (hold != null && position >= hold.position) {
             advance(member, hold, position, trimmable - position, now);
         }
-        long upTo = limitByHolds(limitByRemovals(trimmable, progress.membership(), now));
+        long upTo = limitByHolds(limitByRemovals(trimmable, progress, now));
         if (upTo > trimmed) {
             trimmed = upTo;
             if (leads && upTo > 1) {
@@ -182,8 +195,10 @@ final class Trimmer {
     }
 
     /** While a removal may be in flight, any member may become the last one with a state. */
-    private long limitByRemovals(long upTo, Membership members, long now) {
-        leaving.entrySet().removeIf(each -> now - each.getValue() > 0 || !Memberships.include(members, each.getKey()));
+    private long limitByRemovals(long upTo, Progress progress, long now) {
+        Membership members = progress.membership();
+        leaving.keySet().removeIf(member -> !Memberships.include(members, member));
+        leaving.values().removeIf(each -> each.term != progress.claim().term() && now - each.until > 0);
         if (leaving.isEmpty() && now - uninformedUntil >= 0) {
             return upTo;
         }

@@ -192,8 +192,7 @@ class LogLossTest {
     @CsvSource({"true,true", "true,false", "false,true", "false,false"})
     void lostKeyIsNotUsed(boolean rotation, boolean restart) {
         cluster.members().forEach(member -> encrypt(member, rotation));
-        start(second);
-        start(ahead, third);
+        startLedBy(second);
         write(second, "a");
         crash(ahead, third);
         MemoryLog standby = log.content().copy();
@@ -378,8 +377,7 @@ class LogLossTest {
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
     void unprovenSnapshotCausesNoLastingRefusal(boolean proverIsDown) {
-        start(second);
-        start(ahead, third);
+        startLedBy(second);
         MemoryLog former = log.content().copy();
         write(ahead, "a");
         log.route(1, former);
@@ -414,8 +412,10 @@ class LogLossTest {
         write(ahead, "a");
         crash(ahead);
         write(second, "b");
-        if (!proven) {
+        if (proven) {
             outrunChecksums(second);
+        } else {
+            restartWithoutChecksums();
         }
         trim();
         Logger logger = (Logger) LoggerFactory.getLogger(StateTransfer.class);
@@ -449,6 +449,49 @@ class LogLossTest {
         assertRefuses(ahead, "a");
         assertThat(ahead.host().disk().exists(SimMember.DIRECTORY.resolve("too-short")))
                 .isEqualTo(saved);
+    }
+
+    @Test
+    void upgradedClusterRefusesUnprovenSnapshot() {
+        start(ahead, second, third);
+        ahead.node().allowFormats(Integer.MAX_VALUE);
+        write(ahead, "a");
+        crash(ahead);
+        write(second, "b");
+        restartWithoutChecksums();
+        trim();
+        start(ahead);
+        assertRefuses(ahead, "a");
+    }
+
+    @Test
+    void memberThatRecoveryLeftOutCannotServeFromOldLog() {
+        MemoryLog original = log.content();
+        fork();
+        crash(second, third);
+        log.failOver(new MemoryLog());
+        start(ahead, second, third);
+        recover(2, false);
+        crash(ahead);
+        log.route(1, original);
+        start(ahead);
+        assertThat(serves(ahead)).isFalse();
+        assertThat(ahead.node().trouble()).contains("no serving member uses this shared log", "missing: 2, 3");
+    }
+
+    @Test
+    void incompleteMoveCanBeReverted() {
+        start(ahead, second, third);
+        write(ahead, "a");
+        crash(ahead, second, third);
+        MemoryLog copy = log.content().copy();
+        List.of(ahead, second).forEach(member -> log.configure(member.id(), "copy", copy));
+        start(ahead, second);
+        assertThat(serves(ahead)).isFalse();
+        crash(ahead, second);
+        log.configure(1, "", log.content());
+        start(ahead);
+        assertThat(serves(ahead)).isTrue();
     }
 
     @Test
@@ -497,6 +540,13 @@ class LogLossTest {
         }
         state.apply(List.of(
                 new Entry(state.appliedIndex() + 1, member.node().status().term(), new byte[0])));
+    }
+
+    /** Makes the two other members look as if an earlier release had applied their entries. */
+    private void restartWithoutChecksums() {
+        List.of(second, third).forEach(LogLossTest::eraseChecksums);
+        crash(second, third);
+        start(second, third);
     }
 
     private void addFourth() {
@@ -550,6 +600,12 @@ class LogLossTest {
                 "the log is trimmed",
                 () -> log.content().end() - log.content().size() > end + 100,
                 Duration.ofMinutes(10));
+    }
+
+    private void startLedBy(SimMember leader) {
+        start(ahead, second, third);
+        cluster.awaitLeader().node().transferLeader(leader.id(), new Answer<>());
+        simulation.runUntil("the transfer ends", leader::leads, SimCluster.PATIENCE);
     }
 
     private void start(SimMember... members) {

@@ -169,6 +169,7 @@ class OutageTest {
                 () -> cluster.leaders().stream().anyMatch(one -> one != leader),
                 SimCluster.PATIENCE);
         leader.host().resume();
+        cluster.awaitKnownLeader();
         cluster.proposeAndAwait(next, "d");
         cluster.awaitAgreement();
         simulation.runUntil(
@@ -184,7 +185,12 @@ class OutageTest {
                 .forEach(member -> member.node().compact(member.machine().persist()));
         simulation.runFor(Duration.ofSeconds(10));
         long before = log.content().end();
-        simulation.runFor(Duration.ofHours(1));
+        for (int minute = 0; minute < 60; minute++) {
+            // Two delayed heartbeats can cause an election, whose entry a real store syncs too.
+            cluster.members()
+                    .forEach(member -> member.node().compact(member.machine().persist()));
+            simulation.runFor(Duration.ofMinutes(1));
+        }
         assertThat(log.content().end() - before).isLessThan(5 * 3600);
         assertThat(log.content().size()).isLessThan(300);
         SimMember member = cluster.member(2);

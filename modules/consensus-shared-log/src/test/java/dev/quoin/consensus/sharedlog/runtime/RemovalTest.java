@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.quoin.api.consensus.MemberChange.Kind;
 import dev.quoin.api.consensus.Membership;
 import dev.quoin.api.peer.ClusterException.Reason;
+import dev.quoin.consensus.sharedlog.record.LogRecord;
+import dev.quoin.consensus.sharedlog.record.RecordKind;
 import dev.quoin.testkit.consensus.Answer;
 import dev.quoin.testkit.consensus.SimCluster;
 import dev.quoin.testkit.consensus.SimMember;
@@ -126,6 +128,30 @@ class RemovalTest {
         simulation.runFor(Duration.ofSeconds(5));
 
         assertThat(SimCluster.commandsOf(removed)).containsExactly("before");
+    }
+
+    @Test
+    void removalIsVoidAfterTheLeaderHasResumedTrimming() {
+        SimCluster cluster = started(3, 10);
+        SimMember leader = cluster.awaitLeader();
+        SimMember writer = cluster.member(leader.id() % 3 + 1);
+        SimMember other = cluster.member(writer.id() % 3 + 1);
+        writer.node().allowFormats(Integer.MAX_VALUE);
+        // The level that a member learns while another one is down.
+        writer.node().allowFormats(0);
+        log.hold(record -> LogRecord.decode(record, 0).kind() == RecordKind.REMOVAL);
+        assertThat(change(writer, Kind.REMOVE, other.id()).failure()).isEqualTo(Reason.TIMEOUT);
+        writer.kill();
+        writeAndSync(cluster, leader, other);
+        assertThat(log.content().end()).isEqualTo(log.content().size());
+
+        simulation.runFor(Duration.ofMinutes(6));
+        writeAndSync(cluster, leader, other);
+        log.release();
+        writeAndSync(cluster, leader, other);
+
+        assertThat(log.content().size()).isLessThan(100);
+        assertThat(leader.machine().membership().voters()).hasSize(3);
     }
 
     private SimCluster started(int size, int kept) {

@@ -44,10 +44,11 @@ class SlowSnapshotTest {
                 Map.of("snapshot-catchup-entries", Long.toString(KEPT)),
                 3);
         cluster.startAll();
-        cluster.awaitLeader();
+        cluster.awaitKnownLeader();
         cluster.awaitAgreement();
         SimMember slow = cluster.member(SLOW_MEMBER);
         slow.kill();
+        cluster.awaitKnownLeader();
         for (int i = 0; i < 3; i++) {
             writeAndTrim(cluster);
         }
@@ -73,7 +74,7 @@ class SlowSnapshotTest {
                 Map.of("snapshot-catchup-entries", Long.toString(KEPT)),
                 3);
         cluster.startAll();
-        cluster.awaitLeader();
+        cluster.awaitKnownLeader();
         writeAndTrim(cluster);
         // Before the trim, the log received 30 commands and a few records per second from the leader. The upper bound
         // covers both. The lower bound shows that the log was trimmed.

@@ -25,6 +25,7 @@ class UnreadableLogTest {
     void replacesLeaderThatCannotReadLog() {
         cluster.members().forEach(member -> giveKey(member, false, "key " + member.id()));
         cluster.startAll();
+        cluster.awaitKnownLeader();
         SimMember leader = cluster.awaitLeader();
         SimMember encrypting = cluster.member(leader.id() % 3 + 1);
         encrypting.stop();

@@ -22,9 +22,10 @@ import org.jspecify.annotations.Nullable;
 /**
  * Finds the current primary for all links of a log. Thread-safe.
  *
- * <p>All links use the same timeline. Otherwise a member could read from a former primary while it appends to the new
- * one. It is the latest timeline whose primary was seen with its synchronous standbys, so a standby that was promoted
- * by mistake does not displace a working primary. Until there is such a timeline, it is the latest one.
+ * <p>All links use the same server and timeline. Otherwise a member could read from a former primary while it appends
+ * to the new one. It is the latest timeline whose primary was seen with its synchronous standbys, so a standby that was
+ * promoted by mistake does not displace a working primary. Until there is such a timeline, it is the latest one. Two
+ * servers on that timeline that can both commit are an error.
  *
  * <p>All hosts are tried concurrently, so a host that drops packets does not delay the others. While appends make no
  * progress, the hosts are polled for a promotion, so links leave a silent primary before their timeout.
@@ -52,6 +53,7 @@ public final class Primaries implements AutoCloseable {
     private final AtomicBoolean waiting = new AtomicBoolean();
     private final AtomicLong appends = new AtomicLong();
     private volatile boolean closed;
+    private volatile String lastHost = "";
 
     /** The index of the host to choose if the timelines do not decide between several primaries. */
     private volatile int preferred;
@@ -115,7 +117,7 @@ public final class Primaries implements AutoCloseable {
         try (var _ = session.connection()) {
             while (compareWithChosen(session) > 0 && appends.get() == appendsBefore && !closed) {
                 LockSupport.parkNanos(TICK_NANOS);
-                consider(session, session.hasSynchronousStandbys());
+                consider(session, Session.hasSynchronousStandbys(session.connection()));
             }
         }
     }
@@ -127,7 +129,9 @@ public final class Primaries implements AutoCloseable {
             Session session = search(attempts, client);
             attempts.remove(session.host());
             preferred = hosts.indexOf(session.host());
+            lastHost = session.host();
             inUse.add(session);
+            inUse.stream().filter(other -> other.server() != session.server()).forEach(this::release);
             // This also aborts the session if a concurrent connection has chosen another timeline.
             consider(session, oneCopy);
             return session;
@@ -161,12 +165,9 @@ public final class Primaries implements AutoCloseable {
             Session found = collect(attempts, failures);
             long elapsed = System.nanoTime() - begun;
             if (found != null) {
-                boolean trusted = knowsTimeline || chosenCanCommit(found);
+                boolean trusted = oneCopy ? found.host().equals(lastHost) : knowsTimeline || chosenCanCommit(found);
                 if (complete || (trusted && compareWithChosen(found) == 0 && elapsed > GRACE_NANOS)) {
-                    if (oneCopy) {
-                        requireSolePrimary(found, attempts);
-                    }
-                    return found;
+                    return solePrimary(found, attempts);
                 }
             } else if (failures.size() == hosts.size()) {
                 throw SqlStates.combine(failures);
@@ -184,18 +185,23 @@ public final class Primaries implements AutoCloseable {
         return !oneCopy && choice != null && choice.canCommit();
     }
 
-    private void requireSolePrimary(Session found, Map<String, CompletableFuture<Session>> attempts)
-            throws SQLException {
+    /** Returns the only primary that can commit, or {@code found} if none can. Fails if there are two. */
+    private Session solePrimary(Session found, Map<String, CompletableFuture<Session>> attempts) throws SQLException {
+        Session sole = found;
         for (CompletableFuture<Session> attempt : attempts.values()) {
             if (attempt.state() != Future.State.SUCCESS) {
                 continue;
             }
             Session other = attempt.join();
-            if (other.timeline().isOtherBranchOf(found.timeline()) && compareWithChosen(other) >= 0) {
-                String both = found.host() + " and " + other.host();
-                throw SqlStates.unavailable(both + " are both primaries: stop the one that the members do not use");
+            if (other.server() != sole.server() && other.canCommit() && compareWithChosen(other) >= 0) {
+                if (sole.canCommit()) {
+                    String both = sole.host() + " and " + other.host();
+                    throw SqlStates.unavailable(both + " are both primaries: stop the one that the members do not use");
+                }
+                sole = other;
             }
         }
+        return sole;
     }
 
     /** Moves the failed attempts to {@code failures}, and returns the first usable session, if there is one. */
@@ -248,14 +254,9 @@ public final class Primaries implements AutoCloseable {
     }
 
     private Session open(String host, String client) throws SQLException {
-        Session session = Session.open(database, host, client);
+        Session session = Session.open(database, host, client, oneCopy);
         if (!oneCopy) {
-            try {
-                consider(session, session.hasSynchronousStandbys());
-            } catch (SQLException e) {
-                session.abort();
-                throw e;
-            }
+            consider(session, session.canCommit());
         }
         return session;
     }

@@ -10,7 +10,7 @@ import java.sql.Statement;
  *
  * @param system the system identifier, which a primary shares with its standbys
  */
-record Timeline(long system, long number) {
+public record Timeline(long system, long number) {
     /** The timeline of a server that does not reveal it. It is neither earlier nor later than any other. */
     static final Timeline UNKNOWN = new Timeline(0, 0);
 
@@ -19,12 +19,8 @@ record Timeline(long system, long number) {
             SELECT system_identifier, ('x' || left(pg_walfile_name(pg_current_wal_lsn()), 8))::bit(32)::int8
             FROM pg_control_system()""";
 
-    boolean isOtherBranchOf(Timeline other) {
-        return system == other.system && number != other.number;
-    }
-
     /** Returns the timeline of a primary. */
-    static Timeline of(Connection primary) throws SQLException {
+    public static Timeline of(Connection primary) throws SQLException {
         try (Statement statement = primary.createStatement();
                 ResultSet row = statement.executeQuery(QUERY)) {
             row.next();

@@ -1,0 +1,67 @@
+package dev.quoin.consensus.sharedlog.place;
+
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.util.zip.CRC32C;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A member's durable record of the log from which it may serve.
+ *
+ * @param log the identity of the log to which the member is pledged or bound
+ * @param allUpgraded true if all members were last known to keep lineages and to read term-bound removals
+ */
+public record Binding(Stage stage, String log, boolean allUpgraded) {
+    private static final int HEAD = Integer.BYTES + 2;
+
+    /** The stages of a binding. Their order is part of the format. */
+    public enum Stage {
+        /** The member may still give its founding vote to any log. */
+        NEW,
+        /** The member has given its founding vote to one log. */
+        PLEDGED,
+        /** The member serves from one log. */
+        BOUND,
+        /** The member has neither a log nor a founding vote. */
+        UNBOUND,
+        /** An earlier release has served from this directory, and has not recorded its log. */
+        INHERITED
+    }
+
+    /** Returns a copy in another stage. */
+    public Binding at(Stage next, String identity) {
+        return new Binding(next, identity, allUpgraded);
+    }
+
+    /** Returns true if the member has a founding vote, and so has never served. */
+    public boolean isFounder() {
+        return stage == Stage.NEW || stage == Stage.PLEDGED;
+    }
+
+    ByteBuffer encode() {
+        byte[] text = log.getBytes(StandardCharsets.UTF_8);
+        ByteBuffer out = ByteBuffer.allocate(HEAD + text.length);
+        out.putInt(0)
+                .put((byte) stage.ordinal())
+                .put((byte) (allUpgraded ? 1 : 0))
+                .put(text)
+                .flip();
+        return out.putInt(0, checksum(out));
+    }
+
+    /** Returns null if the bytes are damaged. */
+    static @Nullable Binding decode(ByteBuffer in) {
+        if (in.limit() < HEAD || in.getInt() != checksum(in)) {
+            return null;
+        }
+        Stage stage = Stage.values()[in.get()];
+        boolean allUpgraded = in.get() != 0;
+        return new Binding(stage, StandardCharsets.UTF_8.decode(in).toString(), allUpgraded);
+    }
+
+    private static int checksum(ByteBuffer bytes) {
+        CRC32C crc = new CRC32C();
+        crc.update(bytes.slice(Integer.BYTES, bytes.limit() - Integer.BYTES));
+        return (int) crc.getValue();
+    }
+}

@@ -1,0 +1,72 @@
+package dev.quoin.log.postgres;
+
+import dev.quoin.api.peer.ClusterException;
+import dev.quoin.api.peer.ClusterException.Reason;
+import dev.quoin.log.postgres.connection.Database;
+import dev.quoin.log.postgres.connection.Timeline;
+import java.sql.Connection;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.TreeSet;
+import java.util.concurrent.atomic.AtomicReference;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Ties a process to the table that its first connection found. A logical copy has other OIDs or another system
+ * identifier. A physical copy has the same ones, so the identity also includes the configured hosts. Thread-safe.
+ */
+final class LogIdentity {
+    private static final String QUERY = "SELECT oid, %s FROM pg_database WHERE datname = current_database()";
+
+    private final Database database;
+    private final LogTable table;
+    private final AtomicReference<@Nullable Ids> first = new AtomicReference<>();
+
+    private record Ids(long system, long database, long table) {}
+
+    LogIdentity(Database database, LogTable table) {
+        this.database = database;
+        this.table = table;
+    }
+
+    /** Checks that a new connection reaches the same table as the first one. */
+    void require(Connection connection) throws SQLException {
+        long system = Timeline.of(connection).system();
+        try (Statement statement = connection.createStatement();
+                ResultSet row = statement.executeQuery(QUERY.formatted(table.oid()))) {
+            row.next();
+            Ids found = new Ids(system, row.getLong(1), row.getLong(2));
+            if (!first.compareAndSet(null, found) && !found.equals(first.get())) {
+                throw replaced();
+            }
+        }
+    }
+
+    /** Returns the table's OID. Statements must check it, because a table can be renamed while a connection is open. */
+    long tableOid() {
+        Ids ids = first.get();
+        return ids == null ? 0 : ids.table;
+    }
+
+    void requireTable(long oid) {
+        if (oid != tableOid()) {
+            throw replaced();
+        }
+    }
+
+    private ClusterException replaced() {
+        return database.failure(
+                Reason.CORRUPT,
+                "the log's table was replaced: restart all members if it is a complete copy; otherwise it lost records");
+    }
+
+    /** Returns the identity, or an empty string before the first connection. */
+    String text() {
+        Ids ids = first.get();
+        return ids == null
+                ? ""
+                : "table OID " + ids.table + " in database OID " + ids.database + " of system " + ids.system + " at "
+                        + String.join(",", new TreeSet<>(database.url().hosts()));
+    }
+}
