@@ -20,10 +20,12 @@ read the cluster, so it skips these checks.
   {{- $hasBackup := false }}
   {{- $hasPostgres := false }}
   {{- $tableFlag := printf "--postgres-table=%s" ((.Values.postgres).table | default "quoin_log") }}
+  {{- $hasTable := false }}
   {{- $sameTable := false }}
   {{- range $container := $live.spec.template.spec.containers }}
     {{- range $container.command }}
       {{- $hasPostgres = or $hasPostgres (eq . "--log=postgres") }}
+      {{- $hasTable = or $hasTable (hasPrefix "--postgres-table=" .) }}
       {{- $sameTable = or $sameTable (eq . $tableFlag) }}
       {{- if and (not $current) (hasPrefix "--data-dir=/var/lib/quoin/" .) }}
         {{- $current = trimPrefix "--data-dir=/var/lib/quoin/" . }}
@@ -52,6 +54,10 @@ read the cluster, so it skips these checks.
   {{- $wantsPostgres := or (not (empty (.Values.postgres).url)) (has "--log=postgres" (.Values.flags | default list)) }}
   {{- if and (ne $hasPostgres $wantsPostgres) (eq $directory $current) }}
     {{- fail (printf "postgres.url would change the consensus engine of existing data. Add --reuse-values. %s" $skip) }}
+  {{- end }}
+
+  {{- if and (.Values.postgres).url $hasTable (not $sameTable) (gt $running 0) (not .Values.stopped) }}
+    {{- fail (printf "postgres.table would change while members run. Add --reuse-values, or first upgrade with --set stopped=true. %s" $skip) }}
   {{- end }}
 
   {{- if and (.Values.postgres).url $sameTable (ne $directory $current) }}

@@ -60,6 +60,7 @@ class ChartUpgradeIT {
             scaleDown();
             upgradeAfterRestore();
             upgradeWithBackup();
+            upgradeWithPostgres();
         }
     }
 
@@ -126,6 +127,20 @@ class ChartUpgradeIT {
         shell(UPGRADE + " --reuse-values --set backup.url=s3://bucket/path").expectSuccess();
         assertRefused(UPGRADE + " --set storage.directory=restored", "The backup would stop");
         assertOnlyImageChanges("quoin:4");
+    }
+
+    private void upgradeWithPostgres() throws IOException {
+        String set = UPGRADE + " --reuse-values --set ";
+        assertRefused(set + "postgres.url=postgresql://db/quoin", "would change the consensus engine");
+        shell(set + "stopped=true").expectSuccess();
+        shell(set + "stopped=false,storage.directory=migrated,postgres.url=postgresql://db/quoin")
+                .expectSuccess();
+        assertOnlyImageChanges("quoin:5");
+        assertRefused(set + "replicas=4,scaleDownTo=0", "postgres.join=true");
+        assertRefused(set + "postgres.table=copied", "postgres.table would change while members run");
+        shell(set + "stopped=true").expectSuccess();
+        assertRefused(set + "stopped=false,storage.directory=again", "cannot use the old log");
+        shell(set + "stopped=false,postgres.table=copied").expectSuccess();
     }
 
     private void assertOnlyImageChanges(String image) throws IOException {
