@@ -23,7 +23,14 @@ final class LogIdentity {
     private final LogTable table;
     private final AtomicReference<@Nullable Ids> first = new AtomicReference<>();
 
-    private record Ids(long system, long database, long table) {}
+    private record Ids(long system, long database, long table) {
+        /** The system identifier is 0 while the user may not read it. */
+        boolean matches(Ids other) {
+            return database == other.database
+                    && table == other.table
+                    && (system == other.system || system == 0 || other.system == 0);
+        }
+    }
 
     LogIdentity(Database database, LogTable table) {
         this.database = database;
@@ -37,7 +44,8 @@ final class LogIdentity {
                 ResultSet row = statement.executeQuery(QUERY.formatted(table.oid()))) {
             row.next();
             Ids found = new Ids(system, row.getLong(1), row.getLong(2));
-            if (!first.compareAndSet(null, found) && !found.equals(first.get())) {
+            Ids earlier = first.compareAndExchange(null, found);
+            if (earlier != null && !earlier.matches(found)) {
                 throw replaced();
             }
         }

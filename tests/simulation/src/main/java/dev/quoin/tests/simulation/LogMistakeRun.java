@@ -156,8 +156,7 @@ final class LogMistakeRun {
     }
 
     private void remove(SimMember through, SimMember member) {
-        through.node().allowFormats(Integer.MAX_VALUE);
-        simulation.runFor(Duration.ofMillis(100));
+
         through.node().change(SimCluster.change(MemberChange.Kind.REMOVE, member.id()), new Answer<>());
         simulation.runFor(SETTLE);
     }

@@ -11,8 +11,10 @@ import dev.quoin.consensus.sharedlog.place.Numbering;
 import dev.quoin.consensus.sharedlog.record.ChangeBody;
 import dev.quoin.consensus.sharedlog.record.Founding;
 import dev.quoin.consensus.sharedlog.record.LogRecord;
+import dev.quoin.consensus.sharedlog.record.Mark;
 import dev.quoin.consensus.sharedlog.record.RecordKind;
 import dev.quoin.consensus.sharedlog.record.RecordName;
+import dev.quoin.consensus.sharedlog.record.Stance;
 import dev.quoin.consensus.sharedlog.record.Writer;
 import java.io.IOException;
 import java.util.HashSet;
@@ -172,7 +174,9 @@ public final class LogApplier {
         return removed;
     }
 
-    /** Returns true if this process has read a record of a member, which shows that the member has started. */
+    /**
+     * Returns true if this process has read a record which shows that a member has started, and is bound to this log.
+     */
     public boolean hasWritten(long member) {
         return writers.contains(member);
     }
@@ -212,6 +216,14 @@ public final class LogApplier {
         }
     }
 
+    private static boolean isOfBoundMember(LogRecord record) {
+        return switch (record.kind()) {
+            case COMMAND, CLAIM, DURABLE, CHANGE, REMOVAL -> true;
+            case MARK -> Mark.decode(record.body()).stance().equals(Stance.BOUND);
+            case FOUNDING, KEY, WANTED -> false;
+        };
+    }
+
     private void announce(LogRecord record) {
         // A removal may name another member as its writer.
         if (record.writer().member() == self.member() && !record.kind().changesMembers()) {
@@ -230,7 +242,7 @@ public final class LogApplier {
 
     /** Returns false if the checkpoint was written and the record must be processed again. */
     private boolean take(long at, int recordSum, LogRecord record) throws IOException {
-        if (record.writer().member() != lastWriter) {
+        if (record.writer().member() != lastWriter && isOfBoundMember(record)) {
             lastWriter = record.writer().member();
             writers.add(lastWriter);
         }

@@ -11,12 +11,13 @@ import java.util.Arrays;
  * @param since the position of the writing process's first record, or {@link #NOT_READ}
  * @param leaving the ID of a member that the writer is about to remove, or 0
  * @param stance the writer's binding to this log
+ * @param allUpgraded true if the writer knows of no member of an earlier release
  */
-public record Mark(int sum, long sequence, long since, long leaving, Stance stance) {
+public record Mark(int sum, long sequence, long since, long leaving, Stance stance, boolean allUpgraded) {
     /** The value of {@code since} until the process has read a record of its own. */
     public static final long NOT_READ = Long.MAX_VALUE;
 
-    private static final int BYTES = Integer.BYTES + 4 * Long.BYTES + 1;
+    private static final int BYTES = Integer.BYTES + 4 * Long.BYTES + 2;
 
     /** Returns the body of the record. */
     public byte[] encode() {
@@ -27,13 +28,20 @@ public record Mark(int sum, long sequence, long since, long leaving, Stance stan
                 .putLong(leaving)
                 .putLong(stance.since())
                 .put((byte) (stance.isFounder() ? 1 : 0))
+                .put((byte) (allUpgraded ? 1 : 0))
                 .array();
     }
 
     /** Reads the body of a record. Missing fields are 0. */
     public static Mark decode(byte[] body) {
         ByteBuffer in = ByteBuffer.wrap(Arrays.copyOf(body, BYTES));
-        return new Mark(in.getInt(), in.getLong(), in.getLong(), in.getLong(), new Stance(in.getLong(), in.get() != 0));
+        return new Mark(
+                in.getInt(),
+                in.getLong(),
+                in.getLong(),
+                in.getLong(),
+                new Stance(in.getLong(), in.get() != 0),
+                in.get() != 0);
     }
 
     /** Returns true if a body was written by a release without bindings. */

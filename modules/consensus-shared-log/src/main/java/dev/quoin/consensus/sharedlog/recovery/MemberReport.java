@@ -19,7 +19,7 @@ import java.util.stream.LongStream;
  */
 public record MemberReport(
         MemberIdentity identity, Status status, long applied, long seedIndex, long position, int sum, int[] sums) {
-    /** The name of the peer RPC, whose request is empty. */
+    /** The name of the peer RPC. Its request is empty if the caller does not know {@link Status#UNBOUND}. */
     public static final String RPC = "log-state";
 
     private static final int HEAD = 1 + 5 * Long.BYTES + Integer.BYTES;
@@ -31,7 +31,8 @@ public record MemberReport(
         UNKNOWN("cannot read its log"),
         MISMATCHED("does not match its log"),
         NEEDS_RESTART("does not match its log, and needs a restart"),
-        WAITING("waits for a new log");
+        WAITING("waits for a new log"),
+        UNBOUND("waits for other members to confirm its log");
 
         final String text;
 

@@ -38,7 +38,7 @@ public final class RecoveryRun {
                 .filter(each -> each.id() != source.id() && !hasLog(each))
                 .toList();
         List<MemberReport> others =
-                waiting.stream().filter(each -> !each.isPrefixOf(source)).toList();
+                waiting.stream().filter(each -> !mayFollow(each, source)).toList();
         others.forEach(other -> tool.print(difference(source, other)));
         boolean complete = others.isEmpty() && reports.size() == tool.members().size();
         requireConsent(source, !others.isEmpty());
@@ -49,13 +49,15 @@ public final class RecoveryRun {
         waiting.forEach(this::unbind);
         if (!hasLog(source)) {
             move(source, 0, 0);
-            tool.print("member " + source.name() + " starts a new log at index " + source.applied());
+            tool.print("member " + source.name()
+                    + (source.status() == Status.UNBOUND ? " continues its log" : " starts a new log") + " at index "
+                    + source.applied());
         }
         List<MemberReport> joining =
-                waiting.stream().filter(each -> each.isPrefixOf(source)).toList();
+                waiting.stream().filter(each -> mayFollow(each, source)).toList();
         joining.forEach(member -> join(member, awaitFollowing(source)));
         requireOneLog(reports.stream()
-                .filter(each -> hasLog(each) || each.isPrefixOf(source))
+                .filter(each -> hasLog(each) || mayFollow(each, source))
                 .map(this::awaitFollowing)
                 .toList());
         conclude(source, others, complete);
@@ -98,7 +100,7 @@ public final class RecoveryRun {
     }
 
     private MemberReport ask(long id) {
-        MemberReport report = MemberReport.decode(tool.call(id, MemberReport.RPC, new byte[0]));
+        MemberReport report = MemberReport.decode(tool.call(id, MemberReport.RPC, new byte[] {1}));
         if (report.id() != id) {
             throw refusal("its peer URL belongs to member " + report.name());
         }
@@ -141,7 +143,18 @@ public final class RecoveryRun {
                 + source.name();
     }
 
+    /** An unbound member already matches its log, and the source admits it only if they share that log. */
+    private static boolean mayFollow(MemberReport member, MemberReport source) {
+        return member.isPrefixOf(source)
+                || (member.status() == Status.UNBOUND
+                        && member.applied() <= source.applied()
+                        && member.forkWith(source) == 0);
+    }
+
     private void join(MemberReport member, MemberReport source) {
+        if (member.status() == Status.UNBOUND) {
+            return;
+        }
         if (member.applied() > source.seedIndex()) {
             throw refusal("member " + member.name() + " cannot rejoin the log of member " + source.name()
                     + ": check its log settings, or " + RESTART);

@@ -45,6 +45,9 @@ final class Admission {
     /** The position of the first mark of this process that it has read since it last resumed. */
     private long askedAt = Mark.NOT_READ;
 
+    /** True from the first mark of a visit until a bound member has responded. */
+    private boolean awaitsResponse;
+
     private boolean hasAsked;
     private boolean isMarkDue;
     private volatile String obstacle = "";
@@ -103,12 +106,19 @@ final class Admission {
     }
 
     /** Examines the mark of a member whose state matches this log. */
-    void marked(long position, LogRecord record, Stance theirs, Membership members) throws IOException {
+    void marked(long position, LogRecord record, Mark mark, Membership members) throws IOException {
         Writer writer = record.writer();
+        Stance theirs = mark.stance();
+        if (awaitsResponse && theirs.equals(Stance.BOUND) && !writer.equals(self) && record.term() >= askedAt) {
+            // While a member is down, a new one cannot learn the format level from the peers' reports.
+            awaitsResponse = false;
+            saveUpgraded(mark.allUpgraded() || checkpoint.binding().allUpgraded());
+        }
         if (isBound()) {
             isMarkDue |= !theirs.equals(Stance.BOUND) && !writer.equals(self);
         } else if (writer.equals(self)) {
             askedAt = Math.min(askedAt, position);
+            awaitsResponse = true;
             decide(members);
         } else if (theirs.equals(Stance.BOUND)) {
             witnessed(record.term());
@@ -134,6 +144,8 @@ final class Admission {
         boolean mayFound = checkpoint.binding().stage() == Stage.NEW || isHere(Stage.PLEDGED);
         if (isAgreedAt(askedAt, members, mayFound)
                 || visitors.values().stream().anyMatch(each -> isAgreedAt(each.stance.since(), members, mayFound))) {
+            // Only members of this release wait. If another founder runs an earlier one, its marks will show that.
+            saveUpgraded(true);
             bind();
             return;
         }
@@ -176,7 +188,7 @@ final class Admission {
             LOG.atInfo().addKeyValue("log", log.identity()).log("bound this member to the shared log");
         }
         stance = Stance.BOUND;
-        isMarkDue |= !visitors.isEmpty();
+        isMarkDue = true;
         obstacle = "";
     }
 

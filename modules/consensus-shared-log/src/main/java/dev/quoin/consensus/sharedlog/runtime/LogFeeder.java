@@ -31,6 +31,7 @@ import org.jspecify.annotations.Nullable;
 final class LogFeeder implements OrderListener, LogInput.Reader, StateTransfer.Listener {
     private static final int INBOX = 1024;
     private static final int MAX_READ_AHEAD = 2;
+    private static final long PROBE_NANOS = 1_000_000_000;
     private static final long SCAN_NANOS = 100_000_000;
 
     private final ConsensusContext context;
@@ -117,9 +118,11 @@ final class LogFeeder implements OrderListener, LogInput.Reader, StateTransfer.L
         return checkpoint.mayOnlyJoin();
     }
 
-    void allowFounding() {
+    /** Lets this member serve from the configured log, and found it if necessary, at the operator's request. */
+    void bind() {
         save(admission::bind);
         save(() -> checkpoint.saveJoinOnly(false));
+        publishStance();
     }
 
     /** Gives up the binding, and runs a task when that is durable. */
@@ -132,6 +135,10 @@ final class LogFeeder implements OrderListener, LogInput.Reader, StateTransfer.L
     /** Returns what this member's marks say about its binding. Thread-safe. */
     Stance stance() {
         return stance;
+    }
+
+    boolean areAllUpgraded() {
+        return checkpoint.binding().allUpgraded();
     }
 
     boolean isBound() {
@@ -265,7 +272,31 @@ final class LogFeeder implements OrderListener, LogInput.Reader, StateTransfer.L
         } else {
             mismatched = true;
             broken(found.error());
+            if (hasFollowed) {
+                save(() -> checkpoint.saveContradicted(true));
+            }
             saveContradiction();
+            lookFor(found.position(), history.at(found.position()), input.pass());
+        }
+    }
+
+    /** Polls for a lost record. If it returns or is trimmed, the state is checked again, as after a restart. */
+    private void lookFor(long position, int sum, int pass) {
+        if (sum == 0 || pass != input.pass()) {
+            return;
+        }
+        agent.schedule(PROBE_NANOS, () -> lookFor(position, sum, pass));
+        if (input.isIdle()) {
+            input.probe(
+                    position - 1,
+                    batch -> {
+                        if (batch.first() > order.covered() || History.startsWith(batch, position, sum)) {
+                            rewind();
+                        } else {
+                            saveContradiction();
+                        }
+                    },
+                    cause -> {});
         }
     }
 
@@ -537,7 +568,7 @@ final class LogFeeder implements OrderListener, LogInput.Reader, StateTransfer.L
             // Either member may be wrong, and only the log can tell.
             input.doubt(record.term());
         } else if (mark.sum() != 0) {
-            save(() -> admission.marked(now.position(), record, mark.stance(), now.membership()));
+            save(() -> admission.marked(now.position(), record, mark, now.membership()));
         }
         if (Mark.isOfEarlierRelease(record.body())) {
             save(() -> admission.saveUpgraded(false));

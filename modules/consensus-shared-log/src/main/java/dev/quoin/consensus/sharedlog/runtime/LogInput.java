@@ -215,6 +215,11 @@ final class LogInput {
         request(after, MAX_BYTES, done.andThen(batch -> read()), cause -> read());
     }
 
+    /** Returns a number that changes whenever reading resumes. */
+    int pass() {
+        return moves;
+    }
+
     boolean isIdle() {
         return !reading;
     }

@@ -43,7 +43,13 @@ final class OwnRecords {
         Progress now = progress();
         // A member of an earlier release stops at a wrong checksum, even if its own state is right.
         int sum = feeder.get().isInDoubt() ? 0 : now.sum();
-        Mark mark = new Mark(sum, ++sequence, feeder.get().since(), member, stance);
+        Mark mark = new Mark(
+                sum,
+                ++sequence,
+                feeder.get().since(),
+                member,
+                stance,
+                feeder.get().areAllUpgraded());
         return new LogRecord(RecordKind.MARK, self, now.position(), cluster, mark.encode());
     }
 

@@ -20,7 +20,9 @@ record RecoveryHandler(MemberIdentity identity, LogFeeder feeder, LogInput input
 
     void called(String method, byte[] request, Completion<byte[]> response) {
         if (method.equals(MemberReport.RPC)) {
-            response.done(report().encode());
+            Status status = status();
+            response.done(report(status == Status.UNBOUND && request.length == 0 ? Status.JOINING : status)
+                    .encode());
             return;
         }
         if (method.equals(MoveRequest.UNBIND_RPC)) {
@@ -34,11 +36,11 @@ record RecoveryHandler(MemberIdentity identity, LogFeeder feeder, LogInput input
         MoveRequest move = MoveRequest.decode(request);
         if (move == null || move.member() != identity.memberId() || move.position() < 0) {
             refuse(response, "the request is malformed");
-        } else if (status() == Status.WAITING
+        } else if ((status() == Status.WAITING || status() == Status.UNBOUND)
                 && move.position() == 0
                 && move.applied() == feeder.progress().applied()) {
-            // The member is already reading its log, and has found no founding record.
-            feeder.allowFounding();
+            // The member is already reading its log, and has found nothing that contradicts its state.
+            feeder.bind();
             response.done(new byte[0]);
         } else if (mayMove(move, response)) {
             if (move.position() == 0) {
@@ -49,12 +51,12 @@ record RecoveryHandler(MemberIdentity identity, LogFeeder feeder, LogInput input
         }
     }
 
-    private MemberReport report() {
+    private MemberReport report(Status status) {
         Progress now = feeder.progress();
         int[] sums = new int[(int) Math.min(now.applied(), StateChecksums.SIZE)];
         Arrays.setAll(sums, back -> checksums.flagged(now.applied() - back));
         return new MemberReport(
-                identity, status(), now.applied(), now.numbering().index(), now.position(), now.sum(), sums);
+                identity, status, now.applied(), now.numbering().index(), now.position(), now.sum(), sums);
     }
 
     private Status status() {
@@ -74,7 +76,7 @@ record RecoveryHandler(MemberIdentity identity, LogFeeder feeder, LogInput input
         if (input.isInDoubt()) {
             return Status.UNKNOWN;
         }
-        return feeder.isBound() ? Status.FOLLOWING : Status.JOINING;
+        return feeder.isBound() ? Status.FOLLOWING : Status.UNBOUND;
     }
 
     private boolean mayMove(MoveRequest move, Completion<byte[]> response) {

@@ -109,6 +109,8 @@ class LateAppendTest {
         trio.startAll();
         trio.awaitKnownLeader();
         SimMember survivor = trio.member(3);
+        // In a mixed cluster, the removal has no term.
+        survivor.node().allowFormats(2);
         delaysChanges = true;
         survivor.node().change(SimCluster.change(MemberChange.Kind.REMOVE, 1), new Answer<>());
         simulation.runUntil("the removal is in flight", () -> !delayed.isEmpty(), SimCluster.PATIENCE);

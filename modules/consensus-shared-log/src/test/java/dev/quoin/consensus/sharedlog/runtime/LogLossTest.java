@@ -409,6 +409,7 @@ class LogLossTest {
     @Tag("full")
     void warnsOnlyOfUnprovenSnapshot(boolean proven) {
         start(ahead, second, third);
+        ahead.node().allowFormats(2);
         write(ahead, "a");
         crash(ahead);
         write(second, "b");
@@ -454,7 +455,7 @@ class LogLossTest {
     @Test
     void upgradedClusterRefusesUnprovenSnapshot() {
         start(ahead, second, third);
-        ahead.node().allowFormats(Integer.MAX_VALUE);
+
         write(ahead, "a");
         crash(ahead);
         write(second, "b");
@@ -477,6 +478,44 @@ class LogLossTest {
         start(ahead);
         assertThat(serves(ahead)).isFalse();
         assertThat(ahead.node().trouble()).contains("no serving member uses this shared log", "missing: 2, 3");
+    }
+
+    @Test
+    void runningMemberResumesWhenItsLogReturns() {
+        MemoryLog original = log.content();
+        fork();
+        start(ahead);
+        assertRefuses(ahead, "a", "lost");
+        crash(second, third);
+        log.failOver(original);
+        settle();
+        assertThat(serves(ahead)).isTrue();
+    }
+
+    @Test
+    void recoveryCompletesMoveWithoutLostMember() {
+        start(ahead, second, third);
+        write(ahead, "a");
+        crash(ahead, second, third);
+        MemoryLog copy = log.content().copy();
+        List.of(ahead, second).forEach(member -> log.configure(member.id(), "copy", copy));
+        start(ahead, second);
+
+        assertThatThrownBy(() -> recover(1, false)).hasMessageContaining("--old-log-disabled");
+        oldLogDisabled = true;
+        recover(1, false);
+
+        write(second, "b");
+        assertThat(SimCluster.commandsOf(ahead)).containsExactly("a", "b");
+    }
+
+    @Test
+    void recoveryAdmitsOnlyRemainingFounder() {
+        start(ahead);
+        assertThat(serves(ahead)).isFalse();
+        oldLogDisabled = true;
+        recover(1, false);
+        write(ahead, "a");
     }
 
     @Test

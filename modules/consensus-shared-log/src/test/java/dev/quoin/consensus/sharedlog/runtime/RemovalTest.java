@@ -136,7 +136,7 @@ class RemovalTest {
         SimMember leader = cluster.awaitLeader();
         SimMember writer = cluster.member(leader.id() % 3 + 1);
         SimMember other = cluster.member(writer.id() % 3 + 1);
-        writer.node().allowFormats(Integer.MAX_VALUE);
+
         // The level that a member learns while another one is down.
         writer.node().allowFormats(0);
         log.hold(record -> LogRecord.decode(record, 0).kind() == RecordKind.REMOVAL);
@@ -152,6 +152,33 @@ class RemovalTest {
 
         assertThat(log.content().size()).isLessThan(100);
         assertThat(leader.machine().membership().voters()).hasSize(3);
+    }
+
+    @Test
+    void memberThatJoinedDuringAnOutageBindsRemovalToTerm() {
+        SimCluster cluster = started(3, 10);
+        cluster.member(3).kill();
+        change(cluster.member(1), Kind.ADD_VOTER, 4);
+        cluster.join(4).start();
+        simulation.runFor(Duration.ofSeconds(10));
+
+        log.hold(record -> LogRecord.decode(record, 0).kind() == RecordKind.CHANGE);
+
+        assertThat(change(cluster.member(4), Kind.REMOVE, 3).failure()).isNull();
+    }
+
+    @Test
+    void memberThatWasNotAdmittedIsNoSurvivor() {
+        SimCluster cluster = started(1, 5000);
+        SimMember founder = cluster.member(1);
+        change(founder, Kind.ADD_VOTER, 2);
+        founder.host().pause();
+        cluster.join(2).start();
+        simulation.runFor(Duration.ofSeconds(1));
+        cluster.member(2).kill();
+        founder.host().resume();
+
+        assertThat(change(founder, Kind.REMOVE, 1).failure()).isEqualTo(Reason.REJECTED);
     }
 
     private SimCluster started(int size, int kept) {
