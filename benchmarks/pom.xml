@@ -30,6 +30,10 @@
     </dependency>
     <dependency>
       <groupId>dev.quoin</groupId>
+      <artifactId>quoin-etcd-files</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>dev.quoin</groupId>
       <artifactId>quoin-backend-rocksdb</artifactId>
       <scope>runtime</scope>
     </dependency>

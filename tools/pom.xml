@@ -49,6 +49,12 @@
       <artifactId>gson</artifactId>
     </dependency>
     <dependency>
+      <!-- The benchmark reads snapshots with it. -->
+      <groupId>dev.quoin</groupId>
+      <artifactId>quoin-etcd-files</artifactId>
+      <scope>runtime</scope>
+    </dependency>
+    <dependency>
       <!-- Only the microbenchmarks need the core, the backends and JMH. -->
       <groupId>dev.quoin</groupId>
       <artifactId>quoin-benchmarks</artifactId>

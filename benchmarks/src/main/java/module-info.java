@@ -7,6 +7,7 @@ module dev.quoin.benchmarks {
     requires com.google.protobuf;
     requires dev.quoin.api;
     requires dev.quoin.core;
+    requires dev.quoin.etcd.files;
     requires dev.quoin.protocol;
     requires info.picocli;
     requires io.netty.buffer;

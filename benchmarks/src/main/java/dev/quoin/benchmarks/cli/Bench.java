@@ -11,6 +11,7 @@ import dev.quoin.benchmarks.report.PhaseRow;
 import dev.quoin.benchmarks.report.Report;
 import dev.quoin.benchmarks.report.ServerInfo;
 import dev.quoin.benchmarks.report.TerminalReport;
+import dev.quoin.benchmarks.sample.DataSample;
 import dev.quoin.benchmarks.server.ServerSpec;
 import dev.quoin.benchmarks.server.ServerVersion;
 import java.io.IOException;
@@ -74,6 +75,9 @@ public final class Bench implements Callable<Integer> {
     ServerOptions which = new ServerOptions();
 
     @Mixin
+    SnapshotOptions data = new SnapshotOptions();
+
+    @Mixin
     LoadOptions load = new LoadOptions();
 
     @Mixin
@@ -127,7 +131,11 @@ public final class Bench implements Callable<Integer> {
         }
         which.check(command.getParseResult());
         output.check();
-        Plan plan = load.plan(which);
+        DataSample sample = data.read(command, load.seed);
+        if (sample != null) {
+            load.useSnapshotDefaults(command.getParseResult());
+        }
+        Plan plan = load.plan(which, sample);
         if (plan.auth() && !which.tls.isEmpty()) {
             throw new IllegalArgumentException("--auth and --tls cannot be combined");
         }
@@ -148,7 +156,7 @@ public final class Bench implements Callable<Integer> {
                 CommandText.of(command.getParseResult().originalArgs()),
                 baseline,
                 machine,
-                LoadOptions.describe(plan),
+                LoadDescription.of(plan),
                 servers,
                 findings.phases(),
                 findings.states(),

@@ -12,6 +12,8 @@ final class CommandText {
     private static final Set<String> OF_THIS_MACHINE =
             Set.of("--json", "--html", "--markdown", "--work-dir", "--quoin", "--etcdctl", "--pid");
 
+    private static final Set<String> INPUT_FILES = Set.of("--snapshot", "--recording");
+
     private CommandText() {}
 
     static String of(List<String> arguments) {
@@ -21,6 +23,9 @@ final class CommandText {
             String option = argument.split("=", 2)[0];
             if (OF_THIS_MACHINE.contains(option)) {
                 i += argument.equals(option) ? 1 : 0;
+            } else if (INPUT_FILES.contains(option)) {
+                i += argument.equals(option) ? 1 : 0;
+                shown.add(option + "=FILE");
             } else {
                 shown.add(withoutPaths(argument));
             }

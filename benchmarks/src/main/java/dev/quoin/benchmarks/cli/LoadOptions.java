@@ -3,15 +3,14 @@ package dev.quoin.benchmarks.cli;
 import dev.quoin.benchmarks.compare.Plan;
 import dev.quoin.benchmarks.load.LoadShape;
 import dev.quoin.benchmarks.load.Workload;
+import dev.quoin.benchmarks.sample.DataSample;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.ParseResult;
 
 /** Options that define the load. */
 final class LoadOptions {
@@ -151,7 +150,27 @@ final class LoadOptions {
             description = "parent of the temporary data directories (default: the system's temporary directory)")
     Path folder = Path.of(System.getProperty("java.io.tmpdir"));
 
-    Plan plan(ServerOptions servers) {
+    /**
+     * Applies the defaults of {@code --snapshot}. A turn has a fixed number of requests, so that all servers store the
+     * same data. It is short, so that a waiting Quoin member does not begin to trim its memory.
+     */
+    void useSnapshotDefaults(ParseResult given) {
+        workloads = List.of(Workload.REPLAY.text());
+        rate = given.matchedOptionValue("--rate", 1000L);
+        if (rate == 0) {
+            throw new IllegalArgumentException("--snapshot needs a --rate above 0, which bounds the disk use");
+        }
+        writePercent = given.matchedOptionValue("--write-percent", 50);
+        clients = given.matchedOptionValue("--clients", 64);
+        connections = given.matchedOptionValue("--connections", 4);
+        rounds = Objects.requireNonNullElse(rounds, 120);
+        Duration turn = Objects.requireNonNullElse(time, Duration.ofMillis(500));
+        requests = Math.min(requests, Math.max(1, rate * turn.toMillis() / 1000));
+        // Only a stalled server reaches this limit.
+        time = turn.multipliedBy(100);
+    }
+
+    Plan plan(ServerOptions servers, @Nullable DataSample sample) {
         List<Workload> chosen = workloads.stream().map(Workload::of).toList();
         LoadShape shape =
                 new LoadShape(connections, clients, watchers, valueBytes, keys, listKeys, writePercent, seed, rate);
@@ -176,59 +195,7 @@ final class LoadOptions {
                 members,
                 auth,
                 withoutAuth,
-                folder);
-    }
-
-    private static String authentication(Plan plan) {
-        String except = plan.withoutAuth().isEmpty() ? "" : "; off at " + String.join(", ", plan.withoutAuth());
-        return plan.auth() ? "on; every request carries a token" + except : "off";
-    }
-
-    /** Returns the settings that the report lists. */
-    static Map<String, String> describe(Plan plan) {
-        LoadShape shape = plan.shape();
-        Map<String, String> facts = new LinkedHashMap<>();
-        facts.put("members of each server", Integer.toString(plan.members()));
-        facts.put("authentication", authentication(plan));
-        facts.put("connections", Integer.toString(shape.connections()));
-        facts.put(
-                "clients",
-                shape.clients() + ", each with one request under way (lists: " + Workload.LIST.clients(shape.clients())
-                        + ")");
-        if (shape.rate() > 0) {
-            facts.put("most requests/s", Long.toString(shape.rate()));
-        }
-        facts.put("watchers", Integer.toString(shape.watchers()));
-        facts.put(
-                "value",
-                shape.valueBytes() + " bytes that do not compress"
-                        + (plan.workloads().contains(Workload.KUBERNETES)
-                                ? "; kubernetes uses its own compressible values"
-                                : ""));
-        facts.put("keys", Long.toString(shape.keys()));
-        facts.put("rounds", plan.rounds() + ", every server once in each");
-        facts.put("first requests after a start, apart", Long.toString(plan.coldRequests()));
-        facts.put("load by 300 clients before the warm-up", text(plan.busy()));
-        facts.put("warm-up", text(plan.warmUp()));
-        if (plan.maxWarmUp().compareTo(plan.warmUp()) > 0) {
-            facts.put("warm-up while JIT compilers are busy", "at most " + text(plan.maxWarmUp()));
-        }
-        if (plan.mode() != Plan.Mode.FRESH) {
-            facts.put("turns", "in random order; all servers keep running, and their CPU time between turns counts");
-        }
-        facts.put(
-                "measured",
-                "at most " + text(plan.time())
-                        + (plan.requests() == Long.MAX_VALUE ? "" : " or " + plan.requests() + " requests"));
-        facts.put(
-                "workloads",
-                plan.workloads().stream()
-                        .map(w -> w.text() + " (" + w.description() + ")")
-                        .collect(Collectors.joining(", ")));
-        return facts;
-    }
-
-    private static String text(Duration time) {
-        return time.toMillis() / 1000.0 + " s";
+                folder,
+                sample);
     }
 }

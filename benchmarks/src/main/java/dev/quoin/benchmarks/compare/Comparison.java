@@ -1,6 +1,7 @@
 package dev.quoin.benchmarks.compare;
 
 import dev.quoin.benchmarks.http2.GrpcConnector;
+import dev.quoin.benchmarks.sample.DataSample;
 import dev.quoin.benchmarks.server.ServerSpec;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -21,7 +22,10 @@ public final class Comparison {
 
     /** Runs all rounds. */
     public void run(GrpcConnector connector, Measurements measurements) throws IOException {
-        if (plan.mode() != Plan.Mode.WARM_ONLY) {
+        DataSample sample = plan.sample();
+        if (sample != null) {
+            new SnapshotSetup(plan, sample).check(servers);
+        } else if (plan.mode() != Plan.Mode.WARM_ONLY) {
             measurements.progress(0, servers.getFirst().label(), "warming up the load generator, not measured");
             new ServerGroup(plan.generatorWarmUp(), 0, connector, Measurements.silent()).run(servers.subList(0, 1));
         }
@@ -37,5 +41,7 @@ public final class Comparison {
                 new ServerGroup(plan, round, connector, measurements).run(List.of(server));
             }
         }
+        measurements.sortByRoundAndServer(
+                servers.stream().map(ServerSpec::label).toList());
     }
 }

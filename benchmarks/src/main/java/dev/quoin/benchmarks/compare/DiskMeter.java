@@ -15,14 +15,30 @@ final class DiskMeter {
     private static final String ETCD_STORE_SYNCS = "etcd_disk_backend_commit_duration_seconds_count";
 
     private Map<String, Double> earlier = Map.of();
+    private Map<String, Double> beforeLoad = Map.of();
     private long earlierBytes;
     private boolean hasSyncedData;
 
     /** Notes a restart, which syncs the store and resets the counters. */
     void restarted() {
         earlier = Map.of();
+        beforeLoad = Map.of();
         earlierBytes = 0;
         hasSyncedData = true;
+    }
+
+    /** Notes the end of the filling. Its syncs do not cover the writes of the workload that follows. */
+    void filled(Map<String, Double> metrics) {
+        trackSyncs(metrics);
+    }
+
+    private void trackSyncs(Map<String, Double> metrics) {
+        hasSyncedData = rose(metrics, STORE_SYNCS) || (hasSyncedData && !rose(metrics, PUTS));
+        beforeLoad = metrics;
+    }
+
+    private boolean rose(Map<String, Double> metrics, String name) {
+        return metrics.getOrDefault(name, 0.0) > beforeLoad.getOrDefault(name, 0.0);
     }
 
     /** Returns the activity since the previous call, given the member's cumulative counters. */
@@ -30,8 +46,7 @@ final class DiskMeter {
         Double puts = increase(metrics, PUTS);
         Double syncs = increase(metrics, metrics.containsKey(STORE_SYNCS) ? STORE_SYNCS : ETCD_STORE_SYNCS);
         boolean wrote = puts != null && puts > 0;
-        boolean synced = syncs != null && syncs > 0;
-        hasSyncedData = synced || (hasSyncedData && !wrote);
+        trackSyncs(metrics);
         boolean missed = metrics.containsKey(STORE_SYNCS) && !hasSyncedData && (wrote || workload.needsData());
         DiskRow row = new DiskRow(
                 round,

@@ -7,6 +7,7 @@ import dev.quoin.benchmarks.report.ServerRow;
 import java.io.PrintWriter;
 import java.io.Writer;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
@@ -66,6 +67,13 @@ public final class Measurements {
 
     void add(CpuProfile profile) {
         profiles.add(profile);
+    }
+
+    /** Gives the rows an order that does not depend on the random order of the runs. */
+    void sortByRoundAndServer(List<String> servers) {
+        phases.sort(Comparator.comparingInt(PhaseRow::round).thenComparingInt(row -> servers.indexOf(row.server())));
+        states.sort(Comparator.comparingInt(ServerRow::round).thenComparingInt(row -> servers.indexOf(row.server())));
+        disk.sort(Comparator.comparingInt(DiskRow::round).thenComparingInt(row -> servers.indexOf(row.server())));
     }
 
     /** Returns a server's peak resident memory since the start of a round. */

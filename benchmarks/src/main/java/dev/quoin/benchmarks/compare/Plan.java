@@ -2,9 +2,11 @@ package dev.quoin.benchmarks.compare;
 
 import dev.quoin.benchmarks.load.LoadShape;
 import dev.quoin.benchmarks.load.Workload;
+import dev.quoin.benchmarks.sample.DataSample;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The measurements to run on each server.
@@ -23,6 +25,7 @@ import java.util.List;
  * @param auth whether to enable authentication and send the load as a user
  * @param withoutAuth the labels of servers on which authentication stays disabled
  * @param folder the parent of the data directories
+ * @param sample the snapshot that the servers start with, or null if they start empty
  */
 public record Plan(
         List<Workload> workloads,
@@ -42,7 +45,8 @@ public record Plan(
         int members,
         boolean auth,
         List<String> withoutAuth,
-        Path folder) {
+        Path folder,
+        @Nullable DataSample sample) {
     private static final int REHEARSAL_KEYS = 10_000;
     private static final Duration REHEARSAL = Duration.ofSeconds(3);
 
@@ -77,6 +81,9 @@ public record Plan(
             if (workload.measuresMaintenance() && mode != Mode.FRESH) {
                 throw new IllegalArgumentException("--keep-running does not support the workload " + workload.text());
             }
+        }
+        if (sample == null && workloads.contains(Workload.REPLAY)) {
+            throw new IllegalArgumentException("the workload replay requires --snapshot");
         }
         if (rounds < 1) {
             throw new IllegalArgumentException("--rounds must be at least 1, not " + rounds);
@@ -120,7 +127,8 @@ public record Plan(
                 members,
                 auth,
                 withoutAuth,
-                folder);
+                folder,
+                sample);
     }
 
     int roundsPerStart() {
@@ -129,7 +137,7 @@ public record Plan(
 
     /** Returns true if each workload begins with a turn that is reported as cold. */
     boolean hasColdTurn() {
-        return mode == Mode.TURNS && busy.isZero() && !warmUp.isZero();
+        return mode == Mode.TURNS && sample == null && busy.isZero() && !warmUp.isZero();
     }
 
     /** Returns true if authentication is enabled on the given server. */

@@ -4,18 +4,26 @@ import dev.quoin.benchmarks.http2.GrpcConnector;
 import dev.quoin.benchmarks.load.LoadGenerator;
 import dev.quoin.benchmarks.load.LoadShape;
 import dev.quoin.benchmarks.load.PhaseResult;
+import dev.quoin.benchmarks.load.Replay;
 import dev.quoin.benchmarks.load.Workload;
 import dev.quoin.benchmarks.proc.ProcessUsage;
 import dev.quoin.benchmarks.report.DiskRow;
+import dev.quoin.benchmarks.sample.DataSample;
 import dev.quoin.benchmarks.server.ServerHome;
 import dev.quoin.benchmarks.server.ServerMetrics;
 import dev.quoin.benchmarks.server.ServerProcess;
 import dev.quoin.benchmarks.server.ServerSpec;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** A server that starts empty and is prepared for each workload in turn. Closing it deletes its data. */
+/**
+ * A server that starts empty or from a snapshot, and is prepared for each workload in turn. Closing it deletes its
+ * data.
+ */
 final class RunningServer implements AutoCloseable {
     /** A timeout for stalled servers. A healthy server finishes much sooner. */
     private static final Duration FILL_LIMIT = Duration.ofHours(1);
@@ -25,7 +33,10 @@ final class RunningServer implements AutoCloseable {
     private final GrpcConnector connector;
     private final ServerHome home;
     private final DiskMeter disk = new DiskMeter();
-    private ServerProcess process;
+    private final Thread atExit = new Thread(this::deleteAtExit);
+    private @Nullable ServerProcess process;
+    private @Nullable Replay replay;
+    private @Nullable Long restoredBytes;
     private String token = "";
     private long fillRevisions;
     private @Nullable LoadShape filled;
@@ -34,21 +45,49 @@ final class RunningServer implements AutoCloseable {
         this.plan = plan;
         this.spec = spec;
         this.connector = connector;
-        home = new ServerHome(spec, plan.folder(), plan.members());
+        // Client certificates keep the other users of this machine from reading a snapshot's data.
+        home = plan.sample() == null
+                ? new ServerHome(spec, plan.folder(), plan.members())
+                : ServerHome.likeKubeadm(spec, plan.folder(), plan.members(), List.of());
+        Runtime.getRuntime().addShutdownHook(atExit);
+    }
+
+    /** Starts the server, with the snapshot's data or with authentication if the plan requires it. */
+    void start(Consumer<String> progress) throws IOException {
+        DataSample sample = plan.sample();
+        if (sample == null) {
+            launch();
+            enableUsers();
+            return;
+        }
         try {
-            connector.token("");
-            connector.tls(spec.tls());
-            process = ServerProcess.start(home, connector);
-        } catch (IOException | RuntimeException e) {
-            home.close();
-            throw e;
+            SnapshotSetup setup = new SnapshotSetup(plan, sample);
+            setup.restore(home, progress);
+            launch();
+            replay = setup.prepare(home, connector);
+            IdleCpu.awaitQuiet(process().account());
+            restoredBytes = home.bytesOnDisk();
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new IOException("interrupted", e);
         }
     }
 
-    /** Enables authentication if the plan requires it. */
-    void enableUsers() throws IOException {
+    private void launch() throws IOException {
+        connector.token(token);
+        home.authenticate(connector);
+        process = ServerProcess.start(home, connector);
+    }
+
+    /** Returns the disk use on the restored snapshot before any load, or null without a snapshot. */
+    @Nullable
+    Long restoredBytes() {
+        return restoredBytes;
+    }
+
+    private void enableUsers() throws IOException {
         if (plan.hasUsers(spec.label())) {
-            token = new AuthSetup(process.addresses().getFirst()).enable();
+            token = new AuthSetup(home.clients().getFirst()).enable();
             connector.token(token);
         }
     }
@@ -58,7 +97,7 @@ final class RunningServer implements AutoCloseable {
     }
 
     ServerProcess process() {
-        return process;
+        return Objects.requireNonNull(process);
     }
 
     ServerHome home() {
@@ -73,15 +112,17 @@ final class RunningServer implements AutoCloseable {
     /** Returns the disk activity since the previous workload. */
     DiskRow disk(int round, Workload workload) throws IOException {
         return disk.next(
-                round, label(), workload, ServerMetrics.of(home), new ProcessUsage(process.pid()).writeBytes());
+                round,
+                label(),
+                workload,
+                ServerMetrics.of(home),
+                new ProcessUsage(process().pid()).writeBytes());
     }
 
     void restart() throws IOException {
         disk.restarted();
-        connector.token(token);
-        connector.tls(spec.tls());
-        process.close();
-        process = ServerProcess.start(home, connector);
+        process().close();
+        launch();
     }
 
     /** Writes the keys that a workload needs, unless they exist. Returns true if it wrote them. */
@@ -99,6 +140,7 @@ final class RunningServer implements AutoCloseable {
             }
         }
         filled = shape;
+        disk.filled(ServerMetrics.of(home));
         return true;
     }
 
@@ -115,14 +157,33 @@ final class RunningServer implements AutoCloseable {
     /** Opens connections with this server's token and TLS setting. */
     LoadGenerator connect(LoadShape shape) throws IOException {
         connector.token(token);
-        connector.tls(spec.tls());
-        return new LoadGenerator(connector, process.addresses(), shape);
+        home.authenticate(connector);
+        LoadGenerator load = new LoadGenerator(connector, home.clients(), shape);
+        if (replay != null) {
+            load.use(replay);
+        }
+        return load;
+    }
+
+    /** Deletes the data after SIGINT or SIGTERM. A server or restore that still ran could create new files. */
+    private void deleteAtExit() {
+        List<ProcessHandle> children = ProcessHandle.current().children().toList();
+        ProcessHandle.current().descendants().forEach(ProcessHandle::destroyForcibly);
+        children.forEach(child -> child.onExit().join());
+        try {
+            home.close();
+        } catch (IOException e) {
+            System.err.println("bench: cannot delete " + home.directory() + ": " + e);
+        }
     }
 
     @Override
     public void close() throws IOException {
         try (home) {
-            process.close();
+            if (process != null) {
+                process.close();
+            }
         }
+        Runtime.getRuntime().removeShutdownHook(atExit);
     }
 }

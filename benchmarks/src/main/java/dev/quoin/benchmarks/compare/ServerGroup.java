@@ -3,6 +3,7 @@ package dev.quoin.benchmarks.compare;
 import dev.quoin.benchmarks.http2.GrpcConnector;
 import dev.quoin.benchmarks.load.Workload;
 import dev.quoin.benchmarks.proc.Memory;
+import dev.quoin.benchmarks.report.Median;
 import dev.quoin.benchmarks.report.ServerRow;
 import dev.quoin.benchmarks.server.ServerSpec;
 import java.io.IOException;
@@ -12,9 +13,10 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Servers that run at the same time. They start without data, run every workload, and are then measured at rest. */
+/** Servers that run at the same time. They run every workload, and are then measured at rest. */
 final class ServerGroup {
     private static final Duration SETTLE = Duration.ofSeconds(2);
+    private static final int SNAPSHOT_RESTARTS = 3;
 
     private final Plan plan;
     private final int round;
@@ -40,7 +42,7 @@ final class ServerGroup {
             IdleCpu.awaitQuiet(servers.getLast().process().account());
         }
         try (RunningServer server = new RunningServer(plan, specs.getFirst(), connector)) {
-            server.enableUsers();
+            server.start(step -> measurements.progress(round, server.label(), step));
             servers.add(server);
             run(specs.subList(1, specs.size()));
         }
@@ -75,11 +77,23 @@ final class ServerGroup {
             RunningServer server = servers.get(i);
             ServerRow state = states.get(i);
             if (plan.restart() && !plan.hasUsers(server.label())) {
-                server.restart();
-                state = state.restarted(startMillis(server));
+                state = state.restarted(restartMillis(server));
             }
             measurements.add(state);
         }
+    }
+
+    private double restartMillis(RunningServer server) throws IOException {
+        measurements.progress(round, server.label(), "restarting");
+        List<Double> times = new ArrayList<>();
+        while (times.size() < (plan.sample() == null ? 1 : SNAPSHOT_RESTARTS)) {
+            server.restart();
+            times.add(startMillis(server));
+        }
+        if (servers.size() > 1) {
+            IdleCpu.awaitQuiet(server.process().account());
+        }
+        return Median.of(times).value();
     }
 
     private static double startMillis(RunningServer server) {
@@ -116,7 +130,8 @@ final class ServerGroup {
                     memory.resident(),
                     memory.proportional(),
                     Math.max(measurements.peakBytes(round, server.label()), memory.resident()),
-                    server.home().bytesOnDisk()));
+                    server.home().bytesOnDisk(),
+                    server.restoredBytes()));
         }
         return states;
     }

@@ -19,6 +19,7 @@ import java.util.Random;
 final class Turns {
     private static final Duration COLD_LIMIT = Duration.ofMinutes(2);
     private static final Duration WARM_UP_TURN = Duration.ofSeconds(1);
+    private static final int STEPS_PER_MESSAGE = 10;
 
     private final Plan plan;
     private final Workload workload;
@@ -69,16 +70,17 @@ final class Turns {
         for (Target target : targets) {
             target.meter().reset();
         }
+        List<Target> order = new ArrayList<>(targets);
         for (int round = firstRound; round < firstRound + rounds; round++) {
-            Collections.shuffle(targets, random);
+            Collections.shuffle(order, random);
             List<PhaseMeter.Turn> turns = new ArrayList<>();
-            for (Target target : targets) {
+            for (Target target : order) {
                 turns.add(target.meter().run(() -> target.load().run(workload, time, requests)));
                 awaitQuiet(target);
             }
-            for (int i = 0; i < targets.size(); i++) {
-                String label = targets.get(i).server().label();
-                measurements.add(targets.get(i).meter().row(round, label, workload.text(), phase, turns.get(i)));
+            for (Target target : targets) {
+                PhaseMeter.Turn turn = turns.get(order.indexOf(target));
+                measurements.add(target.meter().row(round, target.server().label(), workload.text(), phase, turn));
             }
         }
     }
@@ -97,15 +99,16 @@ final class Turns {
     private void warmUp() throws IOException {
         CompilerActivity compilers = new CompilerActivity();
         Duration spent = Duration.ZERO;
-        while (true) {
+        for (int step = 0; ; step++) {
             boolean required = spent.compareTo(plan.warmUp()) < 0;
             Duration left = (required ? plan.warmUp() : plan.maxWarmUp()).minus(spent);
             if (!left.isPositive() || (!required && spent.isPositive() && compilers.isQuiet())) {
                 return;
             }
-            if (spent.isZero()) {
+            if (step % STEPS_PER_MESSAGE == 0) {
+                String done = step == 0 ? "" : ", " + spent.toSeconds() + " s done";
                 targets.forEach(target -> measurements.progress(
-                        firstRound, target.server().label(), "warming up for " + workload.text()));
+                        firstRound, target.server().label(), "warming up for " + workload.text() + done));
             }
             spent = spent.plus(warmUpFor(left.compareTo(WARM_UP_TURN) < 0 ? left : WARM_UP_TURN));
             for (Target target : targets) {

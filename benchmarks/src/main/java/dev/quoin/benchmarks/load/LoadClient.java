@@ -1,18 +1,14 @@
 package dev.quoin.benchmarks.load;
 
-import dev.quoin.benchmarks.http2.GrpcCall;
 import dev.quoin.benchmarks.http2.GrpcConnection;
 import dev.quoin.benchmarks.http2.GrpcStatus;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
-import java.util.concurrent.TimeUnit;
 import java.util.function.IntSupplier;
 
 /** Sends a phase's requests sequentially, either as a weighted mix or as one fixed operation. */
-final class LoadClient extends GrpcCall implements Client {
-    private final GrpcConnection connection;
-    private final Phase phase;
+final class LoadClient extends PacedClient {
     private final Tally tally;
     private final SplittableRandom random;
     private final IntSupplier chooser;
@@ -21,7 +17,6 @@ final class LoadClient extends GrpcCall implements Client {
     private final List<byte[]> frames = new ArrayList<>();
     private Operation current;
     private int choice;
-    private long startedNanos;
 
     private LoadClient(
             GrpcConnection connection,
@@ -30,8 +25,7 @@ final class LoadClient extends GrpcCall implements Client {
             SplittableRandom random,
             IntSupplier chooser,
             boolean measured) {
-        this.connection = connection;
-        this.phase = phase;
+        super(connection, phase);
         this.tally = tally;
         this.random = random;
         this.chooser = chooser;
@@ -55,39 +49,13 @@ final class LoadClient extends GrpcCall implements Client {
         return new LoadClient(connection, phase, tally, new SplittableRandom(seed), () -> operation, measured);
     }
 
-    @SuppressWarnings("FutureReturnValueIgnored") // the task does not throw
     @Override
-    public void next(long now) {
-        long number = connection.isOpen() ? phase.budget().take(now) : -1;
-        if (number < 0) {
-            phase.clientEnded();
-            return;
-        }
-        long early = phase.budget().early(number, now);
-        if (early == 0) {
-            begin(number, now);
-            return;
-        }
-        connection.executor().schedule(() -> sendScheduled(number), early, TimeUnit.NANOSECONDS);
-    }
-
-    private void sendScheduled(long number) {
-        if (connection.isOpen()) {
-            begin(number, System.nanoTime());
-            connection.flush();
-        } else {
-            phase.clientEnded();
-        }
-    }
-
-    private void begin(long number, long now) {
+    void prepare(long number) {
         choice = chooser.getAsInt();
         current = operations.get(choice);
         byte[] frame = frames.get(choice);
         current.template().fill(frame, phase.order().next(number, current.span(), random), phase.values(), random);
         setRequest(current.method(), frame);
-        startedNanos = phase.budget().due(number, now);
-        connection.start(this);
     }
 
     @Override
@@ -110,7 +78,7 @@ final class LoadClient extends GrpcCall implements Client {
         } else if (received() < current.minResponseBytes()) {
             tally.shortResponse(received(), current.minResponseBytes(), now);
         } else if (measured) {
-            tally.success(now - startedNanos, now);
+            tally.success(latency(now), now);
         } else {
             tally.beside++;
         }

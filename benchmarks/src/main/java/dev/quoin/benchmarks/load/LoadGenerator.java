@@ -32,6 +32,7 @@ public final class LoadGenerator implements AutoCloseable {
     private long phases;
     private @Nullable Watching watching;
     private @Nullable Workload watched;
+    private @Nullable Replay replay;
 
     /** Opens the connections, distributing them round-robin over the addresses. */
     public LoadGenerator(GrpcConnector connector, List<InetSocketAddress> addresses, LoadShape shape)
@@ -58,6 +59,11 @@ public final class LoadGenerator implements AutoCloseable {
                             + (cause.getMessage() == null ? cause : cause.getMessage()),
                     e);
         }
+    }
+
+    /** Sets the requests of {@link Workload#REPLAY}. */
+    public void use(Replay requests) {
+        replay = requests;
     }
 
     /** Writes every key once, in batched transactions from all clients concurrently. */
@@ -118,6 +124,9 @@ public final class LoadGenerator implements AutoCloseable {
         Client.Maker maker = LoadClient::of;
         if (workload == Workload.LEASE_KEEP_ALIVE) {
             maker = LeaseKeeper::of;
+        } else if (workload == Workload.REPLAY) {
+            Replay requests = Objects.requireNonNull(replay);
+            maker = (connection, phase, tally, _, _) -> new ReplayClient(connection, phase, tally, requests);
         } else if (workload == Workload.READS_UNDER_WRITES) {
             maker = ReadsUnderWrites::client;
         } else if (watching != null && workload.measuresEvents()) {

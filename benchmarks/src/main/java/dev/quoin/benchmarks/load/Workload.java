@@ -53,7 +53,9 @@ public enum Workload {
             "simulated kube-apiserver requests on 4 connections: guarded updates of compressible 10 KiB values, gets, "
                     + "pages, streams and leases, and watches with previous values"),
     /** Puts under a separate prefix, which a quota can limit while another run measures the usual keys. */
-    FLOOD("flood", false, "put of random keys under /flood/");
+    FLOOD("flood", false, "put of random keys under /flood/"),
+    /** The requests of a {@link Replay}, on a restored snapshot. */
+    REPLAY("replay", false, "sampled writes and linearizable gets on the data of --snapshot");
 
     /**
      * The maximum number of clients for large or slow requests. With 1,000 such requests in flight, the run would only
@@ -176,6 +178,7 @@ public enum Workload {
             case EMPTY -> List.of(requests.health());
             case READS_UNDER_WRITES -> ReadsUnderWrites.operations(requests);
             case KUBERNETES -> Kubernetes.operations(requests);
+            case REPLAY -> List.of();
         };
     }
 }

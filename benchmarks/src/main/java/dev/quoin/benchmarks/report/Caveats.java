@@ -73,9 +73,8 @@ public final class Caveats {
                     .distinct()
                     .collect(Collectors.joining(", "));
             if (!missed.isEmpty()) {
-                warnings.add(
-                        "the data of " + missed + " never reached the storage engine of " + server
-                                + ": without a store sync, these figures measure its memtable. Raise --keys, --value-size or --duration");
+                warnings.add("the data of " + missed + " never reached the storage engine of " + server
+                        + ": without a store sync, these figures measure its memtable. Raise --rounds or --duration");
             }
             if (disk.stream().anyMatch(row -> row.storeSyncs() == null)) {
                 warnings.add(

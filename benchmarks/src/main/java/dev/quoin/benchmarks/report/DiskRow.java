@@ -6,8 +6,9 @@ import org.jspecify.annotations.Nullable;
  * The disk activity of a server's first member during one workload, including the filling and the warm-up. A count is
  * null if the server does not publish it.
  *
- * @param round the round, or 0 if the server kept running through all rounds
- * @param missedEngine whether the workload used only data that no sync had passed to the storage engine
+ * @param round the round, or 1 if the server kept running through all rounds
+ * @param missedEngine whether no sync passed the workload's writes, or else the data that it read, to the storage
+ *     engine
  */
 public record DiskRow(
         int round,

@@ -30,6 +30,9 @@ public final class HtmlReport {
             .warning { border-left: 5px solid #d55e00; background: #d55e0020; padding: .5em .8em; }
             .verdict { font-size: 1.2em; font-weight: 600; margin: .3em 0; }
             td.better { background: #009e7330; } td.worse { background: #d55e0030; }
+            .ranking tr > :nth-child(2), .ranking tr > :last-child { text-align: left; }
+            .ranking td:nth-child(2) { font-weight: 600; background: #8882; }
+            .ranking td:last-child { font-family: monospace; }
             .plots svg { max-width: 100%; height: auto; }
             .scroll { overflow-x: auto; }
             svg text { font: 12px system-ui, sans-serif; fill: var(--ink); }
@@ -81,9 +84,19 @@ public final class HtmlReport {
 
     private void opening(String title) {
         page.append("<h1>").append(Svg.escape(title)).append("</h1>\n");
+        Ranking.of(report).ifPresent(ranking -> {
+            page.append("<div class=\"ranking\">");
+            table(ranking);
+            page.append("</div><p>" + Ranking.RULE + "</p>\n");
+        });
         Caveats.warnings(report)
                 .forEach(warning ->
                         page.append("<p class=\"warning\"><b>Warning:</b> " + Svg.escape(warning) + ".</p>\n"));
+        if (!report.basis().isEmpty()) {
+            page.append("<h3>Data and assumptions</h3><ul>\n");
+            report.basis().forEach(line -> page.append("<li>" + Svg.escape(line) + "</li>\n"));
+            page.append("</ul>\n");
+        }
         Verdict verdict = new Verdict(report);
         if (!verdict.sentences().isEmpty()) {
             verdict.sentences()
@@ -112,6 +125,7 @@ public final class HtmlReport {
 
     private void settings() {
         heading("How it was measured");
+        page.append("<p>The manual describes the method in docs/compare-backends.md.</p>\n");
         page.append("<p>").append(Svg.escape(report.date())).append("</p>\n<pre>");
         page.append(Svg.escape(report.command())).append("</pre>\n");
         facts("Machine", report.machine());

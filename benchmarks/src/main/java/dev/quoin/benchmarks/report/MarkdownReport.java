@@ -13,6 +13,10 @@ public final class MarkdownReport {
         StringBuilder page = new StringBuilder();
         page.append("# Benchmark of ").append(report.date(), 0, 10).append("\n\n");
         Caveats.warnings(report).forEach(warning -> page.append("> **Warning:** " + warning + ".\n\n"));
+        Ranking.of(report).ifPresent(ranking -> {
+            section("Best candidates", List.of(ranking), page);
+            page.append(Ranking.RULE + "\n\n");
+        });
         Verdict verdict = new Verdict(report);
         if (!verdict.sentences().isEmpty()) {
             page.append("## Verdict\n\n");

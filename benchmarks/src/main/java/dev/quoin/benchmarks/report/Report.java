@@ -30,8 +30,23 @@ public record Report(
     /** The format version. Increment it when a change to these records is incompatible with older JSON. */
     public static final int FORMAT = 1;
 
+    /** The prefix of the settings that describe a user's data. */
+    public static final String DATA = "your ";
+
+    /** The prefix of the settings that a user's data did not determine. */
+    public static final String ASSUMED = "assumed ";
+
     /** Accepts the JSON of earlier releases, which has no disk activity. */
     public Report {
         disk = Objects.requireNonNullElse(disk, List.of());
+    }
+
+    /** Returns the settings that say what a load took from a user's data, and what it assumed. */
+    List<String> basis() {
+        return settings.entrySet().stream()
+                .filter(setting ->
+                        setting.getKey().startsWith(DATA) || setting.getKey().startsWith(ASSUMED))
+                .map(setting -> setting.getKey() + ": " + setting.getValue())
+                .toList();
     }
 }

@@ -5,13 +5,14 @@ import org.jspecify.annotations.Nullable;
 /**
  * The measurements of one server in one round. Measurements of a single phase are in {@link PhaseRow} instead.
  *
- * @param startMillis the time between starting the empty server and receiving its first response to a linearizable read
+ * @param startMillis the time between starting the new server and receiving its first response to a linearizable read
  * @param restartMillis the startup time after the load, with all data; null if the server was not restarted
  * @param idleCpuPercent the idle CPU usage after the load, in percent of one core; null if it was not measured
  * @param residentBytes memory after the load, with shared pages counted in full (RSS)
  * @param proportionalBytes memory after the load, with shared pages divided among processes (PSS)
  * @param peakBytes the peak resident size in any measured phase or while idle
  * @param diskBytes the disk space allocated to the data directory after the load
+ * @param restoredBytes that disk space on a restored snapshot before the load; null without a snapshot
  */
 public record ServerRow(
         int round,
@@ -22,7 +23,8 @@ public record ServerRow(
         long residentBytes,
         long proportionalBytes,
         long peakBytes,
-        long diskBytes) {
+        long diskBytes,
+        @Nullable Long restoredBytes) {
     /** Returns a copy with the restart time set. */
     public ServerRow restarted(double millis) {
         return new ServerRow(
@@ -34,6 +36,7 @@ public record ServerRow(
                 residentBytes,
                 proportionalBytes,
                 peakBytes,
-                diskBytes);
+                diskBytes,
+                restoredBytes);
     }
 }

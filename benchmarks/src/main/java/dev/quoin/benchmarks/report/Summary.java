@@ -22,8 +22,15 @@ final class Summary {
     private static final int MIN_BATCHES = 15;
 
     private final Report report;
+    private final String baseline;
 
     Summary(Report report) {
+        this(report, report.baseline());
+    }
+
+    /** Creates a summary whose ratios refer to the given server. */
+    Summary(Report report, String baseline) {
+        this.baseline = baseline;
         this.report = report;
     }
 
@@ -47,8 +54,7 @@ final class Summary {
 
     /** Returns the number of rounds in which both the server and the baseline were measured. */
     int rounds(String title, String server) {
-        return Math.min(
-                rows(title, server).size(), rows(title, report.baseline()).size());
+        return Math.min(rows(title, server).size(), rows(title, baseline).size());
     }
 
     /** Returns the number of rounds in the run. */
@@ -96,7 +102,7 @@ final class Summary {
 
     /** Returns the confidence interval of the server's ratio to the baseline. Returns empty if a request failed. */
     Optional<Interval> interval(String title, String server, Metric metric) {
-        if (errors(title, server) + errors(title, report.baseline()) > 0) {
+        if (errors(title, server) + errors(title, baseline) > 0) {
             return Optional.empty();
         }
         if (metric != Metric.SERVER_CPU) {
@@ -143,12 +149,12 @@ final class Summary {
 
     private Pairs pairs(String title, String server, Function<PhaseRow, @Nullable Double> figure) {
         Pairs pairs = new Pairs(new ArrayList<>(), new ArrayList<>());
-        if (server.equals(report.baseline())) {
+        if (server.equals(baseline)) {
             return pairs;
         }
         for (PhaseRow row : rows(title, server)) {
             Double value = figure.apply(row);
-            Double base = rows(title, report.baseline()).stream()
+            Double base = rows(title, baseline).stream()
                     .filter(other -> other.round() == row.round())
                     .map(other -> figure.apply(other))
                     .filter(Objects::nonNull)

@@ -25,6 +25,11 @@ public final class TerminalReport {
             verdict.sentences().forEach(sentence -> opening.append("  " + sentence + "\n"));
             tables.addFirst(verdict.table());
         }
+        Ranking.of(report).ifPresent(ranking -> append(ranking, opening));
+        if (!report.basis().isEmpty()) {
+            opening.append("\ndata and assumptions\n");
+            report.basis().forEach(line -> opening.append("  " + line + "\n"));
+        }
         return opening + text(tables);
     }
 

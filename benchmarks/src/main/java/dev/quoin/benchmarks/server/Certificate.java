@@ -6,13 +6,16 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
+import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
+import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManagerFactory;
 
 /**
  * A self-signed certificate for the loopback address, and its key. All members use it on their client and peer ports.
+ * Its common name is {@code root}, which can access a restored snapshot that has authentication enabled.
  */
 record Certificate(Path certificate, Path key) {
     private static final String PASSWORD = "changeit";
@@ -24,13 +27,11 @@ record Certificate(Path certificate, Path key) {
         Path store = directory.resolve(STORE);
         String keytool =
                 Path.of(System.getProperty("java.home"), "bin", "keytool").toString();
-        Process made = new ProcessBuilder((keytool + " -genkeypair -storetype PKCS12 -keystore " + store
-                                + " -storepass " + PASSWORD + " -alias "
-                                + ALIAS + " -keyalg EC -groupname secp256r1 -validity 30 -dname CN=bench"
-                                + " -ext SAN=ip:127.0.0.1")
-                        .split(" "))
-                .redirectErrorStream(true)
-                .start();
+        List<String> command = new ArrayList<>(List.of(keytool, "-genkeypair", "-keystore", store.toString()));
+        command.addAll(List.of("-storetype", "PKCS12", "-storepass", PASSWORD, "-alias", ALIAS, "-validity", "30"));
+        command.addAll(List.of("-keyalg", "EC", "-groupname", "secp256r1"));
+        command.addAll(List.of("-dname", "CN=root", "-ext", "SAN=ip:127.0.0.1"));
+        Process made = new ProcessBuilder(command).redirectErrorStream(true).start();
         String output = new String(made.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
         try {
             KeyStore keys = KeyStore.getInstance(store.toFile(), PASSWORD.toCharArray());
@@ -50,12 +51,15 @@ record Certificate(Path certificate, Path key) {
         }
     }
 
-    /** Returns a client context that trusts this certificate. */
+    /** Returns a client context that trusts and presents this certificate. */
     SSLContext trust() throws IOException, GeneralSecurityException {
         TrustManagerFactory trust = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
-        trust.init(KeyStore.getInstance(key.resolveSibling(STORE).toFile(), PASSWORD.toCharArray()));
+        KeyStore store = KeyStore.getInstance(key.resolveSibling(STORE).toFile(), PASSWORD.toCharArray());
+        trust.init(store);
+        KeyManagerFactory keys = KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
+        keys.init(store, PASSWORD.toCharArray());
         SSLContext context = SSLContext.getInstance("TLS");
-        context.init(null, trust.getTrustManagers(), null);
+        context.init(keys.getKeyManagers(), trust.getTrustManagers(), null);
         return context;
     }
 

@@ -75,10 +75,13 @@ public final class ServerHome implements AutoCloseable {
         return new ServerHome(spec, parent, members, List.of(), true);
     }
 
-    /** Makes the connector's new connections present a certificate that the members trust. Requires TLS. */
+    /** Makes the connector's new connections use TLS if the members do, with a certificate that they trust. */
     public void authenticate(GrpcConnector connector) throws IOException {
-        Certificate trusted = Objects.requireNonNull(certificate);
-        connector.tls(trusted.certificate(), trusted.key());
+        if (certificate == null) {
+            connector.tls(false);
+        } else {
+            connector.tls(certificate.certificate(), certificate.key());
+        }
     }
 
     /** Returns an address with a free port from the range in the variable {@code BENCH_PORTS}. */

@@ -14,6 +14,7 @@ import java.util.concurrent.TimeUnit;
 /** The running processes of a cluster with one or more members. The data directory outlives them. */
 public final class ServerProcess implements AutoCloseable {
     private static final Duration START_TIMEOUT = Duration.ofSeconds(60);
+    private static final Duration START_WITH_DATA_TIMEOUT = Duration.ofMinutes(10);
     private static final Duration STOP_TIMEOUT = Duration.ofSeconds(20);
 
     private final ServerHome home;
@@ -30,12 +31,13 @@ public final class ServerProcess implements AutoCloseable {
     /** Starts the members, reusing any existing data, and waits until each serves a linearizable read. */
     public static ServerProcess start(ServerHome home, GrpcConnector connector) throws IOException {
         ServerProcess server = new ServerProcess(home);
+        Duration timeout = Files.exists(home.data(0)) ? START_WITH_DATA_TIMEOUT : START_TIMEOUT;
         long begun = System.nanoTime();
         for (int member = 0; member < home.members(); member++) {
             server.add(member, home.command(member));
         }
         for (int member = 0; member < home.members(); member++) {
-            server.await(member, connector);
+            server.await(member, connector, timeout);
         }
         server.startTime = Duration.ofNanos(System.nanoTime() - begun);
         return server;
@@ -65,9 +67,9 @@ public final class ServerProcess implements AutoCloseable {
                 .start());
     }
 
-    private void await(int member, GrpcConnector connector) throws IOException {
+    private void await(int member, GrpcConnector connector, Duration timeout) throws IOException {
         try {
-            new ReadyProbe(connector, home.clients().get(member)).await(members.get(member), START_TIMEOUT);
+            new ReadyProbe(connector, home.clients().get(member)).await(members.get(member), timeout);
         } catch (IOException e) {
             kill();
             throw new IOException(home.spec().label() + " " + e.getMessage() + lastLine(home.log(member)), e);

@@ -43,9 +43,7 @@ final class Members implements AutoCloseable {
     Members(ServerHome home, Meter meter) throws IOException {
         this.home = home;
         this.meter = meter;
-        if (home.spec().tls()) {
-            home.authenticate(connector);
-        }
+        home.authenticate(connector);
     }
 
     int size() {

@@ -1,6 +1,7 @@
 package dev.quoin.benchmarks.upkeep;
 
 import dev.quoin.benchmarks.server.ServerSpec;
+import dev.quoin.benchmarks.server.SnapshotFile;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Set;

@@ -13,6 +13,7 @@ import dev.quoin.benchmarks.server.Directories;
 import dev.quoin.benchmarks.server.ServerHome;
 import dev.quoin.benchmarks.server.ServerSpec;
 import dev.quoin.benchmarks.server.ServerVersion;
+import dev.quoin.benchmarks.server.SnapshotFile;
 import dev.quoin.protocol.method.EtcdMethods;
 import dev.quoin.protocol.rpc.AlarmRequest;
 import dev.quoin.protocol.rpc.AlarmResponse;
@@ -183,7 +184,7 @@ public final class UpkeepRound {
         try (ServerHome home = ServerHome.withLargeQuota(members.home.spec(), plan.folder(), 1);
                 Members restored = new Members(home, meter)) {
             timeIdle(() -> {
-                file.restore(home, meter);
+                file.restore(home, 0, meter::add, meter::sample);
                 restored.launch(List.of());
                 restored.awaitServing();
             });

@@ -48,7 +48,10 @@ class BenchTest {
                 "--endpoint 127.0.0.1:1 --workload put,nosuch | unknown workload nosuch; there are put, update, get, "
                         + "linearizable-get, list, list-stream, txn, mixed, compaction, watch, "
                         + "watch-prefix, watch-own, lease-grant, lease-keep-alive, empty, snapshot, "
-                        + "reads-under-writes, kubernetes, flood",
+                        + "reads-under-writes, kubernetes, flood, replay",
+                "--compare a=/bin/cat --workload replay | the workload replay requires --snapshot",
+                "--compare a=/bin/cat --recording r | --recording requires --snapshot",
+                "--endpoint 127.0.0.1:1 --snapshot s | --snapshot and --endpoint cannot be combined",
                 "--endpoint 127.0.0.1:1 --clients 0           | --clients must be from 1 to 1000000, not 0",
                 "--endpoint 127.0.0.1:1 --duration 5x         | Invalid value for option '--duration': not a duration such as 500ms or 10s: 5x",
                 "--endpoint 127.0.0.1:1 --workload list --keys 5 | --list-keys 10000 is more than --keys 5",

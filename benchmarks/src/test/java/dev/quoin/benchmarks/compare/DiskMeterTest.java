@@ -20,6 +20,14 @@ class DiskMeterTest {
     }
 
     @Test
+    void syncDuringFillingCoversReadsButNotLaterWrites() {
+        meter.filled(Map.of("etcd_mvcc_put_total", 10.0, "quoin_store_sync_duration_seconds_count", 1.0));
+        assertThat(missesEngine(Workload.MIXED, 20, 1)).isTrue();
+        meter.filled(Map.of("etcd_mvcc_put_total", 30.0, "quoin_store_sync_duration_seconds_count", 2.0));
+        assertThat(missesEngine(Workload.GET, 30, 2)).isFalse();
+    }
+
+    @Test
     void dataReachesEngineThroughSyncOrRestart() {
         assertThat(missesEngine(Workload.EMPTY, 0, 0)).isFalse();
         assertThat(missesEngine(Workload.PUT, 10, 0)).isTrue();

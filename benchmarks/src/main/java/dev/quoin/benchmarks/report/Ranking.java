@@ -1,0 +1,131 @@
+package dev.quoin.benchmarks.report;
+
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.BiPredicate;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/** Names the best server, or the tied servers, for latency, CPU, memory, disk use and restart time. */
+final class Ranking {
+    static final String RULE = "Lower is better. Latency and CPU tie unless the rounds prove a difference. "
+            + "Memory and disk use tie within 10%, and restart times within 25%. Memory includes mapped files.";
+
+    private static final double SIZE_MARGIN = 1.1;
+    private static final double RESTART_MARGIN = 1.25;
+    private static final double MIB = 1 << 20;
+
+    private final Report report;
+    private final Summary summary;
+    private final List<List<String>> rows = new ArrayList<>();
+
+    /** The servers without failed requests. Refusing a request is cheap, and must not win. */
+    private final List<String> candidates;
+
+    private Ranking(Report report) {
+        this.report = report;
+        summary = new Summary(report);
+        candidates = summary.servers().stream()
+                .filter(server -> summary.titles().stream().allMatch(title -> summary.errors(title, server) == 0))
+                .toList();
+    }
+
+    /** Returns a table with a row for each figure, or empty if the report has only one server. */
+    static Optional<Grid> of(Report report) {
+        return report.servers().size() < 2 ? Optional.empty() : Optional.of(new Ranking(report).table());
+    }
+
+    private Grid table() {
+        addRounds("p50 latency, ms", Metric.P50);
+        addRounds("p99 latency, ms", Metric.P99);
+        addRounds("CPU per request, µs", Metric.SERVER_CPU);
+        String remark = hasEqualWrites() ? "" : " (unequal writes)";
+        addState("peak memory, MiB" + remark, SIZE_MARGIN, row -> row.peakBytes() / MIB);
+        addState(
+                "disk after the restore, MiB",
+                SIZE_MARGIN,
+                row -> row.restoredBytes() == null ? null : row.restoredBytes() / MIB);
+        addState("disk after the load, MiB" + remark, SIZE_MARGIN, row -> row.diskBytes() / MIB);
+        addState("restart time, ms" + remark, RESTART_MARGIN, ServerRow::restartMillis);
+        List<String> header = new ArrayList<>(List.of("figure", "best"));
+        header.addAll(summary.servers());
+        header.add("select it with");
+        return new Grid("best candidate for each figure", header, rows);
+    }
+
+    /** Returns false if a faster server received more writes, and so had to store more. */
+    private boolean hasEqualWrites() {
+        Map<String, Double> puts = new HashMap<>();
+        for (DiskRow row : report.disk()) {
+            if (row.puts() != null) {
+                puts.merge(row.server(), row.puts(), Double::sum);
+            }
+        }
+        return puts.isEmpty() || Collections.max(puts.values()) <= SIZE_MARGIN * Collections.min(puts.values());
+    }
+
+    private void addRounds(String name, Metric metric) {
+        List<String> titles = summary.titles().stream()
+                .filter(title -> !title.endsWith(PhaseRow.COLD))
+                .toList();
+        for (String title : titles) {
+            Function<String, Optional<Median>> figure = server -> summary.overall(title, server, metric);
+            List<String> best = summary.rounds() < 2
+                    ? List.of()
+                    : unbeaten(
+                            figure,
+                            (server, other) -> new Summary(report, other)
+                                    .interval(title, server, metric)
+                                    .filter(ratio -> !ratio.isNoise() && ratio.mean() > 1)
+                                    .isPresent());
+            add(titles.size() == 1 ? name : name + " (" + title + ")", metric.format(), figure, best);
+        }
+    }
+
+    private void addState(String name, double margin, Function<ServerRow, @Nullable Double> value) {
+        Function<String, Optional<Median>> figure = server -> summary.stateMedian(server, value);
+        BiPredicate<String, String> losesTo =
+                (server, other) -> figure.apply(server).orElseThrow().min()
+                        > margin * figure.apply(other).orElseThrow().max();
+        add(name, "%,.0f", figure, unbeaten(figure, losesTo));
+    }
+
+    private List<String> unbeaten(Function<String, Optional<Median>> figure, BiPredicate<String, String> losesTo) {
+        List<String> measured = candidates.stream()
+                .filter(server -> figure.apply(server).isPresent())
+                .toList();
+        return measured.stream()
+                .filter(server -> measured.stream().noneMatch(other -> losesTo.test(server, other)))
+                .toList();
+    }
+
+    private void add(String name, String format, Function<String, Optional<Median>> figure, List<String> best) {
+        if (summary.servers().stream().map(figure).allMatch(Optional::isEmpty)) {
+            return;
+        }
+        List<String> row = new ArrayList<>(List.of(name));
+        row.add(best.isEmpty() ? "undecided" : (best.size() > 1 ? "tie: " : "") + String.join(", ", best));
+        for (String server : summary.servers()) {
+            row.add(candidates.contains(server) ? Grids.number(figure.apply(server), format) : "failed");
+        }
+        row.add(
+                best.size() == report.servers().size()
+                        ? "any"
+                        : report.servers().stream()
+                                .filter(server -> best.contains(server.label()))
+                                .map(Ranking::selection)
+                                .collect(Collectors.joining(" or ")));
+        rows.add(row);
+    }
+
+    /** Returns a server's flags, after its label unless they select a backend of that name. */
+    private static String selection(ServerInfo server) {
+        String flags = String.join(" ", server.flags());
+        return server.flags().contains("--backend=" + server.label()) ? flags : (server.label() + " " + flags).strip();
+    }
+}

@@ -1,0 +1,128 @@
+package dev.quoin.benchmarks.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assumptions.assumeThat;
+
+import dev.quoin.benchmarks.http2.GrpcConnector;
+import dev.quoin.benchmarks.report.JsonReport;
+import dev.quoin.benchmarks.report.PhaseRow;
+import dev.quoin.benchmarks.report.Report;
+import dev.quoin.benchmarks.server.ServerHome;
+import dev.quoin.benchmarks.server.ServerProcess;
+import dev.quoin.benchmarks.server.ServerSpec;
+import dev.quoin.benchmarks.server.SnapshotFile;
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Compares etcd with itself on a snapshot that has users and an alarm. Requires {@code QUOIN_PEER_BIN}. */
+@Tag("full")
+class CompareSnapshotTest {
+    private static final String SECRET = "secret";
+
+    @TempDir
+    static Path source;
+
+    @TempDir
+    Path work;
+
+    @TempDir
+    Path reports;
+
+    private final StringWriter out = new StringWriter();
+    private final StringWriter err = new StringWriter();
+
+    private static Path program(String name) {
+        return Path.of(System.getenv("QUOIN_PEER_BIN"), name);
+    }
+
+    @BeforeAll
+    static void saveSnapshot() throws Exception {
+        assumeThat(System.getenv("QUOIN_PEER_BIN")).as("QUOIN_PEER_BIN").isNotNull();
+        ServerSpec spec = new ServerSpec("etcd", program("etcd"), List.of("--quota-backend-bytes=100000"), true);
+        try (ServerHome home = ServerHome.likeKubeadm(spec, source, 1, List.of());
+                GrpcConnector connector = new GrpcConnector(1)) {
+            home.authenticate(connector);
+            try (ServerProcess _ = ServerProcess.start(home, connector)) {
+                assertThat(etcdctl(home, "put", SECRET, SECRET)).contains("OK");
+                etcdctl(home, "user", "add", "root", "--no-password");
+                assertThat(etcdctl(home, "auth", "enable")).contains("Authentication Enabled");
+                assertThat(etcdctl(home, "put", "large", "x".repeat(100_000))).contains("space exceeded");
+                new SnapshotFile(source.resolve(SECRET)).save(program("etcdctl"), home);
+            }
+        }
+    }
+
+    private static String etcdctl(ServerHome home, String... arguments) throws IOException {
+        List<String> command = new ArrayList<>(List.of(program("etcdctl").toString()));
+        command.addAll(home.clientFlags());
+        command.addAll(List.of(arguments));
+        Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
+        return new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+    }
+
+    private String[] arguments(String more) {
+        return "--compare a=%s,b=%s --snapshot %s --work-dir %s --warmup 0s --idle 0s --without-restart %s"
+                .formatted(program("etcd"), program("etcd"), source.resolve(SECRET), work, more)
+                .split(" ");
+    }
+
+    private int run(String more) {
+        return Bench.commandLine()
+                .setOut(new PrintWriter(out))
+                .setErr(new PrintWriter(err))
+                .execute(arguments(more));
+    }
+
+    @Test
+    void givesServersEqualWritesAndReportsNoData() throws IOException {
+        Path json = reports.resolve("report.json");
+        assertThat(run("--rounds 2 --requests 100 --json " + json))
+                .as("%s", err)
+                .isZero();
+        Report report = JsonReport.read(Files.readString(json));
+        assertThat(report.phases()).extracting(PhaseRow::requests).containsExactly(100L, 100L, 100L, 100L);
+        assertThat(report.disk().getFirst().puts())
+                .isPositive()
+                .isEqualTo(report.disk().getLast().puts());
+        assertThat(out.toString()).contains("disk after the restore", "assumed rate");
+        assertThat(out + Files.readString(json)).doesNotContain(SECRET);
+        assertThat(work).isEmptyDirectory();
+    }
+
+    @Test
+    void refusesRunThatDoesNotFitOnDisk() {
+        assertThat(run("--rounds 2000000000 --rate 10000000")).isEqualTo(1);
+        assertThat(err.toString()).contains("not enough disk space in " + work).doesNotContain("restoring");
+    }
+
+    @Test
+    void deletesCopiesAfterSigterm() throws Exception {
+        List<String> command = new ArrayList<>(List.of(
+                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                "-cp",
+                System.getProperty("java.class.path"),
+                Bench.class.getName()));
+        command.addAll(List.of(arguments("--rounds 60")));
+        Process bench = new ProcessBuilder(command).redirectErrorStream(true).start();
+        try (BufferedReader output = bench.inputReader()) {
+            assertThat(output.lines().anyMatch(line -> line.contains("replay, warm")))
+                    .isTrue();
+            assertThat(work).isNotEmptyDirectory();
+        } finally {
+            bench.destroy();
+        }
+        assertThat(bench.waitFor()).isNotZero();
+        assertThat(work).isEmptyDirectory();
+    }
+}
