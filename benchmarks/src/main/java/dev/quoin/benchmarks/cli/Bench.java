@@ -12,6 +12,7 @@ import dev.quoin.benchmarks.report.Report;
 import dev.quoin.benchmarks.report.ServerInfo;
 import dev.quoin.benchmarks.report.TerminalReport;
 import dev.quoin.benchmarks.sample.DataSample;
+import dev.quoin.benchmarks.server.Conditions;
 import dev.quoin.benchmarks.server.ServerSpec;
 import dev.quoin.benchmarks.server.ServerVersion;
 import java.io.IOException;
@@ -81,6 +82,9 @@ public final class Bench implements Callable<Integer> {
     LoadOptions load = new LoadOptions();
 
     @Mixin
+    ConditionOptions limits = new ConditionOptions();
+
+    @Mixin
     OutputOptions output = new OutputOptions();
 
     @Option(
@@ -139,13 +143,18 @@ public final class Bench implements Callable<Integer> {
         if (plan.auth() && !which.tls.isEmpty()) {
             throw new IllegalArgumentException("--auth and --tls cannot be combined");
         }
+        if (plan.auth() && which.mutualTls) {
+            throw new IllegalArgumentException("--auth and --mutual-tls cannot be combined");
+        }
+        Conditions conditions = limits.read(plan.members(), which.mutualTls);
         Measurements findings = new Measurements(command.getErr());
         machine = Machine.facts(plan.folder());
+        machine.putAll(conditions.describe());
         List<ServerInfo> servers = new ArrayList<>();
         String baseline;
         try (GrpcConnector connector = new GrpcConnector(threads)) {
             baseline = which.endpoint == null
-                    ? compare(plan, connector, findings, servers)
+                    ? compare(plan, which.specs(conditions), connector, findings, servers)
                     : single(which.endpoint, plan, connector, findings, servers);
         }
         Report report = new Report(
@@ -179,9 +188,10 @@ public final class Bench implements Callable<Integer> {
         Caveats.busy(machine).ifPresent(warning -> command.getErr().println("bench: " + warning));
     }
 
-    private String compare(Plan plan, GrpcConnector connector, Measurements findings, List<ServerInfo> servers)
+    private String compare(
+            Plan plan, List<ServerSpec> specs, GrpcConnector connector, Measurements findings, List<ServerInfo> servers)
             throws IOException {
-        List<ServerSpec> specs = which.specs();
+
         String baseline = which.baseline(specs);
         plan.withoutAuth().forEach(label -> ServerOptions.requireCompared("--without-auth", label, specs));
         for (ServerSpec server : specs) {

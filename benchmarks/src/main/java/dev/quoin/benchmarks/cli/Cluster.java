@@ -10,6 +10,7 @@ import dev.quoin.benchmarks.report.ClusterReport.Run;
 import dev.quoin.benchmarks.report.JsonReport;
 import dev.quoin.benchmarks.report.ServerInfo;
 import dev.quoin.benchmarks.report.TimePlot;
+import dev.quoin.benchmarks.server.Conditions;
 import dev.quoin.benchmarks.server.ServerSpec;
 import dev.quoin.benchmarks.server.ServerSpecs;
 import dev.quoin.benchmarks.server.ServerVersion;
@@ -26,6 +27,7 @@ import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
@@ -130,6 +132,9 @@ final class Cluster implements Callable<Integer> {
             description = "a command that runs every member, such as 'strace -f --seccomp-bpf ...'; split at spaces")
     String prefix = "";
 
+    @Mixin
+    ConditionOptions limits = new ConditionOptions();
+
     @Option(
             names = "--work-dir",
             description = "parent of the temporary data directories (default: the system's temporary directory)")
@@ -154,7 +159,10 @@ final class Cluster implements Callable<Integer> {
     public Integer call() throws IOException, InterruptedException {
         CommandLine command = Objects.requireNonNull(spec).commandLine();
         Settings settings = settings();
-        List<ServerSpec> specs = new ServerSpecs(ServerOptions.launcher(quoin), serverFlags, List.of()).read(compare);
+        Conditions conditions = limits.read(members, true);
+        require(!keepData || conditions.linkDelay().isZero(), "--keep-data and --link-delay cannot be combined");
+        List<ServerSpec> specs = new ServerSpecs(ServerOptions.launcher(quoin), serverFlags, List.of())
+                .read(compare).stream().map(server -> server.under(conditions)).toList();
         for (String label : starts.keySet()) {
             require(
                     specs.stream().anyMatch(server -> server.label().equals(label)),
@@ -165,6 +173,7 @@ final class Cluster implements Callable<Integer> {
             servers.add(new ServerInfo(server.label(), ServerVersion.withBackend(server), server.flags()));
         }
         Map<String, String> machine = Machine.facts(folder);
+        machine.putAll(conditions.describe());
         Caveats.busy(machine).ifPresent(warning -> command.getErr().println("bench: " + warning));
         String commandText = CommandText.of(command.getParent().getParseResult().originalArgs());
         ClusterReport report = new ClusterReport(commandText, machine, servers, new ArrayList<>(), new ArrayList<>());

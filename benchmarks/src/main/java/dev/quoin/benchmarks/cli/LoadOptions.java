@@ -21,7 +21,7 @@ final class LoadOptions {
             description = "workloads to run, in order (default: ${DEFAULT-VALUE}): put, update, get, "
                     + "linearizable-get, list, list-stream, txn, mixed, compaction, watch, watch-prefix, watch-own, "
                     + "lease-grant, lease-keep-alive, empty, snapshot, reads-under-writes, kubernetes (simulated; "
-                    + "benchmarks/bench control-plane runs a real control plane), flood")
+                    + "benchmarks/bench control-plane runs a real control plane), kubernetes-incompressible, flood")
     List<String> workloads = List.of();
 
     @Option(names = "--connections", defaultValue = "100", description = "TCP connections (default: ${DEFAULT-VALUE})")

@@ -2,6 +2,7 @@ package dev.quoin.benchmarks.cli;
 
 import dev.quoin.benchmarks.compare.Plan;
 import dev.quoin.benchmarks.proc.ProcessUsage;
+import dev.quoin.benchmarks.server.Conditions;
 import dev.quoin.benchmarks.server.ServerSpec;
 import dev.quoin.benchmarks.server.ServerSpecs;
 import java.nio.file.Path;
@@ -18,6 +19,10 @@ final class ServerOptions {
             "--quoin",
             "--server-flag",
             "--tls",
+            "--mutual-tls",
+            "--cpu-limit",
+            "--sync-delay",
+            "--link-delay",
             "--cold",
             "--busy",
             "--idle",
@@ -75,6 +80,11 @@ final class ServerOptions {
             description = "servers that use TLS for client and peer connections")
     List<String> tls = List.of();
 
+    @Option(
+            names = "--mutual-tls",
+            description = "all servers use TLS, and require certificates from clients and peers")
+    boolean mutualTls;
+
     @Option(names = "--keep-running", description = "measure only warm servers: omit cold, startup and idle figures")
     boolean keepRunning;
 
@@ -112,8 +122,9 @@ final class ServerOptions {
         }
     }
 
-    List<ServerSpec> specs() {
-        return new ServerSpecs(launcher(quoin), serverFlags, tls).read(compare);
+    List<ServerSpec> specs(Conditions conditions) {
+        return new ServerSpecs(launcher(quoin), serverFlags, tls)
+                .read(compare).stream().map(server -> server.under(conditions)).toList();
     }
 
     /** Returns the given Quoin launcher, or else the one that this checkout has built. */

@@ -96,6 +96,7 @@ public final class Trial implements AutoCloseable {
         this.connector = connector;
         this.process = process;
         servers = process.account();
+        figures.put("start until all members serve, s", process.startTime().toNanos() / 1e9);
         peers = new TcpTraffic(settings.members() > 1 ? home.peerPorts() : List.<Integer>of());
     }
 

@@ -9,8 +9,7 @@ import java.util.stream.LongStream;
 /**
  * Simulates a kube-apiserver that serves reads from its watch cache. Most requests are guarded updates. The load also
  * includes a get after an update conflict, occasional paged or full lists, leases for Kubernetes events, and one watch
- * per resource kind. The values are compressible, like real objects. This workload overrides the size settings from the
- * command line.
+ * per resource kind. This workload overrides the size settings from the command line.
  */
 final class Kubernetes {
     private static final int CONNECTIONS = 4;
@@ -29,7 +28,7 @@ final class Kubernetes {
 
     private Kubernetes() {}
 
-    static LoadShape shape(LoadShape wanted) {
+    static LoadShape shape(LoadShape wanted, boolean compressible) {
         return new LoadShape(
                 Math.min(wanted.connections(), CONNECTIONS),
                 Math.min(wanted.clients(), CLIENTS),
@@ -40,7 +39,7 @@ final class Kubernetes {
                 wanted.writePercent(),
                 wanted.seed(),
                 wanted.rate(),
-                true);
+                compressible);
     }
 
     /** Returns the operations, with weights per 1,000 requests. */

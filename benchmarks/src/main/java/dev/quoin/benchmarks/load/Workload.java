@@ -52,6 +52,8 @@ public enum Workload {
             true,
             "simulated kube-apiserver requests on 4 connections: guarded updates of compressible 10 KiB values, gets, "
                     + "pages, streams and leases, and watches with previous values"),
+    /** Like {@link #KUBERNETES}, for an API server that encrypts its objects. */
+    KUBERNETES_INCOMPRESSIBLE("kubernetes-incompressible", true, "the requests of kubernetes with random values"),
     /** Puts under a separate prefix, which a quota can limit while another run measures the usual keys. */
     FLOOD("flood", false, "put of random keys under /flood/"),
     /** The requests of a {@link Replay}, on a restored snapshot. */
@@ -111,7 +113,7 @@ public enum Workload {
     /** Returns the workload's own size settings if it has any, otherwise {@code wanted}. */
     public LoadShape shape(LoadShape wanted) {
         return switch (this) {
-            case KUBERNETES -> Kubernetes.shape(wanted);
+            case KUBERNETES, KUBERNETES_INCOMPRESSIBLE -> Kubernetes.shape(wanted, this == KUBERNETES);
             case READS_UNDER_WRITES -> ReadsUnderWrites.shape(wanted);
             default -> wanted;
         };
@@ -137,7 +139,7 @@ public enum Workload {
             case WATCH -> Watches.ofOneKey(shape.watchers());
             case WATCH_PREFIX -> Watches.ofAllKeys(shape.watchers());
             case WATCH_OWN -> Watches.ofOwnKeys(shape.watchers());
-            case KUBERNETES -> Kubernetes.watches();
+            case KUBERNETES, KUBERNETES_INCOMPRESSIBLE -> Kubernetes.watches();
             default -> List.of();
         };
     }
@@ -177,7 +179,7 @@ public enum Workload {
             case LEASE_GRANT, LEASE_KEEP_ALIVE -> List.of(requests.grant(1));
             case EMPTY -> List.of(requests.health());
             case READS_UNDER_WRITES -> ReadsUnderWrites.operations(requests);
-            case KUBERNETES -> Kubernetes.operations(requests);
+            case KUBERNETES, KUBERNETES_INCOMPRESSIBLE -> Kubernetes.operations(requests);
             case REPLAY -> List.of();
         };
     }

@@ -41,6 +41,11 @@ public final class ServerHome implements AutoCloseable {
     private final List<InetSocketAddress> clients = new ArrayList<>();
     private final List<InetSocketAddress> peers = new ArrayList<>();
 
+    /**
+     * The addresses on which the members listen for peers. They differ from the advertised ones if links are delayed.
+     */
+    private final List<InetSocketAddress> peerListeners = new ArrayList<>();
+
     /** Chooses the members' ports and creates an empty directory under {@code parent}. */
     public ServerHome(ServerSpec spec, Path parent, int members) throws IOException {
         this(spec, parent, members, List.of(), false);
@@ -54,6 +59,7 @@ public final class ServerHome implements AutoCloseable {
         for (int i = 0; i < members; i++) {
             clients.add(freeAddress());
             peers.add(freeAddress());
+            peerListeners.add(spec.conditions().linkDelay().isZero() ? peers.getLast() : freeAddress());
         }
         // Use an absolute path, because this is also the servers' working directory.
         directory = Files.createTempDirectory(parent.toAbsolutePath(), "quoin-bench-" + spec.label() + "-");
@@ -97,7 +103,7 @@ public final class ServerHome implements AutoCloseable {
                     .nextInt(Integer.parseInt(range.group(1)), Integer.parseInt(range.group(2)) + 1);
             try (ServerSocket socket = new ServerSocket(port, 1, loopback)) {
                 InetSocketAddress address = new InetSocketAddress(loopback, socket.getLocalPort());
-                if (!clients.contains(address) && !peers.contains(address)) {
+                if (!clients.contains(address) && !peers.contains(address) && !peerListeners.contains(address)) {
                     return address;
                 }
             } catch (BindException taken) {
@@ -126,6 +132,11 @@ public final class ServerHome implements AutoCloseable {
     /** Returns the peer port of each member. */
     public List<Integer> peerPorts() {
         return peers.stream().map(InetSocketAddress::getPort).toList();
+    }
+
+    DelayedLink delayedLink(int member) throws IOException {
+        return new DelayedLink(
+                peers.get(member), peerListeners.get(member), spec.conditions().linkDelay());
     }
 
     boolean hasPrefix() {
@@ -181,12 +192,12 @@ public final class ServerHome implements AutoCloseable {
                 "--data-dir=" + data(member),
                 "--listen-client-urls=" + clientUrl,
                 "--advertise-client-urls=" + clientUrl,
-                "--listen-peer-urls=" + peerUrl,
+                "--listen-peer-urls=" + url(peerListeners.get(member)),
                 "--initial-advertise-peer-urls=" + peerUrl,
                 "--initial-cluster=" + initialCluster(size)));
         if (certificate != null) {
             command.addAll(certificate.flags());
-            if (likeKubeadm) {
+            if (likeKubeadm || spec.conditions().mutualTls()) {
                 command.addAll(List.of(
                         "--trusted-ca-file=" + certificate.certificate(),
                         "--client-cert-auth=true",

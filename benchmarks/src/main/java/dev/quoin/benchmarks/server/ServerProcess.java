@@ -2,6 +2,7 @@ package dev.quoin.benchmarks.server;
 
 import dev.quoin.benchmarks.http2.GrpcConnector;
 import dev.quoin.benchmarks.proc.ProcessUsage;
+import java.io.Closeable;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
@@ -14,24 +15,28 @@ import java.util.concurrent.TimeUnit;
 /** The running processes of a cluster with one or more members. The data directory outlives them. */
 public final class ServerProcess implements AutoCloseable {
     private static final Duration START_TIMEOUT = Duration.ofSeconds(60);
-    private static final Duration START_WITH_DATA_TIMEOUT = Duration.ofMinutes(10);
+    private static final Duration SLOW_START_TIMEOUT = Duration.ofMinutes(10);
     private static final Duration STOP_TIMEOUT = Duration.ofSeconds(20);
 
     private final ServerHome home;
     private final List<Process> members = new ArrayList<>();
+    private final List<Closeable> groupsAndLinks = new ArrayList<>();
     private final Thread atExit;
     private Duration startTime = Duration.ZERO;
 
     private ServerProcess(ServerHome home) {
         this.home = home;
-        atExit = new Thread(this::kill, "stop-" + home.spec().label());
+        atExit = new Thread(this::release, "stop-" + home.spec().label());
         Runtime.getRuntime().addShutdownHook(atExit);
     }
 
     /** Starts the members, reusing any existing data, and waits until each serves a linearizable read. */
     public static ServerProcess start(ServerHome home, GrpcConnector connector) throws IOException {
         ServerProcess server = new ServerProcess(home);
-        Duration timeout = Files.exists(home.data(0)) ? START_WITH_DATA_TIMEOUT : START_TIMEOUT;
+        Duration timeout =
+                Files.exists(home.data(0)) || home.spec().conditions().cpuLimit() > 0
+                        ? SLOW_START_TIMEOUT
+                        : START_TIMEOUT;
         long begun = System.nanoTime();
         for (int member = 0; member < home.members(); member++) {
             server.add(member, home.command(member));
@@ -59,7 +64,18 @@ public final class ServerProcess implements AutoCloseable {
     }
 
     private synchronized void add(int member, List<String> command) throws IOException {
-        members.add(ServerEnvironment.isolate(new ProcessBuilder(command))
+        Conditions conditions = home.spec().conditions();
+        List<String> prefixed = new ArrayList<>(conditions.syncPrefix());
+        if (conditions.cpuLimit() > 0) {
+            CpuGroup group = new CpuGroup(conditions.cpuLimit());
+            groupsAndLinks.add(group);
+            prefixed.addAll(group.prefix());
+        }
+        if (conditions.linkDelay().isPositive()) {
+            groupsAndLinks.add(home.delayedLink(member));
+        }
+        prefixed.addAll(command);
+        members.add(ServerEnvironment.isolate(new ProcessBuilder(prefixed))
                 .directory(home.directory().toFile())
                 .redirectErrorStream(true)
                 .redirectOutput(
@@ -82,6 +98,19 @@ public final class ServerProcess implements AutoCloseable {
             List<ProcessHandle> wrapped = wrapped(member);
             wrapped.forEach(ProcessHandle::destroyForcibly);
             member.destroyForcibly();
+        }
+    }
+
+    /** Kills any running members, and removes their cgroups and proxies. */
+    private synchronized void release() {
+        kill();
+        while (!groupsAndLinks.isEmpty()) {
+            members.forEach(member -> member.onExit().join());
+            try {
+                groupsAndLinks.removeLast().close();
+            } catch (IOException e) {
+                System.err.println("bench: cannot clean up after " + home.spec().label() + ": " + e);
+            }
         }
     }
 
@@ -138,6 +167,7 @@ public final class ServerProcess implements AutoCloseable {
             kill();
             Thread.currentThread().interrupt();
         }
+        release();
         Runtime.getRuntime().removeShutdownHook(atExit);
     }
 }

@@ -14,14 +14,23 @@ import java.util.stream.Stream;
  * @param flags its flags, other than the data directory and addresses
  * @param tls whether client and peer connections use TLS
  */
-public record ServerSpec(String label, Path executable, List<String> flags, boolean tls) {
+public record ServerSpec(String label, Path executable, List<String> flags, boolean tls, Conditions conditions) {
     /** Copies the flags. */
     public ServerSpec {
         flags = List.copyOf(flags);
     }
 
+    /** Creates a server without limits or delays. */
+    public ServerSpec(String label, Path executable, List<String> flags, boolean tls) {
+        this(label, executable, flags, tls, Conditions.NONE);
+    }
+
+    public ServerSpec under(Conditions others) {
+        return new ServerSpec(label, executable, flags, tls || others.mutualTls(), others);
+    }
+
     public ServerSpec withTls() {
-        return new ServerSpec(label, executable, flags, true);
+        return new ServerSpec(label, executable, flags, true, conditions);
     }
 
     /** Returns the first of the named programs that is in the server's directory. */

@@ -48,7 +48,9 @@ class BenchTest {
                 "--endpoint 127.0.0.1:1 --workload put,nosuch | unknown workload nosuch; there are put, update, get, "
                         + "linearizable-get, list, list-stream, txn, mixed, compaction, watch, "
                         + "watch-prefix, watch-own, lease-grant, lease-keep-alive, empty, snapshot, "
-                        + "reads-under-writes, kubernetes, flood, replay",
+                        + "reads-under-writes, kubernetes, kubernetes-incompressible, flood, replay",
+                "--compare a=/bin/cat --cpu-limit -1 | --cpu-limit must be from 0.01 to 1024, not -1.0",
+                "--compare a=/bin/cat --link-delay 1ms | --link-delay requires --members above 1",
                 "--compare a=/bin/cat --workload replay | the workload replay requires --snapshot",
                 "--compare a=/bin/cat --recording r | --recording requires --snapshot",
                 "--endpoint 127.0.0.1:1 --snapshot s | --snapshot and --endpoint cannot be combined",

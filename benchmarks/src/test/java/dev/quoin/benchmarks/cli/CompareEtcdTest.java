@@ -128,6 +128,15 @@ class CompareEtcdTest {
                 .containsExactly(100L * 30, 100L * 30, 100L);
     }
 
+    /** A commit needs a round trip and a follower's sync, however fast the machine is. */
+    @Test
+    void delaysAddToEveryWrite() throws IOException {
+        Report report = run("--compare etcd=PEER --members 3 --keep-running --rounds 1 --workload put --clients 1 "
+                + "--mutual-tls --sync-delay 60ms --link-delay 20ms");
+        assertThat(report.phases().getFirst().p50Micros()).isGreaterThanOrEqualTo(100_000);
+        assertThat(report.machine()).containsEntry("delay added to each sync", "60.0 ms");
+    }
+
     private static void isMeasured(PhaseRow row) {
         assertThat(row.errors()).as("%s", row).isZero();
         if (row.unsupported().isEmpty()) {

@@ -20,6 +20,7 @@ class LoadDescriptionTest {
     void namesSizesThatWorkloadOverrides() {
         assertThat(describe("kubernetes")).containsEntry("keys", "5000").containsEntry("connections", "4");
         assertThat(describe("kubernetes").get("clients")).startsWith("12,");
+        assertThat(describe("kubernetes-incompressible")).containsEntry("value", "10240 bytes that do not compress");
         assertThat(describe("reads-under-writes").get("clients")).startsWith("72,");
         assertThat(describe("kubernetes,mixed"))
                 .containsEntry("keys", "20000")
