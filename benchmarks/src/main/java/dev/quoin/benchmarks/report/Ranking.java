@@ -2,12 +2,14 @@ package dev.quoin.benchmarks.report;
 
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiPredicate;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -95,12 +97,17 @@ final class Ranking {
         add(name, "%,.0f", figure, unbeaten(figure, losesTo));
     }
 
+    /** Returns the unbeaten servers, best first. Noisy rounds do not let a server pass a better one that was beaten. */
     private List<String> unbeaten(Function<String, Optional<Median>> figure, BiPredicate<String, String> losesTo) {
         List<String> measured = candidates.stream()
                 .filter(server -> figure.apply(server).isPresent())
                 .toList();
+        Predicate<String> isBeaten = server -> measured.stream().anyMatch(other -> losesTo.test(server, other));
         return measured.stream()
-                .filter(server -> measured.stream().noneMatch(other -> losesTo.test(server, other)))
+                .sorted(Comparator.comparingDouble(
+                        server -> figure.apply(server).orElseThrow().value()))
+                .dropWhile(isBeaten)
+                .takeWhile(isBeaten.negate())
                 .toList();
     }
 
@@ -119,13 +126,15 @@ final class Ranking {
                         : report.servers().stream()
                                 .filter(server -> best.contains(server.label()))
                                 .map(Ranking::selection)
-                                .collect(Collectors.joining(" or ")));
+                                .collect(Collectors.joining(", or ")));
         rows.add(row);
     }
 
     /** Returns a server's flags, after its label unless they select a backend of that name. */
     private static String selection(ServerInfo server) {
         String flags = String.join(" ", server.flags());
-        return server.flags().contains("--backend=" + server.label()) ? flags : (server.label() + " " + flags).strip();
+        return server.flags().contains("--backend=" + server.label())
+                ? flags
+                : ("the program " + server.label() + " " + flags).strip();
     }
 }

@@ -29,7 +29,7 @@ class RankingTest {
                 .contains(
                         "p99 latency, ms|tie: rocksdb, etcd|2.00|2.00|any",
                         "CPU per request, µs|rocksdb|10.1|40.0|--backend=rocksdb",
-                        "peak memory, MiB|etcd|210|110|etcd",
+                        "peak memory, MiB|etcd|210|110|the program etcd",
                         "disk after the load, MiB|rocksdb|64|128|--backend=rocksdb");
         assertThat(List.of(HtmlReport.of(report), MarkdownReport.of(report), TerminalReport.of(report)))
                 .allSatisfy(
@@ -40,7 +40,7 @@ class RankingTest {
     void unprovenOrSmallDifferenceIsTie() throws IOException {
         assertThat(rows(Samples.report())).contains("CPU per request, µs|tie: rocksdb, etcd|11.0|32.0|any");
         assertThat(rows(with("" + (210 << 20), "" + (115 << 20))))
-                .contains("peak memory, MiB|tie: rocksdb, etcd|115|110|any");
+                .contains("peak memory, MiB|tie: etcd, rocksdb|115|110|any");
         assertThat(rows(Samples.report(report.phases().subList(0, 2))))
                 .contains("CPU per request, µs|undecided|10.0|40.0|");
     }
