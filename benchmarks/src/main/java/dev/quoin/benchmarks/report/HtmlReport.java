@@ -125,7 +125,7 @@ public final class HtmlReport {
 
     private void settings() {
         heading("How it was measured");
-        page.append("<p>The manual describes the method in docs/compare-backends.md.</p>\n");
+        page.append("<p>The manual describes the method in docs/developers/compare-backends.md.</p>\n");
         page.append("<p>").append(Svg.escape(report.date())).append("</p>\n<pre>");
         page.append(Svg.escape(report.command())).append("</pre>\n");
         facts("Machine", report.machine());
