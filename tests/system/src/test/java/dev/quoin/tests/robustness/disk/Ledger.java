@@ -119,7 +119,7 @@ final class Ledger {
         }
     }
 
-    private static void compact(ApiClient client) {
+    static void compact(ApiClient client) {
         long revision = client.call(
                         EtcdMethods.KV_RANGE,
                         RangeRequest.newBuilder()
