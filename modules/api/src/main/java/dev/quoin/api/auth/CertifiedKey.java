@@ -39,7 +39,7 @@ public record CertifiedKey(List<X509Certificate> chain, PrivateKey key) {
             store.setKeyEntry("own", key, noPassword, chain.toArray(new X509Certificate[0]));
             KeyManagerFactory factory = KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
             factory.init(store, noPassword);
-            return factory;
+            return AnyIssuerKeyManager.wrap(factory);
         } catch (GeneralSecurityException | IOException e) {
             throw new SSLException("cannot use the private key: " + e.getMessage(), e);
         }

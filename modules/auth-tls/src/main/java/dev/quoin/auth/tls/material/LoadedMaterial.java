@@ -81,6 +81,10 @@ record LoadedMaterial(
     private static CertifiedKey pair(Side.Pair pair, FileSet files) throws BadFileException {
         List<X509Certificate> chain = Certificates.read(pair.certificate(), files.of(pair.certificate()));
         KeyKinds.requireServable(pair.certificate(), chain.getFirst());
+        // No Go client can parse such a chain.
+        if (chain.stream().anyMatch(certificate -> certificate.getSerialNumber().signum() < 0)) {
+            throw new BadFileException(pair.certificate(), "x509: negative serial number; issue the certificate again");
+        }
         return new CertifiedKey(
                 chain,
                 PrivateKeys.read(
