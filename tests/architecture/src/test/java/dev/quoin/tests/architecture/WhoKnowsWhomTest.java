@@ -63,7 +63,12 @@ class WhoKnowsWhomTest {
                 .resideInAPackage(Part.API.packages())
                 .should()
                 .onlyDependOnClassesThat()
-                .resideInAnyPackage("java..", "javax.net..", "org.jspecify.annotations", Part.API.packages()));
+                .resideInAnyPackage(
+                        "java..",
+                        "javax.net..",
+                        "javax.security.auth.x500",
+                        "org.jspecify.annotations",
+                        Part.API.packages()));
     }
 
     private static DescribedPredicate<JavaClass> areBeyond(Part part) {
