@@ -125,7 +125,10 @@ public final class EtcdTrust extends X509ExtendedTrustManager {
                 X509Certificate culprit = (X509Certificate)
                         invalid.getCertPath().getCertificates().get(invalid.getIndex());
                 return new CertPathValidatorException(UNKNOWN_AUTHORITY + ", possibly because of \"" + e.getMessage()
-                        + "\" for " + culprit.getSubjectX500Principal());
+                        + "\" for " + culprit.getSubjectX500Principal()
+                        + (invalid.getReason() == PKIXReason.INVALID_NAME
+                                ? "; give it a permitted DNS name, or add the constrained CA to the CA file"
+                                : ""));
             }
         }
         return new CertPathValidatorException(UNKNOWN_AUTHORITY);
@@ -144,11 +147,7 @@ public final class EtcdTrust extends X509ExtendedTrustManager {
         // grpc-java leaves the port in the host if it cannot parse the name.
         String host = peer.replaceFirst("^([^:]+):\\d+$", "$1");
         HostNames all = HostNames.of(leaf);
-        // In Go, a name with a trailing dot matches only itself.
-        List<String> names = all.names().stream()
-                .filter(name -> !name.endsWith(".") || name.equalsIgnoreCase(host))
-                .toList();
-        if (!new HostNames(all.addresses(), names).cover(host)) {
+        if (!all.cover(host)) {
             String valid = Stream.concat(
                             all.addresses().stream().map(InetAddress::getHostAddress), all.names().stream())
                     .collect(Collectors.joining(", "));

@@ -27,7 +27,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The restrictions that Go adds to the JDK's path validation. They can only reject a path.
+ * The restrictions that Go adds to the JDK's path validation.
  *
  * <p>An instance serves one verification on one thread. The path builder searches from the leaf, and clones the
  * instance at each step, so a violation ends only one branch of the search.
@@ -35,6 +35,7 @@ import org.jspecify.annotations.Nullable;
 final class GoPathRules extends PKIXCertPathChecker {
     private static final String ANY_PURPOSE = "2.5.29.37.0";
     private static final String ALTERNATIVE_NAMES = "2.5.29.17";
+    private static final String CRL_LOCATIONS = "2.5.29.31";
     private static final int KEY_CERT_SIGN = 5;
     private static final int MIN_RSA_BITS = 1024;
     private static final int MAX_RSA_BITS = 8192;
@@ -84,12 +85,13 @@ final class GoPathRules extends PKIXCertPathChecker {
 
     @Override
     public Set<String> getSupportedExtensions() {
-        return Set.of();
+        return Set.of(CRL_LOCATIONS);
     }
 
     @Override
     public void check(Certificate next, Collection<String> unresolved) throws CertPathValidatorException {
         X509Certificate certificate = (X509Certificate) next;
+        unresolved.remove(CRL_LOCATIONS);
         try {
             require(++search.steps <= MAX_STEPS, "signature check attempts limit reached", certificate);
             if (!branch.isEmpty()) {
@@ -164,7 +166,10 @@ final class GoPathRules extends PKIXCertPathChecker {
         }
         Set<String> critical = certificate.getCriticalExtensionOIDs();
         require(
-                critical == null || critical.stream().allMatch(KNOWN_EXTENSION.asMatchPredicate()),
+                critical == null
+                        || (critical.stream().allMatch(KNOWN_EXTENSION.asMatchPredicate())
+                                && (!critical.contains(ALTERNATIVE_NAMES)
+                                        || NameConstraints.hasKnownName(certificate))),
                 "unhandled critical extension",
                 certificate);
         require(certificate.getSerialNumber().signum() >= 0, "negative serial number", certificate);

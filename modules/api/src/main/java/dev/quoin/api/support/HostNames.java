@@ -60,17 +60,20 @@ public record HostNames(List<InetAddress> addresses, List<String> names) {
             return addresses.contains(InetAddress.ofLiteral(bare));
         } catch (IllegalArgumentException e) {
             String name = withoutDot(bare.toLowerCase(Locale.ROOT));
-            return names.stream().anyMatch(pattern -> matches(pattern, name));
+            // As in Go, a pattern with a trailing dot matches only itself.
+            return names.stream()
+                    .anyMatch(
+                            pattern -> pattern.endsWith(".") ? pattern.equalsIgnoreCase(bare) : matches(pattern, name));
         }
     }
 
     /** Matches a name against a pattern. A leading wildcard in the pattern matches only the first label of the name. */
     private static boolean matches(String pattern, String name) {
         if (!pattern.startsWith("*.")) {
-            return withoutDot(pattern).equals(name);
+            return pattern.equals(name);
         }
         int dot = name.indexOf('.');
-        return dot > 0 && withoutDot(pattern).substring(1).equals(name.substring(dot));
+        return dot > 0 && pattern.substring(1).equals(name.substring(dot));
     }
 
     private static String withoutDot(String name) {
