@@ -41,6 +41,7 @@ public final class Help {
               quoin config --yaml [flags]      print the settings as a file for --config-file; combines with --changed
               quoin config --check [flags]     check certificates, keys, policies and the data directory, and
                                                report errors that would prevent startup
+              quoin config --check --strict    also fail if clients or peers would probably reject a certificate
 
             This command takes the server's flags (see quoin --help all), environment variables and --config-file.
             """;

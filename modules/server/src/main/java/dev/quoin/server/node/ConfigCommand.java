@@ -26,9 +26,10 @@ import java.util.Set;
  */
 public final class ConfigCommand {
     private static final String CHECK = "--check";
+    private static final String STRICT = "--strict";
     private static final String YAML = "--yaml";
     private static final String CHANGED = "--changed";
-    private static final Set<String> FORMS = Set.of(CHECK, YAML, CHANGED);
+    private static final Set<String> FORMS = Set.of(CHECK, STRICT, YAML, CHANGED);
 
     private ConfigCommand() {}
 
@@ -36,7 +37,7 @@ public final class ConfigCommand {
      * Runs the command.
      *
      * @param arguments the arguments after {@code config}: the node's flags, and optionally {@code --check},
-     *     {@code --yaml} or {@code --changed}
+     *     {@code --strict}, {@code --yaml} or {@code --changed}
      */
     public static void run(
             List<String> arguments, Map<String, String> variables, PluginCatalog plugins, PrintStream out) {
@@ -50,6 +51,9 @@ public final class ConfigCommand {
         if (arguments.contains(CHECK) && arguments.contains(CHANGED)) {
             throw new UsageException(CHECK + " and " + CHANGED + " are mutually exclusive");
         }
+        if (arguments.contains(STRICT) && !arguments.contains(CHECK)) {
+            throw new UsageException(STRICT + " requires " + CHECK);
+        }
         try {
             NodeOptions options = NodeOptions.of(settings.node());
             Providers providers = Providers.choose(options.plugins(), settings, plugins);
@@ -61,9 +65,11 @@ public final class ConfigCommand {
             MemoryBudget.ofLauncher().check(complete.node());
             PluginDirectories.requireSeen(complete.node());
             if (arguments.contains(CHECK)) {
-                new StartCheck(options, complete, providers)
-                        .run()
-                        .forEach(warning -> System.err.println("quoin: warning: " + warning));
+                List<String> warnings = new StartCheck(options, complete, providers).run();
+                if (arguments.contains(STRICT) && !warnings.isEmpty()) {
+                    throw new ConfigException(String.join("; ", warnings));
+                }
+                warnings.forEach(warning -> System.err.println("quoin: warning: " + warning));
                 out.println("configuration is valid");
             } else {
                 show(options, complete, providers.all(), arguments, out);

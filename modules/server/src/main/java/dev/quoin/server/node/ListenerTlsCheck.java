@@ -6,6 +6,7 @@ import dev.quoin.api.auth.ClientCertificates;
 import dev.quoin.api.auth.TlsCheck;
 import dev.quoin.api.auth.TlsMaterial;
 import dev.quoin.api.config.ConfigException;
+import dev.quoin.api.support.EtcdTrust;
 import dev.quoin.api.support.HostNames;
 import dev.quoin.api.transport.ListenUrl;
 import dev.quoin.api.transport.UrlAuthority;
@@ -31,16 +32,35 @@ final class ListenerTlsCheck implements TlsCheck {
     private final NodeOptions options;
     private final Settings settings;
     private final Providers providers;
+    private final Authenticator authenticator;
 
-    ListenerTlsCheck(NodeOptions options, Settings settings, Providers providers) {
+    ListenerTlsCheck(NodeOptions options, Settings settings, Providers providers, Authenticator authenticator) {
+        this.authenticator = authenticator;
         this.options = options;
         this.settings = settings;
         this.providers = providers;
     }
 
+    /** Also refuses a certificate that remote ends would reject, if they would still accept the one in use. */
     @Override
     public void verify(Listener listener, TlsMaterial material) throws SSLException {
         Optional<String> warning = check(listener, material);
+        TlsMaterial current = authenticator.tls(listener).orElse(material);
+        // Judge both certificates by the new CAs, so that removing a CA or revoking a certificate is never refused.
+        TlsMaterial kept = new TlsMaterial(
+                current.own(),
+                current.dialling(),
+                material.certificates(),
+                material.clients(),
+                material.servers(),
+                material.rules(),
+                material.version());
+        if (warning.isPresent() && rejection(listener, kept).isEmpty()) {
+            throw new SSLException(warning.get());
+        }
+        if (listener == Listener.CLIENT) {
+            requireCompleteChain(kept, material);
+        }
         if (warning.isPresent()) {
             LoggerFactory.getLogger(ListenerTlsCheck.class).warn("{}", warning.get());
         }
@@ -51,7 +71,7 @@ final class ListenerTlsCheck implements TlsCheck {
      *
      * @throws ConfigException if a listener that the member needs cannot complete a handshake
      */
-    List<String> checkAll(Authenticator authenticator) {
+    List<String> checkAll() {
         List<String> warnings = new ArrayList<>();
         for (Listener listener : Listener.values()) {
             Optional<TlsMaterial> material = authenticator.tls(listener);
@@ -91,10 +111,54 @@ final class ListenerTlsCheck implements TlsCheck {
                                     : "; check that --cipher-suites fits this key type"),
                     e);
         }
-        return peer ? peerRejection(material) : Optional.empty();
+        return rejection(listener, material);
     }
 
-    /** A rejection is only a warning, because the other members may have other CAs or allow other names. */
+    private Optional<String> rejection(Listener listener, TlsMaterial material) {
+        return switch (listener) {
+            case CLIENT -> clientRejection(material);
+            case PEER -> peerRejection(material);
+            case METRICS -> Optional.empty();
+        };
+    }
+
+    /** Finds only defects of the leaf itself, because the member does not know its clients' CAs and endpoints. */
+    private static Optional<String> clientRejection(TlsMaterial material) {
+        X509Certificate leaf = material.own().chain().getFirst();
+        boolean automatic = material.servers().getAcceptedIssuers().length == 0;
+        Optional<String> reason = !automatic && HostNames.of(leaf).isEmpty()
+                ? Optional.of("it has no subject alternative names")
+                : failure(material, leaf);
+        return reason.map(text -> "clients will reject this member's certificate: " + text + "; issue it again");
+    }
+
+    /** Refuses a renewal from the same issuer that no longer leads to the CA file. Another issuer may be intended. */
+    private static void requireCompleteChain(TlsMaterial kept, TlsMaterial next) throws SSLException {
+        X509Certificate[] authorities = next.servers().getAcceptedIssuers();
+        if (kept.own()
+                        .chain()
+                        .getFirst()
+                        .getIssuerX500Principal()
+                        .equals(next.own().chain().getFirst().getIssuerX500Principal())
+                && failure(kept, authorities).isEmpty()) {
+            Optional<String> reason = failure(next, authorities);
+            if (reason.isPresent()) {
+                throw new SSLException(reason.get() + "; append its intermediate CAs, or update --trusted-ca-file");
+            }
+        }
+    }
+
+    private static Optional<String> failure(TlsMaterial material, X509Certificate... trusted) {
+        try {
+            new EtcdTrust(List.of(trusted))
+                    .checkServerTrusted(material.own().chain().toArray(X509Certificate[]::new), "UNKNOWN");
+            return Optional.empty();
+        } catch (CertificateException e) {
+            return Optional.of(TlsFailure.text(e));
+        }
+    }
+
+    /** A rejection is not certain, because the other members may have other CAs or allow other names. */
     private Optional<String> peerRejection(TlsMaterial material) {
         try {
             material.servers().checkServerTrusted(material.own().chain().toArray(X509Certificate[]::new), "UNKNOWN");

@@ -240,7 +240,7 @@ final class NodeAssembly implements AutoCloseable {
                         .toList(),
                 options.urls().listenPeer());
         Authenticator opened = Authenticators.open(providers.auth(), settings::of, context);
-        opened.checkReloadsWith(new ListenerTlsCheck(options, settings, providers));
+        opened.checkReloadsWith(new ListenerTlsCheck(options, settings, providers, opened));
         return opened;
     }
 

@@ -76,7 +76,7 @@ final class StartCheck {
             Authenticator authenticator = Authenticators.open(providers.auth(), settings::of, context);
             try {
                 NodeAssembly.requireTls(options.urls(), providers.transportUrls(settings), authenticator);
-                return new ListenerTlsCheck(options, settings, providers).checkAll(authenticator);
+                return new ListenerTlsCheck(options, settings, providers, authenticator).checkAll();
             } finally {
                 authenticator.close();
             }

@@ -19,7 +19,8 @@ enum Supervisor {
                             "To run Quoin in the service etcd, follow \"Migrate the members\" in docs/migration.md.",
                             "To move to the service quoin instead, run the commands below.",
                             "Write /etc/quoin/member.env first, and replace /var/lib/etcd if etcd uses another directory."),
-                    List.of("(cd / && set -a && . /etc/quoin/member.env && runuser -u quoin -- quoin config --check)"),
+                    List.of(
+                            "(cd / && set -a && . /etc/quoin/member.env && runuser -u quoin -- quoin config --check --strict)"),
                     List.of(
                             "systemctl disable --now etcd",
                             "quoinutl import --from-etcd /var/lib/etcd --data-dir /var/lib/quoin" + importFlags,
@@ -60,7 +61,7 @@ enum Supervisor {
                             "Set the shell variable image to Quoin's image first, and name that image in kubeadm-config."),
                     List.of(
                             IMAGE_CHECK,
-                            "quoin config --check $(sed -n 's/^ *- --/--/p' /etc/kubernetes/manifests/etcd.yaml)"
+                            "quoin config --check --strict $(sed -n 's/^ *- --/--/p' /etc/kubernetes/manifests/etcd.yaml)"
                                     + " --data-dir=/var/lib/etcd.new"),
                     replacePod("quoinutl import --from-etcd /var/lib/etcd --data-dir /var/lib/etcd.new" + importFlags));
         }
