@@ -1,4 +1,5 @@
 /** Assembles a member from the core, cluster control and backup. Depends on no plugin. */
+@SuppressWarnings("module") // the export target is built later
 module dev.quoin.node {
     requires static org.jspecify;
     requires transitive dev.quoin.backup;
@@ -8,4 +9,6 @@ module dev.quoin.node {
     requires org.slf4j;
 
     exports dev.quoin.node;
+    exports dev.quoin.node.start to
+            dev.quoin.distribution;
 }

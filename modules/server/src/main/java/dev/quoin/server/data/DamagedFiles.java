@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.quoin.api.config.ConfigException;
 import dev.quoin.api.support.Fsync;
+import dev.quoin.node.start.RepairFiles;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -22,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  * @param dataDir the data directory
  * @param walDir the value of {@code --wal-dir}, or null
  */
-public record DamagedFiles(Path dataDir, @Nullable Path walDir) {
+public record DamagedFiles(Path dataDir, @Nullable Path walDir) implements RepairFiles {
     private static final String MARKER = "damaged";
     private static final String KEPT = "damaged-";
     private static final int MAX_REASON_BYTES = 500;
@@ -34,20 +35,21 @@ public record DamagedFiles(Path dataDir, @Nullable Path walDir) {
         return name.matches(KEPT + "[0-9]+");
     }
 
-    /** Returns the number of repairs whose files the data directory holds. */
+    @Override
     public long keptCount() {
         String[] names = dataDir.toFile().list();
         return names == null ? 0 : Stream.of(names).filter(DamagedFiles::isKept).count();
     }
 
     /** Durably marks the files as damaged. On a full disk, the marker may remain empty, which has the same effect. */
+    @Override
     public void mark(String reason) throws IOException {
         Files.writeString(marker(), reason + "\n");
         Fsync.file(marker());
         Fsync.directory(member());
     }
 
-    /** Returns the reason in the marker, or null if the files are not marked. */
+    @Override
     public @Nullable String markedReason() {
         if (!Files.exists(marker())) {
             return null;
@@ -95,7 +97,7 @@ public record DamagedFiles(Path dataDir, @Nullable Path walDir) {
         }
     }
 
-    /** Returns the reason why the new files do not fit beside the damaged ones, or null if they do. */
+    @Override
     public @Nullable String lackOfSpace() {
         try {
             long inside = size(member());
@@ -137,6 +139,7 @@ public record DamagedFiles(Path dataDir, @Nullable Path walDir) {
      * Moves the member's files into a new subdirectory, and returns it. The log moves first, and the marker last. After
      * a crash, the directory is therefore either still marked, or empty.
      */
+    @Override
     public Path moveAside(String reason) {
         try {
             mark(reason);

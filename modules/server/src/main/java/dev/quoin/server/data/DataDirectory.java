@@ -4,6 +4,7 @@ import dev.quoin.api.config.ConfigException;
 import dev.quoin.api.storage.StorageException;
 import dev.quoin.api.support.Fsync;
 import dev.quoin.backend.support.DirectoryLock;
+import dev.quoin.node.start.Damage;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;

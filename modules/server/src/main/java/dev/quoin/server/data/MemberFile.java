@@ -2,6 +2,7 @@ package dev.quoin.server.data;
 
 import dev.quoin.api.config.ConfigException;
 import dev.quoin.api.peer.MemberIdentity;
+import dev.quoin.node.start.Damage;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.security.SecureRandom;

@@ -2,6 +2,7 @@ package dev.quoin.server.node;
 
 import dev.quoin.api.config.ConfigException;
 import dev.quoin.core.cluster.InitialMembers;
+import dev.quoin.node.start.BootstrapPlan;
 import dev.quoin.server.config.NodeOptions;
 import dev.quoin.server.data.DamagedFiles;
 import dev.quoin.server.data.DataDirectory;
@@ -50,8 +51,8 @@ record MemberHome(DataDirectory directory, BootstrapPlan plan, Path log, long di
                 .addKeyValue("data-dir", options.identity().dataDir())
                 .addKeyValue("dir-type", found.isPresent() ? "member" : "empty")
                 .log(found.isPresent() ? "server has already been initialized" : "initialize and start server");
-        BootstrapPlan plan = found.map(
-                        known -> BootstrapPlan.again(known.identity(), options, founders, directory.joinsRestore()))
+        BootstrapPlan plan = found.map(known -> BootstrapPlan.again(
+                        known.identity(), NodeConfigs.start(options, founders), directory.joinsRestore()))
                 .orElseGet(bootstrap);
         MemberFile member = found.orElseGet(() -> MemberFile.create(
                 plan.identity(), options.plugins().backend(), options.plugins().consensus()));

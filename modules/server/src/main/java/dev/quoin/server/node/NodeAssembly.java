@@ -15,7 +15,6 @@ import dev.quoin.api.host.Sealing;
 import dev.quoin.api.log.SharedLog;
 import dev.quoin.api.log.SharedLogContext;
 import dev.quoin.api.log.SharedLogProvider;
-import dev.quoin.api.peer.ClusterException;
 import dev.quoin.api.peer.MemberIdentity;
 import dev.quoin.api.peer.PeerTransport;
 import dev.quoin.api.peer.PeerTransportContext;
@@ -40,6 +39,8 @@ import dev.quoin.net.client.SharedTransport;
 import dev.quoin.node.CloseStack;
 import dev.quoin.node.Node;
 import dev.quoin.node.NodeEnvironment;
+import dev.quoin.node.start.BootstrapPlan;
+import dev.quoin.node.start.DataVerdicts;
 import dev.quoin.server.audit.AuditLog;
 import dev.quoin.server.auth.Authenticators;
 import dev.quoin.server.config.AuditOptions;
@@ -201,21 +202,11 @@ final class NodeAssembly implements AutoCloseable {
         return assembly;
     }
 
-    /**
-     * Runs the initial corruption check.
-     *
-     * @throws ClusterException if a majority of the voters contradicts this member's data, with automatic repair
-     * @throws ConfigException if its data or its membership differs from that of a peer in any other way
-     */
+    /** Runs the initial corruption check, and throws unless the member may start. */
     private void requireSound() {
         CompletableFuture<Verdict> checked = new CompletableFuture<>();
         node.check(checked::complete);
-        switch (checked.join()) {
-            case Verdict.Join _ -> {}
-            case Verdict.Repair repair -> throw new ClusterException(ClusterException.Reason.CORRUPT, repair.reason());
-            case Verdict.Refuse refusal -> throw new ConfigException(refusal.reason());
-            case Verdict verdict -> throw new IllegalStateException("not a verdict on stored data: " + verdict);
-        }
+        DataVerdicts.requireSound(checked.join());
     }
 
     private AuditHook audit() {
@@ -288,7 +279,7 @@ final class NodeAssembly implements AutoCloseable {
             return MemberHome.open(options, founders, bootstrap::plan);
         }
         Supplier<BootstrapPlan> plan = repair.prepare(bootstrap);
-        host.beforeHalt(repair::beforeHalt);
+        host.beforeHalt(repair.state::beforeHalt);
         return MemberHome.open(options, founders, plan);
     }
 

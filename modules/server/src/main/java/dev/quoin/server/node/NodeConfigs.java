@@ -2,6 +2,7 @@ package dev.quoin.server.node;
 
 import dev.quoin.api.peer.MemberIdentity;
 import dev.quoin.api.transport.TransportLimits;
+import dev.quoin.core.cluster.InitialMembers;
 import dev.quoin.core.cluster.MemberInfo;
 import dev.quoin.core.lease.LeaseOptions;
 import dev.quoin.core.maintenance.StoreOptions;
@@ -10,6 +11,7 @@ import dev.quoin.core.rpc.RequestOptions;
 import dev.quoin.core.watch.WatchOptions;
 import dev.quoin.node.FeatureOptions;
 import dev.quoin.node.NodeConfig;
+import dev.quoin.node.start.StartOptions;
 import dev.quoin.server.config.MemoryBudget;
 import dev.quoin.server.config.NodeLimits;
 import dev.quoin.server.config.NodeOptions;
@@ -17,6 +19,7 @@ import dev.quoin.server.config.ObservabilityOptions;
 import java.net.URI;
 import java.time.Duration;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
@@ -33,6 +36,18 @@ final class NodeConfigs {
     private static final int MAX_READERS = 8;
 
     private NodeConfigs() {}
+
+    static StartOptions start(NodeOptions options, InitialMembers founders) {
+        String name = options.identity().name();
+        return new StartOptions(
+                name,
+                founders,
+                options.joining().cluster().texts().getOrDefault(name, List.of()),
+                options.urls().advertisePeer().stream().map(URI::toString).toList(),
+                API_VERSION,
+                options.joining().existing(),
+                options.joining().forceNew());
+    }
 
     static NodeConfig node(
             NodeOptions options,

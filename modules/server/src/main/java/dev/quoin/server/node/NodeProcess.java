@@ -5,6 +5,9 @@ import dev.quoin.api.config.ConfigValues;
 import dev.quoin.api.peer.ClusterException;
 import dev.quoin.api.storage.StorageException;
 import dev.quoin.api.transport.TransportException;
+import dev.quoin.node.start.DataVerdicts;
+import dev.quoin.node.start.NotStartedException;
+import dev.quoin.node.start.RepairState;
 import dev.quoin.server.config.ClusterSource;
 import dev.quoin.server.config.MemoryBudget;
 import dev.quoin.server.config.NativeText;
@@ -135,14 +138,14 @@ public final class NodeProcess {
                     repair = repair(forced, signal);
                     continue;
                 }
-                Ending ending = serve(node, signal, repair);
+                Ending ending = serve(node, signal, repair == null ? null : repair.state);
                 if (ending != Ending.REPAIR) {
                     return ending == Ending.REMOVED;
                 }
-            } catch (AutoRepair.NotStarted e) {
+            } catch (NotStartedException e) {
                 return end(signal) == Ending.REMOVED;
             } catch (RuntimeException e) {
-                if (repair == null || signal.received().isDone() || !repair.recoversFrom(e)) {
+                if (repair == null || signal.received().isDone() || !repair.state.recoversFrom(e)) {
                     throw e;
                 }
             }
@@ -159,7 +162,7 @@ public final class NodeProcess {
         REPAIR
     }
 
-    private static Ending serve(NodeAssembly node, StopSignal signal, @Nullable AutoRepair repair) {
+    private static Ending serve(NodeAssembly node, StopSignal signal, @Nullable RepairState repair) {
         CompletableFuture<Void> ready = new CompletableFuture<>();
         CompletableFuture<Void> removed = new CompletableFuture<>();
         CompletableFuture<String> diverged = new CompletableFuture<>();
@@ -175,11 +178,7 @@ public final class NodeProcess {
         }
         awaitAny(removed, diverged, signal.received());
         if (diverged.isDone()) {
-            if (repair == null || !node.node().isOutvoted()) {
-                throw new ConfigException(
-                        Long.toHexString(node.memberId()) + " found data inconsistency with peers: " + diverged.join());
-            }
-            repair.diverged(diverged.join());
+            DataVerdicts.requireRepair(node.node(), diverged.join(), repair);
             return Ending.REPAIR;
         }
         Ending ending = Ending.REPAIR;

@@ -8,6 +8,7 @@ import dev.quoin.api.config.ConfigException;
 import dev.quoin.api.peer.MemberIdentity;
 import dev.quoin.api.storage.StorageException;
 import dev.quoin.backend.support.StorageErrors;
+import dev.quoin.node.start.Damage;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.file.AccessDeniedException;

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.quoin.core.cluster.InitialMembers;
+import dev.quoin.node.start.BootstrapPlan;
 import dev.quoin.server.config.NodeKeys;
 import dev.quoin.server.config.NodeOptions;
 import dev.quoin.server.config.Settings;

@@ -1,12 +1,10 @@
-package dev.quoin.server.node;
+package dev.quoin.node.start;
 
 import dev.quoin.api.consensus.Bootstrap;
 import dev.quoin.api.consensus.MemberChange;
 import dev.quoin.api.peer.MemberIdentity;
 import dev.quoin.core.cluster.InitialMembers;
 import dev.quoin.core.cluster.KnownMember;
-import dev.quoin.server.config.NodeOptions;
-import java.net.URI;
 import java.util.List;
 
 /**
@@ -18,9 +16,10 @@ import java.util.List;
  *     restart. Until its own state lists its peers, a restarted member learns of them from their incoming connections
  * @param joinsRestore true if this member started without data and found a restored peer that marks its messages
  */
-record BootstrapPlan(MemberIdentity identity, Bootstrap bootstrap, List<KnownMember> known, boolean joinsRestore) {
+public record BootstrapPlan(
+        MemberIdentity identity, Bootstrap bootstrap, List<KnownMember> known, boolean joinsRestore) {
     /** Returns the plan for a founding member. */
-    static BootstrapPlan founder(MemberIdentity identity, InitialMembers founders) {
+    public static BootstrapPlan founder(MemberIdentity identity, InitialMembers founders) {
         return new BootstrapPlan(identity, new Bootstrap(founders.changes()), List.of(), false);
     }
 
@@ -28,17 +27,12 @@ record BootstrapPlan(MemberIdentity identity, Bootstrap bootstrap, List<KnownMem
      * Returns the plan for a restart. If the member has an identity file but no log yet, it bootstraps as it would on
      * its first start.
      */
-    static BootstrapPlan again(
-            MemberIdentity identity, NodeOptions options, InitialMembers founders, boolean joinsRestore) {
-        boolean founder = !joinsRestore && !options.joining().existing() && founders.include(identity);
+    public static BootstrapPlan again(MemberIdentity identity, StartOptions options, boolean joinsRestore) {
+        InitialMembers founders = options.founders();
+        boolean founder = !joinsRestore && !options.existing() && founders.include(identity);
         List<MemberChange> initial = founder ? founders.changes() : List.of();
-        MemberChange alone = options.joining().forceNew()
-                ? InitialMembers.addition(
-                        identity.memberId(),
-                        options.urls().advertisePeer().stream()
-                                .map(URI::toString)
-                                .toList())
-                : null;
+        MemberChange alone =
+                options.forceNew() ? InitialMembers.addition(identity.memberId(), options.advertisedUrls()) : null;
         return new BootstrapPlan(identity, new Bootstrap(initial, alone), List.of(), joinsRestore);
     }
 }

@@ -1,4 +1,4 @@
-package dev.quoin.server.data;
+package dev.quoin.node.start;
 
 import dev.quoin.api.config.ConfigException;
 import dev.quoin.api.peer.ClusterException;
@@ -19,7 +19,7 @@ public final class Damage {
     private Damage() {}
 
     /** Returns an error that ends the startup with a one-line message, and that counts as damage. */
-    static ConfigException asConfigError(String message) {
+    public static ConfigException asConfigError(String message) {
         ConfigException error = new ConfigException(message);
         error.initCause(new StorageException(StorageException.Kind.CORRUPT, message));
         return error;
