@@ -3,33 +3,24 @@ package dev.quoin.tests.simulated.backup;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Message;
 import dev.quoin.api.archive.Archive;
-import dev.quoin.api.consensus.MemberChange;
 import dev.quoin.api.host.DiskFile;
 import dev.quoin.api.host.Sealing;
 import dev.quoin.api.storage.StorageBackend;
-import dev.quoin.api.storage.StorageBackendContext;
 import dev.quoin.backup.ObjectStore;
 import dev.quoin.backup.StateHash;
 import dev.quoin.backup.upload.BackupOptions;
 import dev.quoin.core.audit.AuditHook;
 import dev.quoin.core.cluster.MemberInfo;
-import dev.quoin.core.peer.PeerHub;
-import dev.quoin.core.snapshot.BackendHome;
 import dev.quoin.core.store.Store;
 import dev.quoin.core.store.StoreView;
 import dev.quoin.node.FeatureOptions;
-import dev.quoin.node.Node;
 import dev.quoin.node.NodeConfig;
-import dev.quoin.node.NodeEnvironment;
 import dev.quoin.protocol.method.EtcdMethods;
 import dev.quoin.protocol.rpc.PutRequest;
 import dev.quoin.testkit.host.SimHost;
 import dev.quoin.testkit.host.Simulation;
-import dev.quoin.testkit.sim.SimNetwork;
-import dev.quoin.testkit.storage.memory.MemoryBackendProvider;
 import dev.quoin.tests.simulated.fixture.NodeFixture;
 import dev.quoin.tests.simulated.fixture.ScriptedLog;
-import dev.quoin.tests.simulated.fixture.SimulatedNode;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;
@@ -41,7 +32,7 @@ import java.util.Map;
 import java.util.function.UnaryOperator;
 
 /** A single-member cluster with continuous backup, in virtual time. All instances have the same cluster ID. */
-final class BackupMember implements BackendHome {
+final class BackupMember {
     static final Duration BASE_INTERVAL = Duration.ofMinutes(1);
     static final Duration RETENTION = Duration.ofMinutes(3);
     static final int BUFFER_BYTES = 64 << 10;
@@ -49,8 +40,7 @@ final class BackupMember implements BackendHome {
 
     final SimHost host;
     final StorageBackend backend;
-    private final SimulatedNode node;
-    private ScriptedLog log;
+    private final NodeFixture node;
 
     BackupMember(Simulation simulation, String name, Archive archive) {
         this(simulation, name, archive, 1);
@@ -58,7 +48,7 @@ final class BackupMember implements BackendHome {
 
     /** Founds a cluster. Clusters with the same data directory ID look like copies of each other. */
     BackupMember(Simulation simulation, String name, Archive archive, long directoryId) {
-        this(newHost(simulation, name), emptyBackend(), archive, directoryId, 1);
+        this(newHost(simulation, name), NodeFixture.emptyBackend(), archive, directoryId, 1);
     }
 
     private BackupMember(SimHost host, StorageBackend backend, Archive archive, long directoryId, long location) {
@@ -66,8 +56,6 @@ final class BackupMember implements BackendHome {
         this.backend = backend;
         MemberInfo info =
                 new MemberInfo(NodeFixture.IDENTITY, "default", List.of("http://localhost:2379"), "3.7.1", directoryId);
-        List<MemberChange> founders = backend.appliedIndex() == 0 ? NodeFixture.FOUNDERS.changes() : List.of();
-        long id = NodeFixture.IDENTITY.memberId();
         BackupOptions options = new BackupOptions(
                 new ObjectStore(archive, Sealing.NONE),
                 host,
@@ -78,14 +66,10 @@ final class BackupMember implements BackendHome {
                 DIRECTORY,
                 location,
                 URI.create("memory:/"));
-        PeerHub peers = new PeerHub(new SimNetwork(host.simulation()).connect(id));
-        node = new SimulatedNode(
-                host,
-                new Node(
-                        new NodeConfig(info, FeatureOptions.DEFAULT),
-                        new NodeEnvironment(host, this, peers, List.of(), AuditHook.NONE, null, options),
-                        machine -> log = new ScriptedLog(host, machine, id, founders)));
-        node.awaitReady();
+        node = new NodeFixture(
+                new NodeConfig(info, FeatureOptions.DEFAULT),
+                AuditHook.NONE,
+                new NodeFixture.SimulatedHome(host, () -> backend, options));
     }
 
     private static SimHost newHost(Simulation simulation, String name) {
@@ -116,28 +100,12 @@ final class BackupMember implements BackendHome {
         return new BackupMember(next, backend, archive, 1, location);
     }
 
-    static StorageBackend emptyBackend() {
-        MemoryBackendProvider provider = new MemoryBackendProvider();
-        return provider.open(
-                provider.configSpec().read(Map.of()), new StorageBackendContext(Path.of("data"), Node.tables()));
-    }
-
-    @Override
-    public StorageBackend open() {
-        return backend;
-    }
-
-    @Override
-    public Staged stage() {
-        throw new UnsupportedOperationException("a single member receives no snapshots");
-    }
-
     void close() {
         node.close();
     }
 
     ScriptedLog log() {
-        return log;
+        return node.log();
     }
 
     void call(EtcdMethods method, Message request) {

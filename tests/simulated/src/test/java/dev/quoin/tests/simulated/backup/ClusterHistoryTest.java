@@ -10,12 +10,13 @@ import dev.quoin.core.cluster.ClusterHistory;
 import dev.quoin.core.cluster.ClusterTable;
 import dev.quoin.core.store.Tables;
 import dev.quoin.protocol.rpc.Member;
+import dev.quoin.tests.simulated.fixture.NodeFixture;
 import org.junit.jupiter.api.Test;
 
 class ClusterHistoryTest {
     @Test
     void stateOfAnEarlierReleaseHasAnIdThatSurvivesTheRemovalOfItsMember() {
-        try (StorageBackend backend = BackupMember.emptyBackend();
+        try (StorageBackend backend = NodeFixture.emptyBackend();
                 WriteTxn txn = backend.begin()) {
             assertThat(ClusterHistory.of(txn)).isNull();
             for (long id = 1; id <= 2; id++) {
@@ -32,7 +33,7 @@ class ClusterHistoryTest {
 
     @Test
     void rejectsATruncatedRow() {
-        try (StorageBackend backend = BackupMember.emptyBackend();
+        try (StorageBackend backend = NodeFixture.emptyBackend();
                 WriteTxn txn = backend.begin()) {
             txn.put(Tables.META, "history".getBytes(US_ASCII), new byte[11]);
 

@@ -111,7 +111,7 @@ class ContinuousBackupTest {
         Path file = Files.write(
                 directory.resolve("base"),
                 objects.open(plan.timeline().baseName(base)).readAllBytes());
-        try (StorageBackend backend = BackupMember.emptyBackend();
+        try (StorageBackend backend = NodeFixture.emptyBackend();
                 EtcdFile snapshot = EtcdFile.open(file, Backup.TRAILER)) {
             Restored.fill(snapshot, backend, NodeFixture.FOUNDERS, 0, bytes -> {});
             try (Replay replay = new Replay(SimHost.alone(1), backend, plan.timeline(), base, plan.lastSegment())) {

@@ -9,9 +9,11 @@ import dev.quoin.protocol.method.EtcdMethods;
 import dev.quoin.protocol.rpc.RangeRequest;
 import dev.quoin.protocol.rpc.WatchCreateRequest;
 import dev.quoin.protocol.rpc.WatchRequest;
-import dev.quoin.tests.simulated.fixture.ThreeMemberCluster;
+import dev.quoin.tests.simulated.fixture.SimulatedCluster;
+import dev.quoin.tests.simulated.fixture.SimulatedCluster.Machine;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -34,28 +36,31 @@ class RequireLeaderTest {
 
     @Test
     void callsThatRequireLeaderFailWithoutOne() {
-        try (ThreeMemberCluster trio = ThreeMemberCluster.start(new MapdbBackendProvider(), folder)) {
-            ThreeMemberCluster.Member member = trio.member(0);
-            RecordedCall bound = member.stream(EtcdMethods.WATCH, WATCH, true);
-            RecordedCall unbound = member.stream(EtcdMethods.WATCH, WATCH, false);
-            trio.run(Duration.ofSeconds(1));
+        try (SimulatedCluster cluster = SimulatedCluster.startOn(new MapdbBackendProvider(), folder)) {
+            Machine member = cluster.machines.get(0);
+            RecordedCall bound = member.streamRequiringLeader(EtcdMethods.WATCH, WATCH);
+            RecordedCall unbound = member.begin(EtcdMethods.WATCH, WATCH, Map.of());
+            cluster.run(Duration.ofSeconds(1));
             assertThat(bound.messages()).hasSize(1);
-            assertThat(member.call(EtcdMethods.KV_RANGE, RANGE, true).isOk()).isTrue();
+            assertThat(member.call(EtcdMethods.KV_RANGE, RANGE, Map.of("hasleader", "true"))
+                            .isOk())
+                    .isTrue();
 
-            member.isolate();
+            cluster.network.isolate(
+                    member.id(), cluster.machines.stream().map(Machine::id).toList());
             // An isolated leader notices its isolation after one election timeout. An isolated follower can take up to
             // two election timeouts.
-            trio.run(Duration.ofMillis(2200));
-            RecordedCall refused = member.call(EtcdMethods.KV_RANGE, RANGE, true);
+            cluster.run(Duration.ofMillis(2200));
+            RecordedCall refused = member.call(EtcdMethods.KV_RANGE, RANGE, Map.of("hasleader", "true"));
             assertThat(refused.text()).isEqualTo(NO_LEADER);
             assertThat(member.call(EtcdMethods.KV_RANGE, RANGE).isOk()).isTrue();
-            RecordedCall late = member.stream(EtcdMethods.WATCH, WATCH, true);
-            trio.run(Duration.ofMillis(1));
+            RecordedCall late = member.streamRequiringLeader(EtcdMethods.WATCH, WATCH);
+            cluster.run(Duration.ofMillis(1));
             assertThat(late.text()).isEqualTo(NO_LEADER);
             assertThat(bound.isEnded()).isFalse();
             assertThat(unbound.isEnded()).isFalse();
 
-            trio.run(Duration.ofSeconds(4));
+            cluster.run(Duration.ofSeconds(4));
             assertThat(bound.text()).isEqualTo(NO_LEADER);
             assertThat(unbound.text())
                     .as("an error after which clients resume")

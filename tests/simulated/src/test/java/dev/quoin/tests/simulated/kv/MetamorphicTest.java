@@ -24,7 +24,6 @@ import dev.quoin.protocol.rpc.PutRequest;
 import dev.quoin.protocol.rpc.RangeRequest;
 import dev.quoin.protocol.rpc.RangeResponse;
 import dev.quoin.protocol.rpc.RangeStreamResponse;
-import dev.quoin.protocol.rpc.ResponseHeader;
 import dev.quoin.protocol.rpc.TxnRequest;
 import dev.quoin.protocol.rpc.WatchCreateRequest;
 import dev.quoin.protocol.rpc.WatchRequest;
@@ -48,11 +47,6 @@ import org.junit.jupiter.api.io.TempDir;
  */
 class MetamorphicTest {
     private static final int STEPS = 400;
-    private static final ResponseHeader TEMPLATE = ResponseHeader.newBuilder()
-            .setClusterId(CoreUnderTest.IDENTITY.clusterId())
-            .setMemberId(CoreUnderTest.IDENTITY.memberId())
-            .setRaftTerm(1)
-            .build();
 
     @TempDir
     private Path folder;
@@ -78,8 +72,8 @@ class MetamorphicTest {
     private void run(StorageBackendProvider provider, String name, long seed) throws Exception {
         Path directory = Files.createDirectories(folder.resolve(name + "-" + seed));
         RequestStream requests = new RequestStream(seed);
-        Model model = new Model(TEMPLATE);
         try (CoreUnderTest core = new CoreUnderTest(provider, directory, seed)) {
+            Model model = new Model(core::header);
             for (int i = 0; i < STEPS; i++) {
                 RequestStream.Step step = requests.next(model.revision());
                 compare("seed " + seed + ", step " + i + ": ", core, model, step);

@@ -25,6 +25,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;
+import java.util.function.Supplier;
 import java.util.zip.CRC32C;
 
 /**
@@ -43,7 +44,7 @@ final class Model {
 
     static final Comparator<ByteString> ORDER = ByteString.unsignedLexicographicalComparator();
 
-    private final ResponseHeader template;
+    private final Supplier<ResponseHeader> template;
     private final List<NavigableMap<ByteString, KeyValue>> states = new ArrayList<>();
     private final List<List<Event>> events = new ArrayList<>();
     private final TreeMap<Long, Long> leases = new TreeMap<>();
@@ -51,7 +52,7 @@ final class Model {
     private long compactedBefore = -1;
 
     /** Creates a model. The template supplies the IDs and the term for all response headers. */
-    Model(ResponseHeader template) {
+    Model(Supplier<ResponseHeader> template) {
         this.template = template;
         states.add(new TreeMap<>(ORDER));
         states.add(new TreeMap<>(ORDER));
@@ -76,7 +77,7 @@ final class Model {
     }
 
     ResponseHeader header(long revision) {
-        return template.toBuilder().setRevision(revision).build();
+        return template.get().toBuilder().setRevision(revision).build();
     }
 
     NavigableMap<ByteString, KeyValue> stateAt(long asked) {

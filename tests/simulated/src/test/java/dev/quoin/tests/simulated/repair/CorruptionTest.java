@@ -24,7 +24,8 @@ import dev.quoin.protocol.rpc.HashKVResponse;
 import dev.quoin.protocol.rpc.LeaseGrantRequest;
 import dev.quoin.protocol.rpc.PutRequest;
 import dev.quoin.protocol.rpc.RangeRequest;
-import dev.quoin.tests.simulated.fixture.ThreeMemberCluster;
+import dev.quoin.tests.simulated.fixture.SimulatedCluster;
+import dev.quoin.tests.simulated.fixture.SimulatedCluster.Machine;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -48,42 +49,42 @@ class CorruptionTest {
 
     @Test
     void alarmNamesCorruptMemberAndBlocksWrites() throws Exception {
-        try (ThreeMemberCluster trio = ThreeMemberCluster.start(new MapdbBackendProvider(), folder)) {
-            ThreeMemberCluster.Member asked = trio.member(0);
+        try (SimulatedCluster cluster = SimulatedCluster.startOn(new MapdbBackendProvider(), folder)) {
+            Machine asked = cluster.machines.get(0);
             for (int i = 0; i < 20; i++) {
                 assertThat(asked.call(EtcdMethods.KV_PUT, put("key" + i, "value"))
                                 .isOk())
                         .isTrue();
             }
             compact(asked, 10);
-            trio.run(CHECKED);
+            cluster.run(CHECKED);
             assertThat(alarms(asked)).isEmpty();
 
-            ThreeMemberCluster.Member altered = trio.member(2);
-            trio.run(Duration.ofSeconds(15));
+            Machine altered = cluster.machines.get(2);
+            cluster.run(Duration.ofSeconds(15));
             altered.stop();
             alter(altered, "key3");
-            altered.start();
+            altered.restart();
             altered.awaitReady();
-            trio.run(CHECKED);
+            cluster.run(CHECKED);
             // The corruption is not detected yet: there has been no new compaction, and the members already compared
             // the hashes of the earlier ones.
             assertThat(alarms(asked)).isEmpty();
 
             compact(asked, 15);
-            trio.run(CHECKED);
+            cluster.run(CHECKED);
             List<AlarmMember> alarms = alarms(asked);
             assertThat(alarms).singleElement().satisfies(alarm -> {
                 assertThat(alarm.getAlarm()).isEqualTo(AlarmType.CORRUPT);
-                assertThat(alarm.getMemberID()).isEqualTo(altered.identity.memberId());
+                assertThat(alarm.getMemberID()).isEqualTo(altered.id());
             });
-            for (int i = 0; i < ThreeMemberCluster.COUNT; i++) {
-                assertRefusesWrites(trio.member(i));
+            for (int i = 0; i < cluster.machines.size(); i++) {
+                assertRefusesWrites(cluster.machines.get(i));
             }
             AlarmRequest disarm = AlarmRequest.newBuilder()
                     .setAction(AlarmAction.DEACTIVATE)
                     .setAlarm(AlarmType.CORRUPT)
-                    .setMemberID(altered.identity.memberId())
+                    .setMemberID(altered.id())
                     .build();
             assertThat(asked.call(EtcdMethods.MAINTENANCE_ALARM, disarm).isOk()).isTrue();
             assertThat(asked.call(EtcdMethods.KV_PUT, put("again", "")).isOk()).isTrue();
@@ -93,16 +94,16 @@ class CorruptionTest {
     @Test
     @Tag("full")
     void largeStoreIsNotHashedAtCompactionAndStillChecked() throws Exception {
-        try (ThreeMemberCluster trio = ThreeMemberCluster.start(new RocksdbBackendProvider(), folder)) {
-            ThreeMemberCluster.Member asked = trio.member(0);
+        try (SimulatedCluster cluster = SimulatedCluster.startOn(new RocksdbBackendProvider(), folder)) {
+            Machine asked = cluster.machines.get(0);
             for (int i = 0; i < 40; i++) {
                 assertThat(asked.call(EtcdMethods.KV_PUT, put("key" + i, "value".repeat(200_000)))
                                 .isOk())
                         .isTrue();
             }
-            trio.run(Duration.ofSeconds(15));
+            cluster.run(Duration.ofSeconds(15));
             compact(asked, 10);
-            trio.run(CHECKED);
+            cluster.run(CHECKED);
             assertThat(alarms(asked)).isEmpty();
             // A hash that the compaction had computed would report the compacted revision from before it.
             RecordedCall hash = asked.call(
@@ -111,20 +112,20 @@ class CorruptionTest {
             assertThat(HashKVResponse.parseFrom(hash.messages().getFirst()).getCompactRevision())
                     .isEqualTo(10);
 
-            ThreeMemberCluster.Member altered = trio.member(2);
+            Machine altered = cluster.machines.get(2);
             altered.stop();
             alter(altered, "key3");
-            altered.start();
+            altered.restart();
             altered.awaitReady();
             compact(asked, 15);
-            trio.run(CHECKED);
+            cluster.run(CHECKED);
             assertThat(alarms(asked))
                     .extracting(AlarmMember::getAlarm, AlarmMember::getMemberID)
-                    .containsExactly(tuple(AlarmType.CORRUPT, altered.identity.memberId()));
+                    .containsExactly(tuple(AlarmType.CORRUPT, altered.id()));
         }
     }
 
-    private static void assertRefusesWrites(ThreeMemberCluster.Member member) {
+    private static void assertRefusesWrites(Machine member) {
         RangeRequest range = RangeRequest.newBuilder().setKey(utf8("key1")).build();
         assertThat(member.call(EtcdMethods.KV_RANGE, range).isOk()).isTrue();
         assertThat(member.call(EtcdMethods.KV_PUT, put("new", "")).text()).isEqualTo(CORRUPT);
@@ -148,9 +149,9 @@ class CorruptionTest {
     }
 
     /** Changes one letter of a key's stored value. */
-    private static void alter(ThreeMemberCluster.Member member, String key) {
+    private static void alter(Machine member, String key) {
         byte[] name = key.getBytes(StandardCharsets.UTF_8);
-        try (StorageBackend store = member.open();
+        try (StorageBackend store = member.data.open();
                 WriteTxn txn = store.begin()) {
             ByteBuffer row = Objects.requireNonNull(txn.get(Tables.HEAD, name));
             byte[] record = new byte[row.remaining()];
@@ -163,13 +164,13 @@ class CorruptionTest {
         }
     }
 
-    private static void compact(ThreeMemberCluster.Member member, long revision) {
+    private static void compact(Machine member, long revision) {
         CompactionRequest request =
                 CompactionRequest.newBuilder().setRevision(revision).build();
         assertThat(member.call(EtcdMethods.KV_COMPACT, request).isOk()).isTrue();
     }
 
-    private static List<AlarmMember> alarms(ThreeMemberCluster.Member member) throws InvalidProtocolBufferException {
+    private static List<AlarmMember> alarms(Machine member) throws InvalidProtocolBufferException {
         AlarmRequest request =
                 AlarmRequest.newBuilder().setAction(AlarmAction.GET).build();
         RecordedCall call = member.call(EtcdMethods.MAINTENANCE_ALARM, request);

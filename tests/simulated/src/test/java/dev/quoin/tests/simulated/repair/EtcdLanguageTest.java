@@ -10,7 +10,7 @@ import dev.quoin.protocol.rpc.CompactionRequest;
 import dev.quoin.protocol.rpc.HashKVRequest;
 import dev.quoin.protocol.rpc.HashKVResponse;
 import dev.quoin.protocol.rpc.PutRequest;
-import dev.quoin.tests.simulated.fixture.ThreeMemberCluster;
+import dev.quoin.tests.simulated.fixture.SimulatedCluster;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashSet;
@@ -30,36 +30,42 @@ class EtcdLanguageTest {
 
     @Test
     void membersAgreeWithEitherPeerProtocol() throws Exception {
-        try (ThreeMemberCluster trio = ThreeMemberCluster.start(new MapdbBackendProvider(), folder)) {
+        try (SimulatedCluster cluster = SimulatedCluster.startOn(new MapdbBackendProvider(), folder)) {
             for (int round = 0; round < ROUNDS; round++) {
-                for (int i = 0; i < ThreeMemberCluster.COUNT; i++) {
-                    trio.member(i).speakAsEtcd(round < ROUNDS - 1 && (round + i) % ThreeMemberCluster.COUNT == 0);
+                for (int i = 0; i < cluster.machines.size(); i++) {
+                    cluster.network.speakAsEtcd(
+                            cluster.machines.get(i).id(),
+                            round < ROUNDS - 1 && (round + i) % cluster.machines.size() == 0);
                 }
-                for (int i = 0; i < ThreeMemberCluster.COUNT; i++) {
+                for (int i = 0; i < cluster.machines.size(); i++) {
                     PutRequest put = PutRequest.newBuilder()
                             .setKey(ByteString.copyFromUtf8("key" + i))
                             .setValue(ByteString.copyFromUtf8("round" + round))
                             .build();
-                    assertThat(trio.member(i).call(EtcdMethods.KV_PUT, put).text())
+                    assertThat(cluster.machines
+                                    .get(i)
+                                    .call(EtcdMethods.KV_PUT, put)
+                                    .text())
                             .isEmpty();
                 }
                 CompactionRequest compaction =
                         CompactionRequest.newBuilder().setRevision(2L + round).build();
-                assertThat(trio.member(round % ThreeMemberCluster.COUNT)
+                assertThat(cluster.machines
+                                .get(round % cluster.machines.size())
                                 .call(EtcdMethods.KV_COMPACT, compaction)
                                 .isOk())
                         .isTrue();
-                trio.run(Duration.ofSeconds(5));
-                assertThat(hashes(trio)).as("round %d", round).hasSize(1);
+                cluster.run(Duration.ofSeconds(5));
+                assertThat(hashes(cluster)).as("round %d", round).hasSize(1);
             }
         }
     }
 
-    private static Set<Integer> hashes(ThreeMemberCluster trio) throws Exception {
+    private static Set<Integer> hashes(SimulatedCluster cluster) throws Exception {
         Set<Integer> hashes = new HashSet<>();
-        for (int i = 0; i < ThreeMemberCluster.COUNT; i++) {
+        for (int i = 0; i < cluster.machines.size(); i++) {
             RecordedCall call =
-                    trio.member(i).call(EtcdMethods.MAINTENANCE_HASH_KV, HashKVRequest.getDefaultInstance());
+                    cluster.machines.get(i).call(EtcdMethods.MAINTENANCE_HASH_KV, HashKVRequest.getDefaultInstance());
             assertThat(call.isOk()).isTrue();
             hashes.add(HashKVResponse.parseFrom(call.messages().getFirst()).getHash());
         }

@@ -8,8 +8,8 @@ import dev.quoin.api.consensus.Membership;
 import dev.quoin.api.peer.ClusterException;
 import dev.quoin.api.peer.Completion;
 import dev.quoin.control.admission.AdmissionRules;
-import dev.quoin.control.admission.Applicant.State;
 import dev.quoin.control.admission.Verdict;
+import dev.quoin.control.corruption.CorruptionOptions;
 import dev.quoin.core.membership.ClusterOptions;
 import dev.quoin.protocol.method.EtcdMethods;
 import dev.quoin.protocol.rpc.MemberAddRequest;
@@ -236,7 +236,7 @@ class RepairTest {
         SimulatedCluster cluster = startWithKey(3, REPAIR);
         Machine original = cluster.followers().getFirst();
         Machine duplicate = cluster.new Machine(original.name, REPAIR);
-        duplicate.rejoin(State.EXISTING);
+        duplicate.startEmpty();
         cluster.network.locate(original.url, original.id());
         cluster.run(LONG);
         assertThat(duplicate.admission).isNull();
@@ -248,7 +248,7 @@ class RepairTest {
         SimulatedCluster cluster = startWithKey(3, REPAIR);
         Machine original = cluster.followers().getFirst();
         Machine duplicate = cluster.new Machine(original.name, REPAIR);
-        duplicate.rejoin(State.EXISTING);
+        duplicate.startEmpty();
         cluster.network.locate(original.url, original.id());
         cluster.run(LONG.multipliedBy(3));
 
@@ -412,9 +412,49 @@ class RepairTest {
                 .build();
         assertThat(cluster.leader().call(EtcdMethods.MEMBER_UPDATE, update).isOk())
                 .isTrue();
-        damaged.rejoin(State.EXISTING);
+        damaged.data.damage = "a checksum is wrong";
+        damaged.restart();
         cluster.run(LONG);
         assertThat(damaged.admission).isNull();
+    }
+
+    @Test
+    void repairsMemberThatFailsTheCheckBeforeItsStart() throws Exception {
+        SimulatedCluster cluster = startWithKey(3, REPAIR);
+        Machine wrong = cluster.followers().getFirst();
+        long oldId = wrong.id();
+        wrong.alter("key", "value", 'V');
+        wrong.syncStore();
+        cluster.checks = new CorruptionOptions(Duration.ZERO, Duration.ZERO, true);
+        wrong.restart();
+        cluster.runUntil("the check ends", () -> wrong.initialVerdict != null);
+        assertThat(wrong.initialVerdict).isInstanceOf(Verdict.Repair.class);
+
+        wrong.awaitReady();
+        assertThat(wrong.id()).isNotEqualTo(oldId);
+        cluster.awaitVoters(3);
+        assertThat(value(wrong)).isEqualTo("value");
+    }
+
+    @Test
+    void nextProcessKeepsDivergedDataUnusedUntilMajorityAdmitsIt() throws Exception {
+        SimulatedCluster cluster = startWithKey(3, REPAIR);
+        Machine wrong = cluster.followers().getFirst();
+        Machine other = cluster.followers().getLast();
+        Data diverged = wrong.data;
+        wrong.alter("key", "value", 'V');
+        cluster.runUntil("the member stops", () -> !wrong.ready);
+        other.kill();
+        wrong.restart();
+        cluster.run(LONG);
+        assertThat(wrong.ready).isFalse();
+        assertThat(wrong.data).isSameAs(diverged);
+        assertThat(diverged.damage).isNotNull();
+
+        other.restart();
+        cluster.awaitVoters(3);
+        assertThat(wrong.data).isNotSameAs(diverged);
+        assertThat(value(wrong)).isEqualTo("value");
     }
 
     private static ClusterOptions repairWithLearners(int maxLearners) {
