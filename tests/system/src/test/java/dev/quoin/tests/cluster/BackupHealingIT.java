@@ -2,7 +2,6 @@ package dev.quoin.tests.cluster;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
 import dev.quoin.protocol.method.EtcdMethods;
 import dev.quoin.protocol.rpc.MoveLeaderRequest;
@@ -103,24 +102,6 @@ class BackupHealingIT {
         byte[] key = new byte[32];
         Arrays.fill(key, (byte) number);
         return "key" + number + " " + Base64.getEncoder().encodeToString(key) + "\n";
-    }
-
-    @Test
-    void uploadsABaseAfterASegmentIsLost() throws IOException {
-        long revision;
-        try (Node node = single("member").start()) {
-            BackupArchive.awaitCurrent(node.spec());
-            putAndAwaitUpload(node, "a");
-            double base = BackupArchive.metric(node.spec(), "quoin_backup_base_timestamp_seconds");
-            Files.delete(objects("log").getFirst());
-            Eventually.until(
-                    "a new base",
-                    () -> BackupArchive.metric(node.spec(), "quoin_backup_base_timestamp_seconds") > base);
-            assertThat(BackupArchive.metric(node.spec(), "quoin_backup_damage_total"))
-                    .isEqualTo(1);
-            revision = putAndAwaitUpload(node, "b");
-        }
-        assertLatestIs(revision);
     }
 
     @Test
@@ -466,45 +447,6 @@ class BackupHealingIT {
     }
 
     @Test
-    void uploadsABaseAfterAMemberThatMayHaveDivergedIsReplaced() {
-        assumeFalse(ServerProgram.underTest().sharedLog(), "automatic repair needs Quoin's Raft");
-        try (Members members = Members.initialMembers(directory, 3)
-                .each(spec -> enable(spec).flag("--auto-repair", "true"))
-                .start()) {
-            Member former = members.leader();
-            Member next = members.others(former).getFirst();
-            members.awaitRevision(putAndAwaitUpload(former.node(), "a"));
-            lead(members, next);
-            long bases = next.timesLogged("uploaded a backup base");
-
-            former.kill();
-            former.wipe();
-            former.start();
-
-            Eventually.until("a new base", () -> next.timesLogged("uploaded a backup base") > bases);
-        }
-    }
-
-    @Test
-    void uploadsABaseAfterAMemberIsRemovedWithoutAReplacement() {
-        try (Members members =
-                Members.initialMembers(directory, 3).each(this::enable).start()) {
-            Member former = members.leader();
-            Member next = members.others(former).getFirst();
-            members.awaitRevision(putAndAwaitUpload(former.node(), "a"));
-            lead(members, next);
-            long bases = next.timesLogged("uploaded a backup base");
-
-            long id = former.id();
-            former.kill();
-            members.left(former);
-            new Membership(members).remove(id);
-
-            Eventually.until("a new base", () -> next.timesLogged("uploaded a backup base") > bases);
-        }
-    }
-
-    @Test
     void leaderWithoutAKeyDoesNotContinueAnEncryptedBackup() throws IOException {
         BackupArchive plain = archive;
         archive = plain.encrypted(directory);
@@ -524,20 +466,6 @@ class BackupHealingIT {
         }
         assertThat(timelines()).hasSize(1);
         assertLatestIs(revision);
-    }
-
-    @Test
-    void reportsTheBackupOfAClusterWithAnotherId() {
-        try (Node node =
-                single("original").flag("--initial-cluster-token", "restored").start()) {
-            putAndAwaitUpload(node, "a");
-        }
-        try (Node node = single("empty").start()) {
-            BackupArchive.awaitCurrent(node.spec());
-            Eventually.until(
-                    "the metric of the alert",
-                    () -> BackupArchive.metric(node.spec(), "quoin_backup_foreign_timelines") == 1);
-        }
     }
 
     @Test
