@@ -79,6 +79,7 @@
     <module>tests/architecture</module>
     <module>distribution/packages</module>
     <module>tests/simulated</module>
+    <module>tests/integration</module>
     <module>tests/kits</module>
     <module>tests/simulation</module>
     <module>tests/fuzz</module>

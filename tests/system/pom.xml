@@ -78,11 +78,6 @@
       <scope>test</scope>
     </dependency>
     <dependency>
-      <groupId>io.etcd</groupId>
-      <artifactId>jetcd-core</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
       <!-- drives the installed Chromium and downloads no browser -->
       <groupId>com.microsoft.playwright</groupId>
       <artifactId>playwright</artifactId>

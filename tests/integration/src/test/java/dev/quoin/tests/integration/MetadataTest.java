@@ -1,43 +1,43 @@
-package dev.quoin.tests.compat;
+package dev.quoin.tests.integration;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.Message;
+import dev.quoin.junit.EtcdClusterExtension;
 import dev.quoin.protocol.method.EtcdMethods;
 import dev.quoin.protocol.rpc.StatusRequest;
 import dev.quoin.tests.harness.ApiClient;
-import dev.quoin.tests.harness.Node;
-import dev.quoin.tests.harness.NodeSpec;
-import dev.quoin.tests.harness.ServerProgram;
+import dev.quoin.tests.harness.Ports;
 import io.grpc.Metadata;
 import io.grpc.StatusRuntimeException;
-import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Checks that large call metadata, such as long tokens and traces, is accepted up to a limit. */
-class MetadataIT {
+class MetadataTest {
 
     private static final Metadata.Key<String> KEY = Metadata.Key.of("long", Metadata.ASCII_STRING_MARSHALLER);
     private static final int MUCH = 100_000;
     private static final int TOO_MUCH = 20 << 20;
 
-    @TempDir
-    Path folder;
+    @RegisterExtension
+    static final EtcdClusterExtension CLUSTER = SharedCluster.extension();
 
     @Test
     void acceptsLargeMetadataUpToLimit() {
-        try (Node node = NodeSpec.of(ServerProgram.underTest(), folder.resolve("data"))
-                        .start();
-                ApiClient client = node.client()) {
+        try (ApiClient client = connect()) {
             assertThat(status(client.with(metadata(MUCH)))).isNotNull();
             assertThatThrownBy(() -> status(client.with(metadata(TOO_MUCH))))
                     .isInstanceOf(StatusRuntimeException.class);
-            try (ApiClient other = node.client()) {
+            try (ApiClient other = connect()) {
                 assertThat(status(other)).isNotNull();
             }
         }
+    }
+
+    private static ApiClient connect() {
+        return new ApiClient(new Ports(CLUSTER.clientEndpoints().getFirst().getPort(), 0));
     }
 
     private static Metadata metadata(int bytes) {

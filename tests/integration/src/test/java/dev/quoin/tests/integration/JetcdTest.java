@@ -1,12 +1,10 @@
-package dev.quoin.tests.compat;
+package dev.quoin.tests.integration;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.quoin.tests.harness.Node;
-import dev.quoin.tests.harness.NodeSpec;
-import dev.quoin.tests.harness.ServerProgram;
+import dev.quoin.junit.EtcdClusterExtension;
 import io.etcd.jetcd.ByteSequence;
 import io.etcd.jetcd.Client;
 import io.etcd.jetcd.KV;
@@ -29,7 +27,6 @@ import io.etcd.jetcd.support.CloseableClient;
 import io.etcd.jetcd.watch.WatchEvent;
 import io.etcd.jetcd.watch.WatchResponse;
 import io.grpc.stub.StreamObserver;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.BlockingQueue;
@@ -38,33 +35,26 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Tests common operations with the unmodified jetcd client from Maven Central. */
-@Tag("gate")
-class JetcdIT {
+class JetcdTest {
 
-    @TempDir
-    static Path folder;
+    @RegisterExtension
+    static final EtcdClusterExtension CLUSTER = SharedCluster.extension();
 
-    private static Node node;
     private static Client client;
 
     @BeforeAll
     static void start() {
-        node = NodeSpec.of(ServerProgram.underTest(), folder.resolve("data")).start();
-        client = Client.builder().endpoints(node.ports().clientUrl()).build();
+        client = Client.builder().endpoints(CLUSTER.clientEndpoints()).build();
     }
 
     @AfterAll
     static void stop() {
         if (client != null) {
             client.close();
-        }
-        if (node != null) {
-            node.close();
         }
     }
 
