@@ -37,7 +37,7 @@ enum Part {
     NET("dev.quoin.net", 50, API),
     TRANSPORT_GRPC("dev.quoin.transport.grpc", 120, API, COMPRESS, NET),
     TRANSPORT_GRPCJAVA("dev.quoin.transport.grpcjava", 26, API),
-    AUTH_TLS("dev.quoin.auth.tls", 36, API),
+    AUTH_TLS("dev.quoin.auth.tls", 32, API),
     TRANSPORT_HTTP("dev.quoin.transport.http", 41, API, NET, PROTOCOL),
     TRANSPORT_V2("dev.quoin.transport.v2", 28, API, PROTOCOL),
     AUTH_OIDC("dev.quoin.auth.oidc", 13, API),
