@@ -116,7 +116,7 @@ public final class VolumePolicy implements VolumeAlarm, VolumeStatus {
     }
 
     private boolean decideWhileFull(ConsensusStatus status) {
-        if (status.leaderId() == 0) {
+        if (!reachesLeader(status)) {
             // This member may be the one that is cut off. Its alarm would reach a healthy majority later.
             since = context.clock().nanoTime();
         } else if (!status.learner()) {
@@ -130,6 +130,13 @@ public final class VolumePolicy implements VolumeAlarm, VolumeStatus {
             case WAIT -> {}
         }
         return response == SpaceRules.Response.ALARM;
+    }
+
+    private boolean reachesLeader(ConsensusStatus status) {
+        return status.leaderId() != 0
+                && (status.leader()
+                        || !context.consensus().needsQuorum()
+                        || monitor.viewSince(since).member(status.leaderId()).isConnected());
     }
 
     private void stepAside(ClusterView view) {
