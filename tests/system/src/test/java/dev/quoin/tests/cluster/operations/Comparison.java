@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.BiPredicate;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -88,6 +89,12 @@ final class Comparison {
             Service actual = await(machines, BRIEF, now -> now.covers(wanted));
             if (!actual.covers(wanted)) {
                 if (!onlyUpdates && needsMissingCertificate(machines)) {
+                    if (hasLinkedMajority(machines)
+                            && await(machines, TIMEOUT, now -> !now.keys().isEmpty())
+                                    .keys()
+                                    .isEmpty()) {
+                        throw difference(expected, "no quorum", machines);
+                    }
                     return "documented difference (TLS without a certificate) at " + expected.step;
                 }
                 actual = awaitWithSameLeader(machines, wanted);
@@ -96,6 +103,9 @@ final class Comparison {
                 throw difference(expected, actual.toString(), machines);
             }
             if (outcome == Outcome.REFUSED) {
+                if (allPairs(machines, Machine::canDial)) {
+                    throw difference(expected, "refused by a healthy cluster", machines);
+                }
                 return "refused safely at " + expected.step;
             }
             awaitLinks(machines, wanted);
@@ -103,6 +113,32 @@ final class Comparison {
         }
         serving = before.keys();
         return "served like etcd in " + reference.size() + " steps";
+    }
+
+    private static boolean canLink(Machine from, Machine to) {
+        return from.isRunning()
+                && to.isRunning()
+                && (from.canDial(to) || (to.canDial(from) && !from.lacksCertificateFor(to)));
+    }
+
+    private static List<Machine> members(List<Machine> machines) {
+        return machines.stream().filter(machine -> machine.id != 0).toList();
+    }
+
+    private static boolean allPairs(List<Machine> machines, BiPredicate<Machine, Machine> test) {
+        List<Machine> members = members(machines);
+        return members.stream()
+                .allMatch(from ->
+                        from.isRunning() && members.stream().allMatch(to -> from == to || test.test(from, to)));
+    }
+
+    private static boolean hasLinkedMajority(List<Machine> machines) {
+        List<Machine> members = members(machines);
+        return members.stream()
+                .anyMatch(from -> members.stream()
+                                .filter(to -> from == to || (canLink(from, to) && canLink(to, from)))
+                                .count()
+                        > members.size() / 2);
     }
 
     private static boolean needsMissingCertificate(List<Machine> machines) {
@@ -113,11 +149,15 @@ final class Comparison {
 
     /**
      * Waits while it moves the leadership toward etcd's leader. If two members cannot reach each other, the service
-     * depends on the leader, and the leadership may have to pass through a third member.
+     * depends on the leader, and the leadership may have to pass through a third member. Lease requests also depend on
+     * the leader if RPCs have no reverse connections.
      */
     private Service awaitWithSameLeader(List<Machine> machines, Service wanted) {
         return await(machines, TIMEOUT, now -> {
-            if (!now.covers(wanted) && now.leader() >= 0 && now.leader() != wanted.leader()) {
+            boolean dependsOnLeader = !allPairs(machines, Comparison::canLink)
+                    || (now.keys().containsAll(wanted.keys())
+                            && (sequence.etcdMembers() > 0 || sequence.tls() == Sequence.Tls.AUTOMATIC));
+            if (dependsOnLeader && !now.covers(wanted) && now.leader() >= 0 && now.leader() != wanted.leader()) {
                 int target = now.keys().contains(wanted.leader())
                         ? wanted.leader()
                         : List.copyOf(now.keys()).get(random.nextInt(now.keys().size()));
@@ -146,7 +186,7 @@ final class Comparison {
                 .toList();
         for (Machine from : members) {
             for (Machine to : members) {
-                if (from != to && (from.canDial(to) || (to.canDial(from) && !from.lacksCertificateFor(to)))) {
+                if (from != to && canLink(from, to)) {
                     await(() -> from.hasLinkTo(to), BRIEF, linked -> linked);
                 }
             }

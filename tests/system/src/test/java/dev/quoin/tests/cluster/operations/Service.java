@@ -3,7 +3,10 @@ package dev.quoin.tests.cluster.operations;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Message;
 import dev.quoin.protocol.method.EtcdMethods;
+import dev.quoin.protocol.rpc.LeaseGrantRequest;
+import dev.quoin.protocol.rpc.LeaseGrantResponse;
 import dev.quoin.protocol.rpc.LeaseTimeToLiveRequest;
+import dev.quoin.protocol.rpc.LeaseTimeToLiveResponse;
 import dev.quoin.protocol.rpc.PutRequest;
 import dev.quoin.protocol.rpc.RangeRequest;
 import dev.quoin.protocol.rpc.StatusRequest;
@@ -43,11 +46,9 @@ record Service(Set<Integer> keys, Set<Integer> leases, int leader) {
                         leader.set(i);
                     }
                     keys.add(i);
-                    machine.call(
-                            EtcdMethods.LEASE_TIME_TO_LIVE,
-                            LeaseTimeToLiveRequest.newBuilder().setID(1),
-                            Message.class);
-                    leases.add(i);
+                    if (findsLease(machine)) {
+                        leases.add(i);
+                    }
                 }))
                 .toList()
                 .forEach(CompletableFuture::join);
@@ -68,6 +69,16 @@ record Service(Set<Integer> keys, Set<Integer> leases, int leader) {
 
     private static void write(Machine machine) {
         machine.call(EtcdMethods.KV_PUT, PutRequest.newBuilder().setKey(KEY), Message.class);
+    }
+
+    private static boolean findsLease(Machine machine) {
+        long id = machine.call(
+                        EtcdMethods.LEASE_GRANT, LeaseGrantRequest.newBuilder().setTTL(3600), LeaseGrantResponse.class)
+                .getID();
+        var request = LeaseTimeToLiveRequest.newBuilder().setID(id);
+        return machine.call(EtcdMethods.LEASE_TIME_TO_LIVE, request, LeaseTimeToLiveResponse.class)
+                        .getTTL()
+                > 0;
     }
 
     private static long leaderId(Machine machine) {
