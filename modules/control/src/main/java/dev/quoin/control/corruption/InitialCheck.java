@@ -16,6 +16,7 @@ import dev.quoin.core.peer.MembersRpc;
 import dev.quoin.core.peer.PeerDirectory;
 import dev.quoin.core.snapshot.BackendHome;
 import dev.quoin.core.store.Store;
+import java.net.URI;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -90,7 +91,10 @@ public final class InitialCheck {
         String name = Long.toHexString(self.memberId());
         LOG.atInfo().addKeyValue("local-member-id", name).log("starting initial corruption check");
         HashPoint present = new HashPoint(store.revision(), store.compacted());
-        HashRound round = new HashRound(present, host.clock().nanoTime(), PeerDirectory.others(store, self.memberId()));
+        Map<Long, List<URI>> others = PeerDirectory.others(store, self.memberId());
+        // The transport then names each receiver, so that a member at another member's URL does not count twice.
+        others.forEach(peers::setPeer);
+        HashRound round = new HashRound(present, host.clock().nanoTime(), others);
         begin(() -> hashes(round, keeper, repairs), verdict -> {
             if (verdict instanceof Verdict.Join) {
                 LOG.atInfo()

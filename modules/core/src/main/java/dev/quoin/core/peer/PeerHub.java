@@ -35,6 +35,7 @@ public final class PeerHub implements PeerTransport {
     private final boolean joinsRestore;
     private final Map<String, RpcHandler> handlers = new ConcurrentHashMap<>();
     private final Map<Long, List<URI>> peerUrls = new ConcurrentHashMap<>();
+    private final Map<Long, PeerLanguage> lastLanguages = new ConcurrentHashMap<>();
     private final SnapshotGate snapshots = new SnapshotGate();
     private final LegacyMembers early = new LegacyMembers();
     private final FallbackPeerRpcClient rpcClient = new FallbackPeerRpcClient();
@@ -131,6 +132,7 @@ public final class PeerHub implements PeerTransport {
     @Override
     public void removePeer(long memberId) {
         peerUrls.remove(memberId);
+        lastLanguages.remove(memberId);
         transport.removePeer(memberId);
     }
 
@@ -227,7 +229,7 @@ public final class PeerHub implements PeerTransport {
     /** Sends an RPC, using etcd's protocol if the peer runs etcd. */
     @Override
     public void call(URI peer, String method, byte[] request, Completion<byte[]> done) {
-        if (isConnectedQuoinMember(peer)) {
+        if (isQuoinMember(peer)) {
             // An unrelated etcd may listen at an outdated URL, and would report every lease as expired.
             rpcClient.queryQuoin(transport, peer, method, request, done);
         } else {
@@ -235,11 +237,17 @@ public final class PeerHub implements PeerTransport {
         }
     }
 
-    private boolean isConnectedQuoinMember(URI url) {
+    /** Returns true if the member at a URL used Quoin's protocol when an RPC last found it connected. */
+    private boolean isQuoinMember(URI url) {
         for (Map.Entry<Long, List<URI>> member : peerUrls.entrySet()) {
-            long id = member.getKey();
-            if (member.getValue().contains(url) && activeNanos(id) >= 0 && language(id) == PeerLanguage.OWN) {
-                return true;
+            if (member.getValue().contains(url)) {
+                long id = member.getKey();
+                if (activeNanos(id) >= 0) {
+                    lastLanguages.put(id, language(id));
+                }
+                if (lastLanguages.get(id) == PeerLanguage.OWN) {
+                    return true;
+                }
             }
         }
         return false;

@@ -213,6 +213,9 @@ class EtcdPeerRpcsTest {
         connectEchoingLeader("lease-keep-alive");
 
         assertThat(query("lease-keep-alive", new byte[] {8, 1}).result()).containsExactly(8, 1);
+
+        leader.close();
+        assertThat(query("lease-keep-alive", new byte[] {8, 1}).result()).isNull();
     }
 
     @Test

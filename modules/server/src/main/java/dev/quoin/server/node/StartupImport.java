@@ -125,16 +125,24 @@ final class StartupImport {
                 .filter(member -> member.getID() == id)
                 .flatMap(member -> PeerDirectory.urls(member).stream())
                 .toList();
-        if (members.size() > 1 && !urls.isEmpty() && urls.stream().noneMatch(url -> isVerifiable(url, tls))) {
+        if (members.size() == 1 || urls.isEmpty() || urls.stream().anyMatch(url -> isVerifiable(url, tls))) {
+            return;
+        }
+        if (urls.stream().anyMatch(advertised::contains)) {
+            LOG.atWarn()
+                    .addKeyValue("urls", urls)
+                    .log("the peer certificate fits no registered URL; unless a proxy terminates TLS there,"
+                            + " replace it or run quoinctl member update before you migrate another member");
+        } else {
             throw new IllegalArgumentException("the member has no peer certificate for its registered URLs " + urls
                     + "; start etcd again, and replace the certificate or run: quoinctl member update "
                     + Long.toHexString(id) + " --peer-urls=URL");
         }
     }
 
-    private boolean isVerifiable(URI url, @Nullable TlsMaterial tls) {
-        // A proxy may terminate TLS at a URL that the member advertises, or for a member without a certificate.
-        if (tls == null || advertised.contains(url) || !"https".equals(url.getScheme())) {
+    private static boolean isVerifiable(URI url, @Nullable TlsMaterial tls) {
+        // A proxy may terminate TLS for a member without a certificate.
+        if (tls == null || !"https".equals(url.getScheme())) {
             return true;
         }
         // Automatic TLS has no CA, and verifies no host.

@@ -115,7 +115,8 @@ public final class GrpcPeerTransport implements PeerTransport, SharesPort {
                 settings,
                 context.maxMessageBytes(),
                 loop,
-                this::owners,
+                this::owner,
+                peers,
                 this::permitsReverseRpcs);
         etcdClient = new EtcdClient(
                 dialler,
@@ -360,15 +361,19 @@ public final class GrpcPeerTransport implements PeerTransport, SharesPort {
         rpcs.call(peer, method, request, done);
     }
 
-    private List<RemotePeer> owners(URI url) {
-        List<RemotePeer> owners = new ArrayList<>(1);
+    /** Returns the ID of the member at a URL, or 0 if it is unknown or ambiguous. Works before {@link #start} too. */
+    private long owner(URI url) {
+        List<Long> owners = new ArrayList<>(1);
         wanted.forEach((id, urls) -> {
-            RemotePeer peer = peers.get(id);
-            if (peer != null && urls.contains(url)) {
-                owners.add(peer);
+            if (urls.contains(url)) {
+                owners.add(id);
             }
         });
-        return owners;
+        if (owners.size() > 1) {
+            // One member is replacing the other.
+            owners.removeIf(id -> activeNanos(id) < 0);
+        }
+        return owners.size() == 1 ? owners.getFirst() : 0;
     }
 
     /**

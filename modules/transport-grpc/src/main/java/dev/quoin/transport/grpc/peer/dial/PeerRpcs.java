@@ -16,11 +16,10 @@ import io.netty.handler.codec.http2.Http2Headers;
 import io.netty.util.concurrent.Future;
 import java.net.URI;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -35,7 +34,8 @@ public final class PeerRpcs {
     private final PeerSettings settings;
     private final int maxMessageBytes;
     private final EventLoop loop;
-    private final Function<URI, List<RemotePeer>> owners;
+    private final ToLongFunction<URI> owners;
+    private final Map<Long, RemotePeer> peers;
     private final Predicate<URI> permitsReverse;
     private final Map<Route, Future<Channel>> connections = new HashMap<>();
     private int underWay;
@@ -50,7 +50,8 @@ public final class PeerRpcs {
     /**
      * Creates a client without connections.
      *
-     * @param owners returns the members that are registered at a URL; there are two while one replaces the other
+     * @param owners returns the ID of the member at a URL, or 0
+     * @param peers the transport's current peers, by member ID
      * @param permitsReverse tests whether a URL's RPCs may use a reverse connection
      */
     public PeerRpcs(
@@ -59,10 +60,12 @@ public final class PeerRpcs {
             PeerSettings settings,
             int maxMessageBytes,
             EventLoop loop,
-            Function<URI, List<RemotePeer>> owners,
+            ToLongFunction<URI> owners,
+            Map<Long, RemotePeer> peers,
             Predicate<URI> permitsReverse) {
         this.permitsReverse = permitsReverse;
         this.owners = owners;
+        this.peers = peers;
         this.dialler = dialler;
         this.identity = identity;
         this.settings = settings;
@@ -82,7 +85,8 @@ public final class PeerRpcs {
         underWay++;
         PeerRpc rpc = new PeerRpc(url, request, done);
         rpc.timer = loop.schedule(rpc::tooLate, settings.callTimeout().toNanos(), TimeUnit.NANOSECONDS);
-        RemotePeer owner = owner(url);
+        long receiver = owners.applyAsLong(url);
+        RemotePeer owner = peers.get(receiver);
         Route route = new Route(url, owner != null && owner.needsReverse() && permitsReverse.test(url) ? owner : null);
         Future<Channel> connection = connection(route, owner);
         connection.addListener(dialled -> {
@@ -90,22 +94,13 @@ public final class PeerRpcs {
                 rpc.open(
                         connection.getNow(),
                         Grpc.CALL + method,
-                        Hello.of(identity.clusterId(), identity.memberId(), owner == null ? 0 : owner.id()),
+                        Hello.of(identity.clusterId(), identity.memberId(), receiver),
                         settings.callTimeout());
             } else {
                 connections.remove(route, connection);
                 rpc.broke(TlsFailure.text(dialled.cause()));
             }
         });
-    }
-
-    /** Returns the member that a URL stands for, or null if that is unknown or ambiguous. */
-    private @Nullable RemotePeer owner(URI url) {
-        List<RemotePeer> found = owners.apply(url);
-        if (found.size() > 1) {
-            found = found.stream().filter(RemotePeer::isHeard).toList();
-        }
-        return found.size() == 1 ? found.getFirst() : null;
     }
 
     private Future<Channel> connection(Route route, @Nullable RemotePeer owner) {

@@ -54,6 +54,7 @@ public final class EtcdPeer implements AlternativeProtocol, Outlet.Owner, Inlet.
     private volatile List<URI> urls;
     private volatile PeerMetrics.@Nullable Outbound metrics;
     private volatile boolean inUse;
+    private volatile boolean postFailed;
     private volatile boolean closed;
     private final AtomicInteger turn = new AtomicInteger();
     private boolean probing;
@@ -229,7 +230,7 @@ public final class EtcdPeer implements AlternativeProtocol, Outlet.Owner, Inlet.
         client.sendRequest(url(), PeerRequest.post("/raft", "application/protobuf", body), new Completion<>() {
             @Override
             public void done(PeerResponse response) {
-                posts.decrementAndGet();
+                posted(response.status() != NO_CONTENT);
                 if (response.status() == NO_CONTENT) {
                     sent(body.length);
                 } else {
@@ -239,12 +240,20 @@ public final class EtcdPeer implements AlternativeProtocol, Outlet.Owner, Inlet.
 
             @Override
             public void failed(ClusterException cause) {
-                posts.decrementAndGet();
+                posted(true);
                 dropped();
                 shared.handler().unreachable(id);
             }
         });
         return true;
+    }
+
+    private void posted(boolean failed) {
+        posts.decrementAndGet();
+        if (postFailed != failed) {
+            postFailed = failed;
+            changed();
+        }
     }
 
     private static byte[] joined(List<byte[]> message) {
@@ -272,9 +281,10 @@ public final class EtcdPeer implements AlternativeProtocol, Outlet.Owner, Inlet.
         boolean lost;
         boolean streamEnded;
         synchronized (this) {
-            // Either side's streams suffice, because messages in the other direction use POST requests.
-            int sides = (messages.isOpen() && appends.isOpen() ? 1 : 0)
-                    + (messagesIn.isOpen() && appendsIn.isOpen() ? 1 : 0);
+            // Either side's streams suffice, as long as POST requests carry the messages in the other direction.
+            boolean outbound = messages.isOpen() && appends.isOpen();
+            boolean inbound = messagesIn.isOpen() && appendsIn.isOpen();
+            int sides = (outbound ? 1 : 0) + (inbound && (outbound || !postFailed) ? 1 : 0);
             streamEnded = sides < connectedSides;
             connectedSides = sides;
             lost = sides == 0 && activeSince >= 0;
@@ -302,6 +312,7 @@ public final class EtcdPeer implements AlternativeProtocol, Outlet.Owner, Inlet.
 
     @Override
     public void opened() {
+        postFailed = false;
         changed();
     }
 
