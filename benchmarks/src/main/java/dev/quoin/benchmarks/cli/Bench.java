@@ -135,6 +135,7 @@ public final class Bench implements Callable<Integer> {
         }
         which.check(command.getParseResult());
         output.check();
+        output.checkFiles(data.files());
         DataSample sample = data.read(command, load.seed);
         if (sample != null) {
             load.useSnapshotDefaults(command.getParseResult());

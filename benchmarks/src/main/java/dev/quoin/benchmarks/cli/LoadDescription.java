@@ -95,6 +95,13 @@ final class LoadDescription {
                 Report.ASSUMED + "writes",
                 "one key per request, in random order, without comparisons or compactions; "
                         + "the sample repeats, which favors backends that compress");
+        facts.put(
+                Report.ASSUMED + "deletions",
+                "one request per deleted key; deletions in excess of the creations alternate with puts of empty values");
+        facts.put(
+                Report.ASSUMED + "leases",
+                "restored leases are not renewed, so their keys can expire in a different round on each server");
+        facts.put(Report.ASSUMED + "disk use", "no defragmentation, so etcd keeps the snapshot's free pages");
     }
 
     private static String value(LoadShape shape) {

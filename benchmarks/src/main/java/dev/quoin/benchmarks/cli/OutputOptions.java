@@ -10,6 +10,8 @@ import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Objects;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
@@ -40,6 +42,33 @@ final class OutputOptions {
         if (lossPercent != null && (lossPercent < 0 || lossPercent > 99)) {
             throw new IllegalArgumentException("--fail-on-loss must be from 0 to 99, not " + lossPercent);
         }
+    }
+
+    /** Throws if a report would overwrite an input or cannot be written, so that a long run does not start in vain. */
+    void checkFiles(List<Path> inputs) throws IOException {
+        for (Path file :
+                Stream.of(json, html, markdown).filter(Objects::nonNull).toList()) {
+            Path target = Files.exists(file) ? file : file.toAbsolutePath().normalize();
+            for (Path input : inputs) {
+                if (Files.exists(target) && Files.exists(input) && Files.isSameFile(target, input)) {
+                    throw new IllegalArgumentException("the report " + file + " would overwrite the input " + input);
+                }
+            }
+            if (!isWritable(target)) {
+                throw new IOException("cannot write the report " + file + ": choose a file in a writable directory");
+            }
+        }
+    }
+
+    private static boolean isWritable(Path file) {
+        if (Files.exists(file)) {
+            return !Files.isDirectory(file) && Files.isWritable(file);
+        }
+        Path parent = file.getParent();
+        while (parent != null && !Files.exists(parent)) {
+            parent = parent.getParent();
+        }
+        return parent != null && Files.isDirectory(parent) && Files.isWritable(parent);
     }
 
     /** Prints the losses that {@code --fail-on-loss} forbids, and returns the exit code. */

@@ -6,6 +6,8 @@ import dev.quoin.benchmarks.sample.SnapshotSampler;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Objects;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Option;
@@ -41,6 +43,10 @@ final class SnapshotOptions {
             description = "with --snapshot: take the writes from this output of quoinctl record")
     @Nullable
     Path recording;
+
+    List<Path> files() {
+        return Stream.of(snapshot, recording).filter(Objects::nonNull).toList();
+    }
 
     /** Verifies and samples the files. Returns null without {@code --snapshot}. */
     @Nullable

@@ -20,6 +20,8 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.Consumer;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /** Prepares servers for a comparison on a user's snapshot. */
 final class SnapshotSetup {
@@ -35,6 +37,11 @@ final class SnapshotSetup {
     private static final Duration PROGRESS_INTERVAL = Duration.ofSeconds(10);
     private static final Duration LEASE_TTL = Duration.ofDays(30);
 
+    /** Flags that can store or serve keys or values outside the work directory. Servers also accept a single dash. */
+    private static final Pattern EXPORTING_FLAG =
+            Pattern.compile("(--?(?:data-dir|wal-dir|config-file|backup-url|log|postgres-url|audit-log|log-outputs"
+                    + "|enable-distributed-tracing|[a-z0-9-]*listen-[a-z-]+))(?:=|$)");
+
     private final Plan plan;
     private final DataSample sample;
     private long lastProgress;
@@ -44,8 +51,20 @@ final class SnapshotSetup {
         this.sample = sample;
     }
 
-    /** Throws unless every server has a program for the restore, and all stores and their logs fit on the disk. */
+    /** Throws if a flag could expose the snapshot's data, or leave a copy that the run does not delete. */
+    static void checkFlags(ServerSpec server) {
+        for (String flag : server.flags()) {
+            Matcher exporting = EXPORTING_FLAG.matcher(flag);
+            if (exporting.lookingAt()) {
+                throw new IllegalArgumentException("--snapshot and the flag " + exporting.group(1) + " of "
+                        + server.label() + " cannot be combined: the snapshot's data must stay in --work-dir");
+            }
+        }
+    }
+
+    /** Throws unless every server has safe flags and a restore program, and all stores and logs fit on the disk. */
     void check(List<ServerSpec> servers) throws IOException {
+        servers.forEach(SnapshotSetup::checkFlags);
         servers.forEach(SnapshotFile::restorer);
         double warmUpSeconds =
                 Math.max(plan.warmUp().toMillis(), plan.maxWarmUp().toMillis()) / 1e3;

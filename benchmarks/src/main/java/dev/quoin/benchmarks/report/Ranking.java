@@ -16,8 +16,10 @@ import org.jspecify.annotations.Nullable;
 /** Names the best server, or the tied servers, for latency, CPU, memory, disk use and restart time. */
 final class Ranking {
     static final String RULE = "Lower is better. Latency and CPU tie unless the rounds prove a difference. "
+            + "The p99 covers the requests of all rounds, and also loses if it is more than twice the best. "
             + "Memory and disk use tie within 10%, and restart times within 25%. Memory includes mapped files.";
 
+    private static final double STALL_MARGIN = 2;
     private static final double SIZE_MARGIN = 1.1;
     private static final double RESTART_MARGIN = 1.25;
     private static final double MIB = 1 << 20;
@@ -76,17 +78,32 @@ final class Ranking {
                 .filter(title -> !title.endsWith(PhaseRow.COLD))
                 .toList();
         for (String title : titles) {
-            Function<String, Optional<Median>> figure = server -> summary.overall(title, server, metric);
+            Function<String, Optional<Median>> figure = server -> overall(title, server, metric);
             List<String> best = summary.rounds() < 2
                     ? List.of()
-                    : unbeaten(
-                            figure,
-                            (server, other) -> new Summary(report, other)
-                                    .interval(title, server, metric)
-                                    .filter(ratio -> !ratio.isNoise() && ratio.mean() > 1)
-                                    .isPresent());
+                    : unbeaten(figure, (server, other) -> isWorse(title, metric, server, other));
             add(titles.size() == 1 ? name : name + " (" + title + ")", metric.format(), figure, best);
         }
+    }
+
+    private Optional<Median> overall(String title, String server, Metric metric) {
+        return metric == Metric.P99
+                ? PooledLatency.micros(summary.rows(title, server), 99).map(micros -> Median.of(List.of(micros / 1e3)))
+                : summary.overall(title, server, metric);
+    }
+
+    private boolean isWorse(String title, Metric metric, String server, String other) {
+        boolean proven = new Summary(report, other)
+                .interval(title, server, metric)
+                .filter(ratio -> !ratio.isNoise() && ratio.mean() > 1)
+                .isPresent();
+        if (metric != Metric.P99) {
+            return proven;
+        }
+        // The interval describes a typical round, so it can favor a server that stalls in a few rounds.
+        return overall(title, server, metric).orElseThrow().value()
+                > (proven ? 1 : STALL_MARGIN)
+                        * overall(title, other, metric).orElseThrow().value();
     }
 
     private void addState(String name, double margin, Function<ServerRow, @Nullable Double> value) {

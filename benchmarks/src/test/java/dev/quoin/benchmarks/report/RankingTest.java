@@ -3,7 +3,9 @@ package dev.quoin.benchmarks.report;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 class RankingTest {
@@ -43,6 +45,47 @@ class RankingTest {
                 .contains("peak memory, MiB|tie: etcd, rocksdb|115|110|any");
         assertThat(rows(Samples.report(report.phases().subList(0, 2))))
                 .contains("CPU per request, µs|undecided|10.0|40.0|");
+    }
+
+    @Test
+    void stallsInFewRoundsCountTowardsP99() {
+        assertThat(rows(withEveryTenthRound(2000))).contains("p99 latency, ms|rocksdb|1.98|5.94|--backend=rocksdb");
+        assertThat(rows(withEveryTenthRound(300_000))).contains("p99 latency, ms|etcd|270.00|5.94|the program etcd");
+        assertThat(rows(withEveryTenthRound(10_000))).contains("p99 latency, ms|tie: etcd, rocksdb|9.00|5.94|any");
+    }
+
+    private static Report withEveryTenthRound(double maxMicros) {
+        List<PhaseRow> phases = new ArrayList<>();
+        for (int round = 1; round <= 120; round++) {
+            phases.add(uniformLatency(round, "rocksdb", round % 10 == 0 ? maxMicros : 2000));
+            phases.add(uniformLatency(round, "etcd", 6000));
+        }
+        return Samples.report(phases);
+    }
+
+    private static PhaseRow uniformLatency(int round, String server, double max) {
+        return new PhaseRow(
+                round,
+                server,
+                "put",
+                PhaseRow.WARM,
+                500,
+                0,
+                Map.of(),
+                List.of(),
+                0.5,
+                1000,
+                null,
+                0.5 * max,
+                0.99 * max,
+                0.999 * max,
+                max,
+                10.0,
+                3.0,
+                null,
+                null,
+                Map.of(),
+                List.of());
     }
 
     @Test
