@@ -67,13 +67,16 @@ public abstract class RealTimeConformance {
     }
 
     @Test
-    @Rule("A partitioned member completes no read and acknowledges no write (rules 6 and 9).")
+    @Rule("A partitioned member completes no read and acknowledges no write (rules 6, 9 and 10).")
     public void partitionedLeaderServesNothing() {
         assumeTrue(usesPeerTransport(), "the kit cannot cut the engine's own connections");
         try (EngineCluster cluster = start(3)) {
             QuoinServer leader = cluster.founders().leader();
             cluster.write(leader);
             leader.cutOff();
+            assertThat(cluster.engine(leader).node().isReadSafeNow())
+                    .as("isReadSafeNow allowed a read without a quorum")
+                    .isFalse();
             CompletableFuture<Boolean> early = cluster.read(leader);
             assertThat(cluster.tryWrite(leader))
                     .as("a write without a quorum succeeded")

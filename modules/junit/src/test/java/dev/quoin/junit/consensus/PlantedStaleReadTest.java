@@ -35,6 +35,12 @@ class PlantedStaleReadTest {
                 .containsAnyOf("a read without a quorum succeeded", "stale read");
     }
 
+    @Test
+    void findsLeaderThatSkipsBarrierWithoutQuorum() {
+        assertThatThrownBy(kit("isReadSafeNow")::partitionedLeaderServesNothing)
+                .hasMessageContaining("isReadSafeNow allowed a read without a quorum");
+    }
+
     private static RealTimeConformance kit(String faultyMethod) {
         return new RaftInRealTimeTest() {
             @Override
