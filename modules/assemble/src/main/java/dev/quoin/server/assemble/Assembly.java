@@ -140,6 +140,9 @@ public final class Assembly {
         Map<String, String> defaults = set.defaults(inherited, recipe.defaults());
         Jdk jdk = Jdk.running();
         MachineFiles machine = new MachineFiles(dir, Path.of(given.text("java")), recipe.uncompressed());
+        if (predecessor != null && !machine.isForeign()) {
+            predecessor.requireSameArchitecture(Path.of(System.getProperty("java.home")));
+        }
         machine.requireLibraries(home);
         NewTree tree = new NewTree(home, dir, recipe.uncompressed());
         tree.fill(set, plugins, defaults);

@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 
 /** An installed distribution that is assembled again on this version. It is only read. */
@@ -28,6 +29,15 @@ record Predecessor(Path home) {
             }
         }
         return recipe.withPlugins(plugins);
+    }
+
+    /** Throws if a runtime from this Java installation would not start on the machines that run the distribution. */
+    void requireSameArchitecture(Path java) throws IOException {
+        Optional<CpuArchitecture> installed = CpuArchitecture.ofJava(home.resolve("runtime"));
+        if (installed.isPresent() && !installed.equals(CpuArchitecture.ofJava(java))) {
+            throw new ConfigException("--from " + home + " is for Linux on " + installed.get()
+                    + ", but this Java is not: name a Java installation for the target with --java");
+        }
     }
 
     /** Returns the installed copy of a plugin. A new download could have other dependencies, or be unavailable. */

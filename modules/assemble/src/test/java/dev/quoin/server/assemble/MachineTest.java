@@ -1,6 +1,7 @@
 package dev.quoin.server.assemble;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -28,6 +29,23 @@ class MachineTest {
         assertThat(CpuArchitecture.of(file(ELF, 62, 1))).isEmpty();
         assertThat(CpuArchitecture.of(file(MACH))).isEmpty();
         assertThat(CpuArchitecture.of(file(new byte[0]))).isEmpty();
+    }
+
+    @Test
+    void upgradeKeepsArchitecture() throws IOException {
+        javaHome("runtime", 183);
+        Predecessor old = new Predecessor(dir);
+        old.requireSameArchitecture(javaHome("arm", 183));
+        Path other = javaHome("x86", 62);
+        assertThatThrownBy(() -> old.requireSameArchitecture(other)).hasMessageContainingAll("aarch64", "--java");
+    }
+
+    private Path javaHome(String name, int code) throws IOException {
+        Path home = dir.resolve(name);
+        Files.move(
+                file(ELF, code, 0),
+                Files.createDirectories(home.resolve("lib/server")).resolve("libjvm.so"));
+        return home;
     }
 
     private Path file(byte[] head, int... more) throws IOException {
