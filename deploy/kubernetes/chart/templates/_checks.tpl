@@ -20,11 +20,15 @@ read the cluster, so it skips these checks.
   {{- $hasBackup := false }}
   {{- $hasPostgres := false }}
   {{- $tableFlag := printf "--postgres-table=%s" ((.Values.postgres).table | default "quoin_log") }}
+  {{- $liveUrl := "" }}
   {{- $hasTable := false }}
   {{- $sameTable := false }}
   {{- range $container := $live.spec.template.spec.containers }}
     {{- range $container.command }}
       {{- $hasPostgres = or $hasPostgres (eq . "--log=postgres") }}
+      {{- if hasPrefix "--postgres-url=" . }}
+        {{- $liveUrl = . }}
+      {{- end }}
       {{- $hasTable = or $hasTable (hasPrefix "--postgres-table=" .) }}
       {{- $sameTable = or $sameTable (eq . $tableFlag) }}
       {{- if and (not $current) (hasPrefix "--data-dir=/var/lib/quoin/" .) }}
@@ -58,6 +62,18 @@ read the cluster, so it skips these checks.
 
   {{- if and (.Values.postgres).url $hasTable (not $sameTable) (gt $running 0) (not .Values.stopped) }}
     {{- fail (printf "postgres.table would change while members run. Add --reuse-values, or first upgrade with --set stopped=true. %s" $skip) }}
+  {{- end }}
+
+  {{- /* The first new pod would wait for the other members, and the rollout for that pod. */}}
+  {{- if and (.Values.postgres).url $liveUrl (gt $running 1) (not .Values.stopped) }}
+    {{- $before := include "quoin.databases" $liveUrl | trim | splitList " " }}
+    {{- $overlaps := false }}
+    {{- range include "quoin.databases" .Values.postgres.url | trim | splitList " " }}
+      {{- $overlaps = or $overlaps (has . $before) }}
+    {{- end }}
+    {{- if not $overlaps }}
+      {{- fail (printf "postgres.url would name only other hosts or another database while members run. First upgrade with --set stopped=true. %s" $skip) }}
+    {{- end }}
   {{- end }}
 
   {{- if and (.Values.postgres).url $sameTable (ne $directory $current) }}
@@ -95,4 +111,10 @@ read the cluster, so it skips these checks.
     {{- end }}
   {{- end }}
 {{- end }}
+{{- end }}
+
+{{/* Lists HOST/DATABASE for each host of a PostgreSQL URL. */}}
+{{- define "quoin.databases" -}}
+{{- $parts := regexReplaceAll "^[^/]*//([^/?]*@)?|[?].*$" . "" | splitList "/" }}
+{{- range first $parts | splitList "," }} {{ trimSuffix ":5432" . }}/{{ rest $parts | join "/" }}{{ end }}
 {{- end }}

@@ -138,6 +138,10 @@ class ChartUpgradeIT {
         assertOnlyImageChanges("quoin:5");
         assertRefused(set + "replicas=4,scaleDownTo=0", "postgres.join=true");
         assertRefused(set + "postgres.table=copied", "postgres.table would change while members run");
+        assertRefused(set + "postgres.url=postgresql://other/quoin", "another database while members run");
+        assertRefused(set + "postgres.url=postgresql://db/other", "another database while members run");
+        shell(set + "'postgres.url=postgresql://user@other\\,db:5432/quoin?sslmode=require'")
+                .expectSuccess();
         shell(set + "stopped=true").expectSuccess();
         assertRefused(set + "stopped=false,storage.directory=again", "cannot use the old log");
         shell(set + "stopped=false,postgres.table=copied").expectSuccess();

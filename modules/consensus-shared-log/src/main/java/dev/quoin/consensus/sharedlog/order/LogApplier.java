@@ -216,11 +216,11 @@ public final class LogApplier {
         }
     }
 
-    private static boolean isOfBoundMember(LogRecord record) {
+    private boolean isOfBoundMember(LogRecord record) {
         return switch (record.kind()) {
             case COMMAND, CLAIM, DURABLE, CHANGE, REMOVAL -> true;
             case MARK -> Mark.decode(record.body()).stance().equals(Stance.BOUND);
-            case FOUNDING, KEY, WANTED -> false;
+            case FOUNDING, KEY, WANTED -> hasWritten(record.writer().member());
         };
     }
 
@@ -242,7 +242,10 @@ public final class LogApplier {
 
     /** Returns false if the checkpoint was written and the record must be processed again. */
     private boolean take(long at, int recordSum, LogRecord record) throws IOException {
-        if (record.writer().member() != lastWriter && isOfBoundMember(record)) {
+        if (!isOfBoundMember(record)) {
+            writers.remove(record.writer().member());
+            lastWriter = 0;
+        } else if (record.writer().member() != lastWriter) {
             lastWriter = record.writer().member();
             writers.add(lastWriter);
         }

@@ -11,8 +11,10 @@ import dev.quoin.consensus.sharedlog.record.Mark;
 import dev.quoin.consensus.sharedlog.record.Stance;
 import dev.quoin.consensus.sharedlog.record.Writer;
 import java.io.IOException;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.LongPredicate;
 import java.util.stream.Collectors;
@@ -39,6 +41,9 @@ final class Admission {
 
     /** The last mark of each unbound member, from {@link #askedAt} on. */
     private final Map<Long, Visitor> visitors = new TreeMap<>();
+
+    /** The members whose last mark was of an earlier release. Their reported format level may be outdated. */
+    private final Set<Long> notUpgraded = new HashSet<>();
 
     private Stance stance = Stance.VISITING;
 
@@ -213,13 +218,24 @@ final class Admission {
     /**
      * Records the members' common format level. Level 0 changes nothing, because it is reported while a member is down.
      */
-    void formatsReported(int level) throws IOException {
+    void formatsReported(int level, Membership members) throws IOException {
+        notUpgraded.retainAll(Memberships.all(members));
         if (level > 0) {
-            saveUpgraded(level >= FORMATS);
+            saveUpgraded(level >= FORMATS && notUpgraded.isEmpty());
         }
     }
 
-    void saveUpgraded(boolean all) throws IOException {
+    /** Records which release a mark shows its writer to run. */
+    void noteRelease(LogRecord mark) throws IOException {
+        if (Mark.isOfEarlierRelease(mark.body())) {
+            notUpgraded.add(mark.writer().member());
+            saveUpgraded(false);
+        } else {
+            notUpgraded.remove(mark.writer().member());
+        }
+    }
+
+    private void saveUpgraded(boolean all) throws IOException {
         Binding saved = checkpoint.binding();
         checkpoint.saveBinding(new Binding(saved.stage(), saved.log(), all));
     }

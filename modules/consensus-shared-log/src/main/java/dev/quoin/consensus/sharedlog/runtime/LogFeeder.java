@@ -152,7 +152,7 @@ final class LogFeeder implements OrderListener, LogInput.Reader, StateTransfer.L
 
     /** Records the members' common format level. Thread-safe. */
     void allowFormats(int level) {
-        agent.offer(() -> save(() -> admission.formatsReported(level)));
+        agent.offer(() -> save(() -> admission.formatsReported(level, progress.membership())));
     }
 
     @Nullable
@@ -315,7 +315,7 @@ final class LogFeeder implements OrderListener, LogInput.Reader, StateTransfer.L
                 Reason.CORRUPT,
                 "no snapshot confirms this member's last entry in the shared log:"
                         + " if it has lost records, run quoin recover-log; otherwise restart this member after all"
-                        + " others are upgraded and running, or remove it and add it again"));
+                        + " others are running; if this error remains, remove it and add it again"));
     }
 
     /** Forgets the records that had no effect on the state, such as heartbeats. */
@@ -570,9 +570,7 @@ final class LogFeeder implements OrderListener, LogInput.Reader, StateTransfer.L
         } else if (mark.sum() != 0) {
             save(() -> admission.marked(now.position(), record, mark, now.membership()));
         }
-        if (Mark.isOfEarlierRelease(record.body())) {
-            save(() -> admission.saveUpgraded(false));
-        }
+        save(() -> admission.noteRelease(record));
         long removed = mark.leaving();
         if (removed != 0) {
             trimmer.leaving(removed, now, now());

@@ -6,7 +6,10 @@ import dev.quoin.api.consensus.MemberChange.Kind;
 import dev.quoin.api.consensus.Membership;
 import dev.quoin.api.peer.ClusterException.Reason;
 import dev.quoin.consensus.sharedlog.record.LogRecord;
+import dev.quoin.consensus.sharedlog.record.Mark;
 import dev.quoin.consensus.sharedlog.record.RecordKind;
+import dev.quoin.consensus.sharedlog.record.Stance;
+import dev.quoin.consensus.sharedlog.record.Writer;
 import dev.quoin.testkit.consensus.Answer;
 import dev.quoin.testkit.consensus.SimCluster;
 import dev.quoin.testkit.consensus.SimMember;
@@ -179,6 +182,35 @@ class RemovalTest {
         founder.host().resume();
 
         assertThat(change(founder, Kind.REMOVE, 1).failure()).isEqualTo(Reason.REJECTED);
+    }
+
+    @Test
+    void cachedFormatLevelDoesNotHideDowngrade() {
+        SimCluster cluster = started(3, 10);
+        cluster.member(3).kill();
+        appendMark(3, new byte[Integer.BYTES]);
+        cluster.member(1).node().allowFormats(Integer.MAX_VALUE);
+
+        log.hold(record -> LogRecord.decode(record, 0).kind() == RecordKind.REMOVAL);
+
+        assertThat(change(cluster.member(1), Kind.REMOVE, 2).failure()).isNull();
+    }
+
+    @Test
+    void memberThatGaveUpItsBindingIsNoSurvivor() {
+        SimCluster cluster = started(2, 5000);
+        simulation.runFor(Duration.ofSeconds(5));
+        cluster.member(2).kill();
+        appendMark(2, new Mark(0, 1, Mark.NOT_READ, 0, Stance.VISITING, true).encode());
+
+        assertThat(change(cluster.member(1), Kind.REMOVE, 1).failure()).isEqualTo(Reason.REJECTED);
+    }
+
+    private void appendMark(long member, byte[] body) {
+        simulation.runFor(Duration.ofSeconds(5));
+        byte[] mark = new LogRecord(RecordKind.MARK, new Writer(member, 1), 0, 0xc1, body).encode();
+        log.content().client().append(0, List.of(mark), new Answer<>());
+        simulation.runFor(Duration.ofSeconds(1));
     }
 
     private SimCluster started(int size, int kept) {
