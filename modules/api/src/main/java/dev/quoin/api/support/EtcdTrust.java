@@ -71,7 +71,7 @@ public final class EtcdTrust extends X509ExtendedTrustManager {
         for (X509Certificate authority : authorities) {
             if (issuers.contains(authority.getSubjectX500Principal())) {
                 try {
-                    rules.checkIssuer(authority, path(chain, authority, rules));
+                    rules.checkValidated(authority, path(chain, authority, rules));
                     return;
                 } catch (CertPathValidatorException e) {
                     failure = e;

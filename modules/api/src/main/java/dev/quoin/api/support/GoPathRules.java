@@ -34,7 +34,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class GoPathRules extends PKIXCertPathChecker {
     private static final String ANY_PURPOSE = "2.5.29.37.0";
-    private static final String ALTERNATIVE_NAMES = "2.5.29.17";
+
     private static final String CRL_LOCATIONS = "2.5.29.31";
     private static final int KEY_CERT_SIGN = 5;
     private static final int MIN_RSA_BITS = 1024;
@@ -118,7 +118,7 @@ final class GoPathRules extends PKIXCertPathChecker {
     }
 
     /** Checks that an intermediate or trusted CA may extend a path, which starts with the leaf. */
-    void checkIssuer(X509Certificate issuer, List<X509Certificate> path) throws CertPathValidatorException {
+    private void checkIssuer(X509Certificate issuer, List<X509Certificate> path) throws CertPathValidatorException {
         checkCertificate(issuer);
         X509Certificate child = path.getLast();
         require(
@@ -146,10 +146,18 @@ final class GoPathRules extends PKIXCertPathChecker {
                     "too many intermediates for path length constraint",
                     issuer);
         }
-        require(
-                NameConstraints.permit(issuer, path),
-                "a root or intermediate certificate is not authorized to sign for this name",
-                issuer);
+    }
+
+    /** Checks a validated path. Name constraints take quadratic time, so only signed certificates may reach them. */
+    void checkValidated(X509Certificate authority, List<X509Certificate> path) throws CertPathValidatorException {
+        checkIssuer(authority, path);
+        for (int i = 1; i <= path.size(); i++) {
+            X509Certificate issuer = i < path.size() ? path.get(i) : authority;
+            require(
+                    NameConstraints.permit(issuer, path.subList(0, i)),
+                    "a root or intermediate certificate is not authorized to sign for this name",
+                    issuer);
+        }
     }
 
     private void checkCertificate(X509Certificate certificate) throws CertPathValidatorException {
@@ -164,12 +172,13 @@ final class GoPathRules extends PKIXCertPathChecker {
                     -1,
                     e instanceof CertificateExpiredException ? BasicReason.EXPIRED : BasicReason.NOT_YET_VALID);
         }
+        require(AlternativeNames.areWellFormed(certificate), "malformed subject alternative name", certificate);
         Set<String> critical = certificate.getCriticalExtensionOIDs();
         require(
                 critical == null
                         || (critical.stream().allMatch(KNOWN_EXTENSION.asMatchPredicate())
-                                && (!critical.contains(ALTERNATIVE_NAMES)
-                                        || NameConstraints.hasKnownName(certificate))),
+                                && (!critical.contains(AlternativeNames.EXTENSION)
+                                        || !AlternativeNames.of(certificate).isEmpty())),
                 "unhandled critical extension",
                 certificate);
         require(certificate.getSerialNumber().signum() >= 0, "negative serial number", certificate);
@@ -189,7 +198,9 @@ final class GoPathRules extends PKIXCertPathChecker {
     private static boolean isSameEntity(X509Certificate one, X509Certificate other) {
         return one.getSubjectX500Principal().equals(other.getSubjectX500Principal())
                 && one.getPublicKey().equals(other.getPublicKey())
-                && Arrays.equals(one.getExtensionValue(ALTERNATIVE_NAMES), other.getExtensionValue(ALTERNATIVE_NAMES));
+                && Arrays.equals(
+                        one.getExtensionValue(AlternativeNames.EXTENSION),
+                        other.getExtensionValue(AlternativeNames.EXTENSION));
     }
 
     private static boolean isSupported(PublicKey key) {

@@ -1,10 +1,9 @@
 package dev.quoin.api.support;
 
 import java.net.InetAddress;
-import java.security.cert.CertificateParsingException;
+import java.net.UnknownHostException;
 import java.security.cert.X509Certificate;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
 
@@ -16,32 +15,23 @@ import java.util.Locale;
  * @param names the DNS names, in lower case, which may start with {@code *.}
  */
 public record HostNames(List<InetAddress> addresses, List<String> names) {
-    private static final int DNS = 2;
-    private static final int IP = 7;
 
-    /** Returns the hosts of a certificate. */
+    /** Returns the hosts of a certificate, or none if its names are malformed, which {@link EtcdTrust} rejects. */
     public static HostNames of(X509Certificate certificate) {
         List<InetAddress> addresses = new ArrayList<>();
         List<String> names = new ArrayList<>();
-        for (List<?> name : alternatives(certificate)) {
-            if (name.get(0) instanceof Integer kind && name.get(1) instanceof String text) {
-                if (kind == DNS) {
-                    names.add(text.toLowerCase(Locale.ROOT));
-                } else if (kind == IP) {
-                    addresses.add(InetAddress.ofLiteral(text));
+        try {
+            for (DerElement name : AlternativeNames.of(certificate)) {
+                if (name.tag() == AlternativeNames.DNS) {
+                    names.add(name.text().toLowerCase(Locale.ROOT));
+                } else if (name.tag() == AlternativeNames.IP) {
+                    addresses.add(InetAddress.getByAddress(name.content()));
                 }
             }
+        } catch (UnknownHostException | RuntimeException malformed) {
+            return new HostNames(List.of(), List.of());
         }
         return new HostNames(addresses, names);
-    }
-
-    private static Collection<List<?>> alternatives(X509Certificate certificate) {
-        try {
-            Collection<List<?>> found = certificate.getSubjectAlternativeNames();
-            return found == null ? List.of() : found;
-        } catch (CertificateParsingException e) {
-            return List.of();
-        }
     }
 
     /** Returns true if the certificate names no host. */

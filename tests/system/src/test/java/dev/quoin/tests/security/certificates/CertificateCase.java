@@ -63,9 +63,15 @@ record CertificateCase(String description, Hierarchy hierarchy, Path pem, Path a
         return one == other
                 || switch (one) {
                     case NO_SUBJECT ->
-                        Set.of(Trait.SELF_SIGNED, Trait.VERSION_1, Trait.ONLY_DIRECTORY_NAME)
+                        Set.of(
+                                        Trait.SELF_SIGNED,
+                                        Trait.VERSION_1,
+                                        Trait.ONLY_DIRECTORY_NAME,
+                                        Trait.URI_WITHOUT_SCHEME,
+                                        Trait.OTHER_HOST_AND_URI_WITHOUT_SCHEME,
+                                        Trait.URI_WITH_EMPTY_LABEL)
                                 .contains(other);
-                    case NEGATIVE_SERIAL ->
+                    case NEGATIVE_SERIAL, URI_WITH_EMPTY_LABEL ->
                         Set.of(Trait.SELF_SIGNED, Trait.TRUSTED_LEAF).contains(other);
                     case HOST_IN_COMMON_NAME -> other == Trait.EXCLUDED_BY_INTERMEDIATE;
 

@@ -57,6 +57,9 @@ enum Trait {
     HOST_IN_COMMON_NAME(h -> h.leaf.without(Extension.subjectAlternativeName).subject = new X500Name("CN=localhost")),
     UPPER_CASE_HOST(h -> h.leaf.names("LOCALHOST", "127.0.0.1", h.address)),
     UNUSUAL_NAMES(h -> h.addNames("*.etcd.test", "app_etcd", "spiffe://etcd.test/member")),
+    URI_WITHOUT_SCHEME(h -> h.addNames(":member")),
+    OTHER_HOST_AND_URI_WITHOUT_SCHEME(h -> h.leaf.names("192.0.2.1", ":member")),
+    URI_WITH_EMPTY_LABEL(h -> h.addNames("spiffe://a..test/member")),
     NO_SUBJECT(h -> {
         h.leaf.subject = new X500Name(new RDN[0]);
         h.addNames();
