@@ -20,6 +20,7 @@ import java.net.URI;
 import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -29,6 +30,9 @@ import org.slf4j.LoggerFactory;
 
 /** Tests the TLS material of the listeners that have a TLS URL, for reloads and for {@code config --check}. */
 final class ListenerTlsCheck implements TlsCheck {
+    private static final String AUTHORITY_KEY_ID = "2.5.29.35";
+    private static final String OVERRIDE = "; a restart loads it regardless";
+
     private final NodeOptions options;
     private final Settings settings;
     private final Providers providers;
@@ -56,10 +60,16 @@ final class ListenerTlsCheck implements TlsCheck {
                 material.rules(),
                 material.version());
         if (warning.isPresent() && rejection(listener, kept).isEmpty()) {
-            throw new SSLException(warning.get());
+            throw new SSLException(warning.get() + OVERRIDE);
         }
         if (listener == Listener.CLIENT) {
             requireCompleteChain(kept, material);
+            List<URI> advertised = options.urls().advertiseClient();
+            if (missesAll(material, advertised)
+                    && !missesAll(kept, advertised)
+                    && clientRejection(kept).isEmpty()) {
+                throw new SSLException("its subject alternative names do not cover " + advertised + OVERRIDE);
+            }
         }
         if (warning.isPresent()) {
             LoggerFactory.getLogger(ListenerTlsCheck.class).warn("{}", warning.get());
@@ -135,15 +145,14 @@ final class ListenerTlsCheck implements TlsCheck {
     /** Refuses a renewal from the same issuer that no longer leads to the CA file. Another issuer may be intended. */
     private static void requireCompleteChain(TlsMaterial kept, TlsMaterial next) throws SSLException {
         X509Certificate[] authorities = next.servers().getAcceptedIssuers();
-        if (kept.own()
-                        .chain()
-                        .getFirst()
-                        .getIssuerX500Principal()
-                        .equals(next.own().chain().getFirst().getIssuerX500Principal())
+        X509Certificate before = kept.own().chain().getFirst();
+        X509Certificate after = next.own().chain().getFirst();
+        if (before.getIssuerX500Principal().equals(after.getIssuerX500Principal())
+                && Arrays.equals(before.getExtensionValue(AUTHORITY_KEY_ID), after.getExtensionValue(AUTHORITY_KEY_ID))
                 && failure(kept, authorities).isEmpty()) {
             Optional<String> reason = failure(next, authorities);
             if (reason.isPresent()) {
-                throw new SSLException(reason.get() + "; append its intermediate CAs, or update --trusted-ca-file");
+                throw new SSLException(reason.get() + "; append its intermediate CAs" + OVERRIDE);
             }
         }
     }
@@ -163,8 +172,10 @@ final class ListenerTlsCheck implements TlsCheck {
         try {
             material.servers().checkServerTrusted(material.own().chain().toArray(X509Certificate[]::new), "UNKNOWN");
             // Without CAs, as with --peer-auto-tls, members verify no host names.
-            if (material.servers().getAcceptedIssuers().length > 0) {
-                requireAdvertisedHosts(HostNames.of(material.own().chain().getFirst()));
+            if (material.servers().getAcceptedIssuers().length > 0
+                    && missesAll(material, options.urls().advertisePeer())) {
+                throw new CertificateException("its subject alternative names do not cover "
+                        + options.urls().advertisePeer());
             }
             if (material.certificates() != ClientCertificates.NONE) {
                 material.clients()
@@ -178,12 +189,13 @@ final class ListenerTlsCheck implements TlsCheck {
         }
     }
 
-    private void requireAdvertisedHosts(HostNames hosts) throws CertificateException {
-        for (URI url : options.urls().advertisePeer()) {
-            if (ListenUrl.isTls(url) && !ListenUrl.isUnix(url) && !hosts.cover(UrlAuthority.host(url))) {
-                throw new CertificateException("its subject alternative names do not cover " + url);
-            }
-        }
+    /** Returns true if some of the URLs use TLS, and the certificate is valid for none of their hosts. */
+    private static boolean missesAll(TlsMaterial material, List<URI> urls) {
+        List<URI> secure = urls.stream()
+                .filter(url -> ListenUrl.isTls(url) && !ListenUrl.isUnix(url))
+                .toList();
+        HostNames hosts = HostNames.of(material.own().chain().getFirst());
+        return !secure.isEmpty() && secure.stream().noneMatch(url -> hosts.cover(UrlAuthority.host(url)));
     }
 
     private Stream<URI> urls(Listener listener) {

@@ -6,6 +6,7 @@ import dev.quoin.auth.tls.pem.BadFileException;
 import dev.quoin.auth.tls.pem.FileBytes;
 import java.util.Arrays;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 
@@ -34,6 +35,22 @@ final class FileSet {
         if (file.isGiven() && !contents.containsKey(file.path())) {
             contents.put(file.path(), FileBytes.read(file));
         }
+    }
+
+    /** Returns these files with the member's own certificates and keys from another snapshot. */
+    FileSet withPairsOf(FileSet other, Side side) {
+        FileSet mixed = new FileSet();
+        mixed.contents.putAll(contents);
+        for (NamedFile file : List.of(
+                side.own().certificate(),
+                side.own().key(),
+                side.dialling().certificate(),
+                side.dialling().key())) {
+            if (file.isGiven()) {
+                mixed.contents.put(file.path(), other.of(file));
+            }
+        }
+        return mixed;
     }
 
     byte[] of(NamedFile file) {

@@ -103,8 +103,23 @@ public final class MaterialSource {
             seen = found;
             return true;
         }
-        take(found, same);
+        try {
+            take(found, same);
+        } catch (BadFileException refused) {
+            takeTrustOnly(found);
+            throw refused;
+        }
         return false;
+    }
+
+    /** Loads the CAs and revocation lists alone, so that a refused certificate does not delay a revocation. */
+    private void takeTrustOnly(FileSet found) throws BadFileException {
+        FileSet mixed = found.withPairsOf(current.files(), side);
+        if (!mixed.isSameAs(current.files())) {
+            current = LoadedMaterial.of(
+                    side, rules, mixed, now(), current.material().version() + 1);
+            LOG.atInfo().addKeyValue("listener", name).log("loaded only the CA certificates and revocation lists");
+        }
     }
 
     /**

@@ -109,6 +109,19 @@ final class MaterialSourceTest {
     }
 
     @Test
+    void removesCaWhileRenewalIsRefused() throws IOException {
+        IssuedCertificate first = authority.certificate("a").issue();
+        write(directory, first, authority.pem() + Authority.named("removed").pem());
+        open(directory);
+        write(directory, authority.certificate("late").expired().issue(), authority.pem());
+        host.simulation().runFor(Duration.ofSeconds(5));
+        var material = opened.tls(Listener.CLIENT).orElseThrow();
+        assertThat(shown()).isEqualTo(first);
+        assertThat(material.clients().getAcceptedIssuers()).containsExactly(authority.certificate());
+        assertThat(material.version()).isEqualTo(2);
+    }
+
+    @Test
     void reevaluatesCaValidityWithoutFileChange() throws Exception {
         Authority later = Authority.named("later");
         write(

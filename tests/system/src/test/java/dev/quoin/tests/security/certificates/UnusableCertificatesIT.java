@@ -51,12 +51,16 @@ class UnusableCertificatesIT {
         CertificateCase working = CertificateCase.of(directory, Trait.ROOT_BEFORE_INTERMEDIATE);
         try (TlsMembers member = member(working)) {
             member.start();
-            for (Trait defect : List.of(Trait.MISSING_INTERMEDIATE, Trait.CLIENT_ONLY, Trait.HOST_IN_COMMON_NAME)) {
+            for (Trait defect : List.of(
+                    Trait.MISSING_INTERMEDIATE, Trait.OTHER_HOST, Trait.CLIENT_ONLY, Trait.HOST_IN_COMMON_NAME)) {
                 member.renew(CertificateCase.of(directory, defect));
                 assertThat(member.presents(Port.CLIENT, working, working))
                         .as("%s", defect)
                         .isTrue();
             }
+            CertificateCase serverOnly = CertificateCase.of(directory, Trait.SERVER_ONLY);
+            member.renew(serverOnly);
+            assertThat(member.presents(Port.CLIENT, working, serverOnly)).isTrue();
         }
     }
 
