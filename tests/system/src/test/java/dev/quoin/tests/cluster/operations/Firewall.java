@@ -1,17 +1,21 @@
 package dev.quoin.tests.cluster.operations;
 
+import dev.quoin.tests.harness.Poll;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
+import java.time.Duration;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 
 /** Forwards a machine's public port to its member's peer port. While it is blocked, the kernel refuses new dials. */
 final class Firewall {
+    private static final Duration BIND_TIMEOUT = Duration.ofSeconds(30);
+
     private final int target;
     private final Set<Socket> connections = ConcurrentHashMap.newKeySet();
     private ServerSocket listener;
@@ -25,13 +29,11 @@ final class Firewall {
         if (listener != null) {
             return;
         }
-        try {
-            ServerSocket opened = new ServerSocket(port, 64, InetAddress.getLoopbackAddress());
-            listener = opened;
-            accepting = CompletableFuture.runAsync(() -> accept(opened), Thread::startVirtualThread);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        // A process that another thread is starting holds a copy of the closed socket until it has executed.
+        ServerSocket opened = Poll.untilSuccess(
+                "port " + port, BIND_TIMEOUT, () -> new ServerSocket(port, 64, InetAddress.getLoopbackAddress()));
+        listener = opened;
+        accepting = CompletableFuture.runAsync(() -> accept(opened), Thread::startVirtualThread);
     }
 
     void blockNew() {
