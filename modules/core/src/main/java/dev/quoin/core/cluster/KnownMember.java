@@ -1,5 +1,6 @@
 package dev.quoin.core.cluster;
 
+import dev.quoin.api.storage.ReadView;
 import dev.quoin.protocol.rpc.Member;
 import java.util.List;
 
@@ -15,6 +16,11 @@ public record KnownMember(long id, List<String> peerUrls, boolean hasStarted, bo
     /** Copies the URLs. */
     public KnownMember {
         peerUrls = List.copyOf(peerUrls);
+    }
+
+    /** Returns the members in a store. */
+    public static List<KnownMember> all(ReadView store) {
+        return ClusterTable.members(store).stream().map(KnownMember::of).toList();
     }
 
     /** Converts a member reported by a peer. */

@@ -1,5 +1,6 @@
 package dev.quoin.server.node;
 
+import dev.quoin.core.cluster.KnownMember;
 import dev.quoin.api.auth.Authenticator;
 import dev.quoin.api.auth.TlsMaterial;
 import dev.quoin.api.config.ConfigException;
@@ -14,7 +15,6 @@ import dev.quoin.core.etcdformat.EtcdDirectory;
 import dev.quoin.core.etcdformat.Restored;
 import dev.quoin.core.peer.PeerDirectory;
 import dev.quoin.core.snapshot.ProgressLog;
-import dev.quoin.protocol.rpc.Member;
 import dev.quoin.server.config.NodeOptions;
 import dev.quoin.server.data.DurableDirectories;
 import dev.quoin.server.data.EtcdSource;
@@ -108,7 +108,7 @@ final class StartupImport {
                 LogSeed seed = Restored.takeOver(etcd, store, bytes -> progress.show(bytes, size));
                 try (ReadView view = store.openView()) {
                     requireVerifiable(
-                            ClusterTable.members(view), etcd.identity().memberId(), authenticator);
+                            KnownMember.all(view), etcd.identity().memberId(), authenticator);
                 }
                 return seed;
             });
@@ -119,10 +119,10 @@ final class StartupImport {
      * Refuses a member whose certificate fits none of its registered URLs. It works among etcd members, which send to
      * any admitted caller, and would be cut off only when they are migrated too.
      */
-    private void requireVerifiable(List<Member> members, long id, Authenticator authenticator) {
+    private void requireVerifiable(List<KnownMember> members, long id, Authenticator authenticator) {
         TlsMaterial tls = authenticator.tls(Authenticator.Listener.PEER).orElse(null);
         List<URI> urls = members.stream()
-                .filter(member -> member.getID() == id)
+                .filter(member -> member.id() == id)
                 .flatMap(member -> PeerDirectory.urls(member).stream())
                 .toList();
         if (members.size() == 1 || urls.isEmpty() || urls.stream().anyMatch(url -> isVerifiable(url, tls))) {
