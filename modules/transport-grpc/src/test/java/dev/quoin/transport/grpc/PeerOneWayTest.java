@@ -1,5 +1,6 @@
 package dev.quoin.transport.grpc;
 
+import dev.quoin.testkit.peer.EtcdNeighbour;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -157,6 +158,21 @@ final class PeerOneWayTest {
 
         await(() -> one.transport.language(2) == PeerLanguage.OWN);
         assertDelivers(one, two);
+    }
+
+    @Test
+    void etcdMemberThatCannotDialIsActiveOnlyWhileItsUrlWorks() throws Exception {
+        Member one = start(1, "http", new ClearText());
+        try (EtcdNeighbour etcd = new EtcdNeighbour(0xc1, 2)) {
+            one.transport.setPeer(2, List.of(etcd.url()));
+            await(() -> one.transport.activeNanos(2) >= 0);
+
+            one.transport.setPeer(2, List.of(freeUrl("http")));
+            await(() -> one.transport.activeNanos(2) < 0);
+
+            one.transport.setPeer(2, List.of(etcd.url()));
+            await(() -> one.transport.activeNanos(2) >= 0);
+        }
     }
 
     @Test

@@ -58,6 +58,7 @@ public final class EtcdPeer implements AlternativeProtocol, Outlet.Owner, Inlet.
     private volatile boolean closed;
     private final AtomicInteger turn = new AtomicInteger();
     private boolean probing;
+    private boolean isUrlCheckDue;
     private int attempts;
     private int connectedSides;
     private long activeSince = -1;
@@ -256,6 +257,33 @@ public final class EtcdPeer implements AlternativeProtocol, Outlet.Owner, Inlet.
         }
     }
 
+    /**
+     * Tests whether a POST request would arrive. A follower sends none to another follower, but must know whether that
+     * member counts toward the quorum before it accepts a removal.
+     */
+    private void checkUrl() {
+        client.sendRequest(url(), PROBE, new Completion<>() {
+            @Override
+            public void done(PeerResponse page) {
+                urlChecked(page.status() == OK && page.header("x-quoin").isEmpty());
+            }
+
+            @Override
+            public void failed(ClusterException cause) {
+                turn.incrementAndGet();
+                urlChecked(false);
+            }
+        });
+    }
+
+    private void urlChecked(boolean works) {
+        synchronized (this) {
+            isUrlCheckDue = false;
+        }
+        postFailed = !works;
+        changed();
+    }
+
     private static byte[] joined(List<byte[]> message) {
         int size = message.stream().mapToInt(part -> part.length).sum();
         byte[] joined = new byte[size];
@@ -284,6 +312,10 @@ public final class EtcdPeer implements AlternativeProtocol, Outlet.Owner, Inlet.
             // Either side's streams suffice, as long as POST requests carry the messages in the other direction.
             boolean outbound = messages.isOpen() && appends.isOpen();
             boolean inbound = messagesIn.isOpen() && appendsIn.isOpen();
+            if (inbound && !outbound && !isUrlCheckDue && !closed) {
+                isUrlCheckDue = true;
+                loop.schedule(this::checkUrl, LONGEST_PAUSE, TimeUnit.NANOSECONDS);
+            }
             int sides = (outbound ? 1 : 0) + (inbound && (outbound || !postFailed) ? 1 : 0);
             streamEnded = sides < connectedSides;
             connectedSides = sides;
