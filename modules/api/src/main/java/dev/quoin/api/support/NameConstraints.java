@@ -54,6 +54,12 @@ final class NameConstraints {
         if (critical && !bases.stream().allMatch(base -> TYPES_OF_GO.contains(base.tag()))) {
             return false;
         }
+        // Go cannot parse a CA with an empty label in a constraint. Here, such an exclusion would exclude nothing.
+        if (bases.stream()
+                .anyMatch(
+                        base -> base.tag() == DNS && base.text().length() > 1 && (base.text() + ".").contains(".."))) {
+            return false;
+        }
         for (DerElement name : names) {
             Predicate<DerElement> contains = containing(name, excluded);
             List<DerElement> relevant =

@@ -87,7 +87,9 @@ final class ListenerTlsCheck implements TlsCheck {
             Optional<TlsMaterial> material = authenticator.tls(listener);
             try {
                 if (material.isPresent()) {
-                    check(listener, material.get()).ifPresent(warnings::add);
+                    check(listener, material.get())
+                            .or(() -> listener == Listener.CLIENT ? brokenChain(material.get()) : Optional.empty())
+                            .ifPresent(warnings::add);
                 }
             } catch (SSLException e) {
                 String reason = String.valueOf(e.getMessage());
@@ -147,14 +149,28 @@ final class ListenerTlsCheck implements TlsCheck {
         X509Certificate[] authorities = next.servers().getAcceptedIssuers();
         X509Certificate before = kept.own().chain().getFirst();
         X509Certificate after = next.own().chain().getFirst();
-        if (before.getIssuerX500Principal().equals(after.getIssuerX500Principal())
-                && Arrays.equals(before.getExtensionValue(AUTHORITY_KEY_ID), after.getExtensionValue(AUTHORITY_KEY_ID))
-                && failure(kept, authorities).isEmpty()) {
-            Optional<String> reason = failure(next, authorities);
-            if (reason.isPresent()) {
-                throw new SSLException(reason.get() + "; append its intermediate CAs" + OVERRIDE);
-            }
+        Optional<String> reason = failure(next, authorities);
+        if (reason.isEmpty() || failure(kept, authorities).isPresent()) {
+            return;
         }
+        if (before.getIssuerX500Principal().equals(after.getIssuerX500Principal())
+                && Arrays.equals(
+                        before.getExtensionValue(AUTHORITY_KEY_ID), after.getExtensionValue(AUTHORITY_KEY_ID))) {
+            throw new SSLException(reason.get() + "; append its intermediate CAs" + OVERRIDE);
+        }
+        LoggerFactory.getLogger(ListenerTlsCheck.class)
+                .warn("clients that trust only the CA file will reject the new certificate: {}", reason.get());
+    }
+
+    /** Verifies the client port's chain if it names an issuer in the CA file, which clients then probably use too. */
+    private Optional<String> brokenChain(TlsMaterial material) {
+        X509Certificate[] authorities = material.servers().getAcceptedIssuers();
+        boolean namesOne = Arrays.stream(authorities)
+                .anyMatch(authority -> material.own().chain().stream()
+                        .anyMatch(link -> link.getIssuerX500Principal().equals(authority.getSubjectX500Principal())));
+        return namesOne && urls(Listener.CLIENT).anyMatch(ListenUrl::isTls)
+                ? failure(material, authorities).map(text -> "clients may reject this member's certificate: " + text)
+                : Optional.empty();
     }
 
     private static Optional<String> failure(TlsMaterial material, X509Certificate... trusted) {

@@ -1,6 +1,5 @@
 package dev.quoin.server.node;
 
-import dev.quoin.core.cluster.KnownMember;
 import dev.quoin.api.auth.Authenticator;
 import dev.quoin.api.auth.TlsMaterial;
 import dev.quoin.api.config.ConfigException;
@@ -10,7 +9,7 @@ import dev.quoin.api.storage.ReadView;
 import dev.quoin.api.storage.StorageException;
 import dev.quoin.api.support.HostNames;
 import dev.quoin.api.transport.UrlAuthority;
-import dev.quoin.core.cluster.ClusterTable;
+import dev.quoin.core.cluster.KnownMember;
 import dev.quoin.core.etcdformat.EtcdDirectory;
 import dev.quoin.core.etcdformat.Restored;
 import dev.quoin.core.peer.PeerDirectory;
@@ -107,8 +106,7 @@ final class StartupImport {
             writer.write(newData, newLog, etcd.identity(), store -> {
                 LogSeed seed = Restored.takeOver(etcd, store, bytes -> progress.show(bytes, size));
                 try (ReadView view = store.openView()) {
-                    requireVerifiable(
-                            KnownMember.all(view), etcd.identity().memberId(), authenticator);
+                    requireVerifiable(KnownMember.all(view), etcd.identity().memberId(), authenticator);
                 }
                 return seed;
             });

@@ -1,6 +1,5 @@
 package dev.quoin.transport.grpc;
 
-import dev.quoin.testkit.peer.EtcdNeighbour;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -21,6 +20,7 @@ import dev.quoin.testkit.auth.Authority;
 import dev.quoin.testkit.auth.ClearText;
 import dev.quoin.testkit.auth.IssuedCertificate;
 import dev.quoin.testkit.host.SimHost;
+import dev.quoin.testkit.peer.EtcdNeighbour;
 import dev.quoin.tests.harness.Poll;
 import dev.quoin.tests.harness.Ports;
 import io.netty.handler.ssl.util.InsecureTrustManagerFactory;

@@ -31,6 +31,14 @@ final class FileSet {
         return files;
     }
 
+    /** Reads only the CA file and the revocation list. */
+    static FileSet readTrust(Side side) throws BadFileException {
+        FileSet files = new FileSet();
+        files.add(side.trusted());
+        files.add(side.revoked());
+        return files;
+    }
+
     private void add(NamedFile file) throws BadFileException {
         if (file.isGiven() && !contents.containsKey(file.path())) {
             contents.put(file.path(), FileBytes.read(file));

@@ -37,6 +37,7 @@ public final class MaterialSource {
     private volatile LoadedMaterial current;
     private volatile @Nullable String fault;
     private @Nullable FileSet seen;
+    private @Nullable FileSet seenTrust;
     private volatile @Nullable Trial trial;
 
     /** The member's check, and the listeners that serve this material. */
@@ -88,6 +89,7 @@ public final class MaterialSource {
         } catch (BadFileException e) {
             seen = null;
             report(e.getMessage());
+            pollTrust();
             return false;
         }
     }
@@ -103,22 +105,28 @@ public final class MaterialSource {
             seen = found;
             return true;
         }
-        try {
-            take(found, same);
-        } catch (BadFileException refused) {
-            takeTrustOnly(found);
-            throw refused;
-        }
+        take(found, same);
         return false;
     }
 
     /** Loads the CAs and revocation lists alone, so that a refused certificate does not delay a revocation. */
-    private void takeTrustOnly(FileSet found) throws BadFileException {
-        FileSet mixed = found.withPairsOf(current.files(), side);
-        if (!mixed.isSameAs(current.files())) {
-            current = LoadedMaterial.of(
+    private void pollTrust() {
+        FileSet before = seenTrust;
+        seenTrust = null;
+        try {
+            FileSet mixed = FileSet.readTrust(side).withPairsOf(current.files(), side);
+            seenTrust = mixed;
+            if (before == null || !mixed.isSameAs(before) || mixed.isSameAs(current.files()) && validCasUnchanged()) {
+                return;
+            }
+            LoadedMaterial fresh = LoadedMaterial.of(
                     side, rules, mixed, now(), current.material().version() + 1);
+            requireHandshake(fresh.material());
+            current = fresh;
             LOG.atInfo().addKeyValue("listener", name).log("loaded only the CA certificates and revocation lists");
+        } catch (BadFileException e) {
+            // The caller has reported a fault, and reports this one when no other file is at fault.
+            LOG.debug("cannot load the CA certificates and revocation lists: {}", e.getMessage());
         }
     }
 

@@ -20,6 +20,7 @@ import java.nio.file.StandardCopyOption;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import javax.net.ssl.SSLException;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -119,6 +120,31 @@ final class MaterialSourceTest {
         assertThat(shown()).isEqualTo(first);
         assertThat(material.clients().getAcceptedIssuers()).containsExactly(authority.certificate());
         assertThat(material.version()).isEqualTo(2);
+    }
+
+    @Test
+    void removesCaWhileKeyIsMissing() throws IOException {
+        IssuedCertificate first = authority.certificate("a").issue();
+        write(directory, first, authority.pem() + Authority.named("removed").pem());
+        open(directory);
+        write(directory, first, authority.pem());
+        Files.delete(directory.resolve("tls.key"));
+        host.simulation().runFor(Duration.ofSeconds(5));
+        assertThat(opened.tls(Listener.CLIENT).orElseThrow().clients().getAcceptedIssuers())
+                .containsExactly(authority.certificate());
+    }
+
+    @Test
+    void keepsCasIfNewOnesFailTheHandshake() throws IOException {
+        IssuedCertificate first = authority.certificate("a").issue();
+        write(directory, first, authority.pem());
+        open(directory);
+        opened.checkReloadsWith((_, _) -> {
+            throw new SSLException("no cipher suite");
+        });
+        write(directory, first, authority.pem() + Authority.named("added").pem());
+        host.simulation().runFor(Duration.ofSeconds(5));
+        assertThat(opened.tls(Listener.CLIENT).orElseThrow().version()).isEqualTo(1);
     }
 
     @Test
