@@ -30,7 +30,11 @@ final class StaticPod {
         keys = Files.createDirectory(directory.resolve("pki"));
         Authority authority = Authority.named("etcd-ca");
         for (String name : List.of("server", "peer")) {
-            authority.certificate(name).hosts("127.0.0.1").issue().write(keys, name);
+            authority
+                    .certificate(name)
+                    .hosts("127.0.0.1", "10.0.0.1", "10.0.0.2", "10.0.0.3")
+                    .issue()
+                    .write(keys, name);
         }
         Files.writeString(keys.resolve("ca.crt"), authority.pem());
         for (int node = 1; node <= 3; node++) {

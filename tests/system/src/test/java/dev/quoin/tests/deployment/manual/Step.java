@@ -29,7 +29,7 @@ public record Step(String section, int line, List<String> machines, List<String>
 
     /** Returns a copy that also migrates from an old etcd release, which may be the only one that is installed. */
     public Step acceptingOldEtcd() {
-        return edited(line -> line.replace("--check --strict", "--check"));
+        return edited(line -> line.replaceAll("(?<!config )--check --strict", "--check"));
     }
 
     /** Returns a copy with each command edited. */
