@@ -58,7 +58,7 @@ class ArchiveIT {
                 .content()
                 .contains("rocksdbjni")
                 .containsPattern("jline .* BSD-3-Clause")
-.doesNotContain("unknown");
+                .doesNotContain("unknown");
     }
 
     /**
