@@ -132,11 +132,13 @@ public final class VolumePolicy implements VolumeAlarm, VolumeStatus {
         return response == SpaceRules.Response.ALARM;
     }
 
+    /** Returns false if the link to the leader has been down during this incident, which may explain failed polls. */
     private boolean reachesLeader(ConsensusStatus status) {
         return status.leaderId() != 0
                 && (status.leader()
                         || !context.consensus().needsQuorum()
-                        || monitor.viewSince(since).member(status.leaderId()).isConnected());
+                        || monitor.viewSince(since).member(status.leaderId()).connectedNanos()
+                                >= context.clock().nanoTime() - since);
     }
 
     private void stepAside(ClusterView view) {
