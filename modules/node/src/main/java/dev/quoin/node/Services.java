@@ -178,6 +178,7 @@ final class Services {
                 cluster.consensus,
                 cluster.reads,
                 cluster.role,
+                relay,
                 config.member().apiVersion(),
                 host.meters());
         pages = health;

@@ -6,6 +6,8 @@ import dev.quoin.core.cluster.Alarms;
 import dev.quoin.core.membership.MemberRole;
 import dev.quoin.core.membership.VolumeStatus;
 import dev.quoin.core.read.LinearizableReads;
+import dev.quoin.core.relay.Referrals;
+import dev.quoin.core.relay.Relay;
 import dev.quoin.core.store.Store;
 import dev.quoin.core.store.StoreView;
 import dev.quoin.protocol.rpc.AlarmMember;
@@ -21,6 +23,7 @@ final class Checks {
     private final ConsensusNode consensus;
     private final LinearizableReads reads;
     private final MemberRole role;
+    private final Relay relay;
 
     /** A health check. Its result is null on success, or else a one-line reason. */
     @FunctionalInterface
@@ -29,7 +32,8 @@ final class Checks {
         void check(Executor loop, Consumer<@Nullable String> reply);
     }
 
-    Checks(Store store, ConsensusNode consensus, LinearizableReads reads, MemberRole role) {
+    Checks(Store store, ConsensusNode consensus, LinearizableReads reads, MemberRole role, Relay relay) {
+        this.relay = relay;
         this.role = role;
         this.store = store;
         this.consensus = consensus;
@@ -58,7 +62,12 @@ final class Checks {
             reply.accept(trouble);
             return;
         }
-        reads.begin(loop, Priority.URGENT, () -> reply.accept(readNow()), error -> reply.accept(error.text()));
+        // A member that has just caught up refuses calls until its relay has noticed that.
+        reads.begin(
+                loop,
+                Priority.URGENT,
+                () -> reply.accept(relay.isStuck() ? Referrals.STUCK : readNow()),
+                error -> reply.accept(error.text()));
     }
 
     private @Nullable String readNow() {

@@ -10,6 +10,7 @@ import dev.quoin.core.cluster.ClusterTable;
 import dev.quoin.core.cluster.MemberVersion;
 import dev.quoin.core.membership.MemberRole;
 import dev.quoin.core.read.LinearizableReads;
+import dev.quoin.core.relay.Relay;
 import dev.quoin.core.store.Store;
 import dev.quoin.core.store.StoreView;
 import java.util.HashMap;
@@ -33,11 +34,12 @@ public final class HealthPages implements Pages {
             ConsensusNode consensus,
             LinearizableReads reads,
             MemberRole role,
+            Relay relay,
             String apiVersion,
             Meters meters) {
         this.store = store;
         this.apiVersion = apiVersion;
-        checks = new Checks(store, consensus, reads, role);
+        checks = new Checks(store, consensus, reads, role, relay);
         pages.put("/health", new HealthPage(checks, meters));
         new CheckList("livez", meters)
                 .add("serializable_read", checks::serializableRead)
