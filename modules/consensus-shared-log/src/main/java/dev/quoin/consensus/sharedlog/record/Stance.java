@@ -1,7 +1,7 @@
 package dev.quoin.consensus.sharedlog.record;
 
 /**
- * What a mark says about its writer's binding to the log that holds the mark.
+ * The binding of a mark's writer to the log that holds the mark.
  *
  * @param since the position from which the writing process has waited on this log, unless this is one of the constants
  * @param isFounder true if the writer has pledged its founding vote to this log

@@ -49,7 +49,7 @@ final class PeerLink {
     private boolean plain;
     /** True from the scheduling of a dial until it opens or fails, so that only one is in progress. */
     private boolean dialling = true;
-    /** Whether the member was connected when the latest dial began. Otherwise, it may only have started since. */
+    /** True if the member was connected when the latest dial began. Otherwise, it may only have started since. */
     private boolean wasHeard;
     /** The number of consecutive dials that failed while the member was connected. */
     private int failuresWhileHeard;
