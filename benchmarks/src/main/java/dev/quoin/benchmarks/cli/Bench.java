@@ -50,6 +50,7 @@ import picocli.CommandLine.Spec;
             "  table          Compares the backends with etcd under ten workloads.",
             "  costs          Measures the CPU cost of TLS, encryption and other options.",
             "  control-plane  Compares stores under a real Kubernetes control plane.",
+            "  ordinary       Compares small clusters with CPU limits and delays.",
             "  incidents      Counts failed and slow requests while a member has trouble.",
             "  applications   Checks that applications keep working during a lasting fault.",
             "  streams        Checks that new authenticated streams get a response.",

@@ -1,6 +1,8 @@
 package dev.quoin.benchmarks.cli;
 
 import dev.quoin.benchmarks.cluster.CapacitySearch;
+import dev.quoin.benchmarks.cluster.Round;
+import dev.quoin.benchmarks.cluster.Route;
 import dev.quoin.benchmarks.cluster.Settings;
 import dev.quoin.benchmarks.cluster.Trial;
 import dev.quoin.benchmarks.compare.Machine;
@@ -101,6 +103,20 @@ final class Cluster implements Callable<Integer> {
                     + "(default: one server at a time)")
     Duration turn = Duration.ZERO;
 
+    @Option(
+            names = "--together",
+            description = "run a light load on all servers at the same time; with --turn, only the warm-up")
+    boolean together;
+
+    @Option(
+            names = "--through",
+            split = ",",
+            paramLabel = "ROUTE",
+            defaultValue = "all",
+            description = "the members that receive writes and gets: all, leader or follower; several routes "
+                    + "alternate with each --turn (default: all)")
+    List<Route> routes = List.of();
+
     @Option(names = "--compact-every", description = "compaction interval; 0 for none (default: 5m)")
     Duration compactEvery = Duration.ofMinutes(5);
 
@@ -178,7 +194,7 @@ final class Cluster implements Callable<Integer> {
         String commandText = CommandText.of(command.getParent().getParseResult().originalArgs());
         ClusterReport report = new ClusterReport(commandText, machine, servers, new ArrayList<>(), new ArrayList<>());
         List<List<ServerSpec>> groups =
-                turn.isZero() ? specs.stream().map(List::of).toList() : List.of(specs);
+                turn.isZero() && !together ? specs.stream().map(List::of).toList() : List.of(specs);
         for (int round = 1; round <= rounds; round++) {
             for (List<ServerSpec> group : groups) {
                 report.results()
@@ -212,6 +228,11 @@ final class Cluster implements Callable<Integer> {
                 turn.isZero() || (!capacity && turn.toSeconds() >= 1 && turn.toDays() < 1),
                 "--turn must be at least 1s and below 24h, and cannot be combined with --capacity");
         require(members == 1 || members == 3, "--members must be 1 or 3, not " + members);
+        require(!together || !capacity, "--together and --capacity cannot be combined");
+        require(
+                routes.size() == 1 || (routes.size() > 1 && turn.isPositive()),
+                "--through needs one route, or several and --turn");
+        require(members > 1 || !routes.contains(Route.FOLLOWER), "--through follower needs --members 3");
         boolean incompressible = values.equals("incompressible");
         require(
                 incompressible || values.equals("recorded"),
@@ -228,6 +249,8 @@ final class Cluster implements Callable<Integer> {
                 warmUp,
                 duration,
                 turn,
+                together,
+                routes,
                 compactEvery,
                 listEvery,
                 pageSize,
@@ -276,7 +299,7 @@ final class Cluster implements Callable<Integer> {
         CommandLine command = Objects.requireNonNull(spec).commandLine();
         BiConsumer<String, String> progress = (label, line) ->
                 command.getErr().println("round " + round + ", " + label + ", " + size + " nodes: " + line);
-        List<Run> runs = Trial.run(settings, servers, round, size, progress);
+        List<Run> runs = Round.run(settings, servers, round, size, progress);
         for (Run run : runs) {
             Double p99 = run.figures().get(ClusterReport.LEASE_P99);
             progress.accept(

@@ -11,6 +11,8 @@ import org.jspecify.annotations.Nullable;
  * @param pods the number of stored pods, or null to derive it from the number of nodes
  * @param historyGigabytes the history to load, or null for the writes of one compaction interval
  * @param turn how long a server gets the load while the others wait, if several run at once
+ * @param together whether all servers get the load at the same time; with turns, only during the warm-up
+ * @param routes the routes of successive turns
  * @param compactEvery the compaction interval, or zero for no compactions
  * @param listEvery the interval between full lists, or zero for no lists
  * @param prefix the command that runs each member, or an empty list
@@ -25,6 +27,8 @@ public record Settings(
         Duration warmUp,
         Duration duration,
         Duration turn,
+        boolean together,
+        List<Route> routes,
         Duration compactEvery,
         Duration listEvery,
         int pageSize,
@@ -32,6 +36,11 @@ public record Settings(
         Path folder,
         boolean keepData,
         boolean stopAtFailure) {
+    /** Returns true if the counters of the disk and the load generator include the loads of other servers. */
+    boolean measuresTogether() {
+        return together && turn.isZero();
+    }
+
     Timing timing() {
         return new Timing(warmUp, duration, compactEvery, listEvery, pageSize, historyGigabytes == null);
     }

@@ -62,10 +62,12 @@ final class Traffic {
     private final long measuredFrom;
     private final WatchDelays watchDelays;
     private final List<Histogram> leaseNanosByMinute;
+    private final Histogram leaseNanosOfTurn = new Histogram(3);
     private final Histogram lateNanos = new Histogram(2);
     private final Map<String, Long> errors = new TreeMap<>();
 
     private final List<Duration> compactions = new ArrayList<>();
+    private List<GrpcConnection> targets = List.of();
     private int outstanding;
     private int runningMaintenance;
     private long revision;
@@ -106,8 +108,12 @@ final class Traffic {
                 .toList();
     }
 
-    /** Starts the load, which runs until the returned future is canceled. The future ends early only after a bug. */
-    Future<?> start() {
+    /**
+     * Starts the load, which runs until the returned future is canceled. The future ends early only after a bug.
+     *
+     * @param route the connections of the API servers that send writes and gets
+     */
+    Future<?> start(List<GrpcConnection> route) {
         for (GrpcConnection connection : apiServers) {
             connection.start(new WatchStream(
                     revision + 1, event -> watchDelays.received(event, schedule.now()), error -> fail(error, 1)));
@@ -122,11 +128,13 @@ final class Traffic {
         }
         duringMeasurement(timing.compactEvery(), 0.2, this::compact);
         duringMeasurement(timing.listEvery(), 0.6, planned -> list(planned, PODS, 0, 0));
-        return resume();
+        return resume(route);
     }
 
     /** Continues the load where it was canceled. Call it only if {@link #isDrained}, because it sets the clock back. */
-    Future<?> resume() {
+    Future<?> resume(List<GrpcConnection> route) {
+        targets = route;
+        leaseNanosOfTurn.reset();
         ScheduledFuture<?> ticks = maintenance
                 .executor()
                 .scheduleAtFixedRate(this::tick, START_NANOS, Schedule.TICK_NANOS, TimeUnit.NANOSECONDS);
@@ -167,6 +175,7 @@ final class Traffic {
                 int minute = Math.clamp((planned - measuredFrom) / MINUTE_NANOS, 0, leaseNanosByMinute.size() - 1);
                 long nanos = schedule.now() - planned;
                 leaseNanosByMinute.get(minute).recordValue(nanos);
+                leaseNanosOfTurn.recordValue(nanos);
                 slowLeases += nanos >= SLOW_NANOS ? 1 : 0;
             }
         });
@@ -261,7 +270,7 @@ final class Traffic {
     }
 
     private GrpcConnection anyApiServer() {
-        return apiServers.get(random.nextInt(API_SERVERS));
+        return targets.get(random.nextInt(targets.size()));
     }
 
     /** Sends a request with the next flush. Calls {@code onResponse} only if the status is OK. */
@@ -361,7 +370,7 @@ final class Traffic {
             leaseNanos.add(minute);
             worstMinute = Math.max(worstMinute, minute.getValueAtPercentile(99));
         }
-        putTime(figures, "Lease update p50, ms", leaseNanos.getValueAtPercentile(50), 1e6);
+        putTime(figures, ClusterReport.LEASE_P50, leaseNanos.getValueAtPercentile(50), 1e6);
         putTime(figures, ClusterReport.LEASE_P99, leaseNanos.getValueAtPercentile(99), 1e6);
         putTime(figures, "Lease update p99 of the worst minute, ms", worstMinute, 1e6);
         putTime(figures, "watch delay p50, ms", watchDelays.nanos.getValueAtPercentile(50), 1e6);
@@ -369,6 +378,13 @@ final class Traffic {
         putTime(figures, "delay in the load generator p99, ms", lateNanos.getValueAtPercentile(99), 1e6);
         putTime(figures, "longest full list, s", longestListNanos, 1e9);
         putTime(figures, "longest compaction, s", longestCompactionNanos, 1e9);
+        return figures;
+    }
+
+    /** Returns the measurements since the load was last started or resumed. */
+    Map<String, Double> turnFigures() {
+        Map<String, Double> figures = new LinkedHashMap<>();
+        putTime(figures, ClusterReport.LEASE_P50, leaseNanosOfTurn.getValueAtPercentile(50), 1e6);
         return figures;
     }
 

@@ -16,19 +16,15 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.OptionalLong;
-import java.util.Random;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import java.util.concurrent.Future;
-import java.util.function.BiConsumer;
 import java.util.function.Consumer;
-import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /** Measures one server at one cluster size, starting with an empty store. Not thread-safe. */
@@ -39,7 +35,6 @@ public final class Trial implements AutoCloseable {
     private static final Duration POLL = Duration.ofMillis(500);
     private static final Duration DRAIN_POLL = Duration.ofMillis(10);
     private static final Duration QUIET_POLL = Duration.ofMillis(100);
-    private static final Duration ENDLESS = Duration.ofDays(365);
     private static final int POLLS_PER_PEER_SAMPLE = 10;
     private static final Duration DRAIN_LIMIT = Duration.ofSeconds(30);
 
@@ -52,8 +47,7 @@ public final class Trial implements AutoCloseable {
     /** A member that waits for its disk can look idle in a single poll. */
     private static final int IDLE_POLLS = 4;
 
-    private static final double KIB = 1024;
-    private static final double MIB = 1024 * KIB;
+    private static final double MIB = 1024 * 1024;
 
     private final Settings settings;
     private final Rates rates;
@@ -68,6 +62,7 @@ public final class Trial implements AutoCloseable {
     private final Map<String, Double> cpuByThread = new LinkedHashMap<>();
     private final Map<String, Long> errors = new TreeMap<>();
     private final List<Map<String, Double>> minutes = new ArrayList<>();
+    private final List<ClusterReport.Turn> turns = new ArrayList<>();
     private @Nullable Traffic loaded;
     private @Nullable Usage start;
     private @Nullable Usage minuteStart;
@@ -100,55 +95,7 @@ public final class Trial implements AutoCloseable {
         peers = new TcpTraffic(settings.members() > 1 ? home.peerPorts() : List.<Integer>of());
     }
 
-    /**
-     * Runs a trial on each server. The servers take turns in random order, so that a change in the machine's speed
-     * affects them alike. A turn includes the background work that follows it. If a member exits or loading fails, the
-     * server's result has that error and lacks most figures.
-     *
-     * @param progress receives a server's label and a line at the start of each phase
-     * @throws IOException if a server does not start
-     */
-    public static List<ClusterReport.Run> run(
-            Settings settings, List<ServerSpec> specs, int round, int nodes, BiConsumer<String, String> progress)
-            throws IOException, InterruptedException {
-        Rates rates = Rates.of(nodes, settings.pods());
-        List<Trial> trials = new ArrayList<>();
-        try {
-            for (ServerSpec spec : specs) {
-                trials.add(start(settings, rates, spec, line -> progress.accept(spec.label(), line)));
-                trials.getLast().prepare();
-            }
-            // Move the long-lived arrays to the old generation, so that copying them does not pause the load.
-            System.gc();
-            List<Trial> running = new ArrayList<>(trials);
-            Random random = new Random(round);
-            Duration until = settings.warmUp().negated();
-            while (!running.isEmpty()) {
-                until = until.plus(settings.turn().isZero() ? ENDLESS : settings.turn());
-                Collections.shuffle(running, random);
-                for (Trial trial : running) {
-                    trial.takeTurn(until);
-                }
-                running.removeIf(trial -> trial.isOver);
-            }
-            return IntStream.range(0, specs.size())
-                    .mapToObj(i -> trials.get(i).result(round, specs.get(i).label(), nodes))
-                    .toList();
-        } finally {
-            closeAll(trials);
-        }
-    }
-
-    private static void closeAll(List<Trial> trials) throws IOException {
-        if (!trials.isEmpty()) {
-            try (Trial _ = trials.getFirst()) {
-                closeAll(trials.subList(1, trials.size()));
-            }
-        }
-    }
-
-    private static Trial start(Settings settings, Rates rates, ServerSpec spec, Consumer<String> progress)
-            throws IOException {
+    static Trial start(Settings settings, Rates rates, ServerSpec spec, Consumer<String> progress) throws IOException {
         ServerHome home = ServerHome.likeKubeadm(spec, settings.folder(), settings.members(), settings.prefix());
         GrpcConnector connector = new GrpcConnector(1);
         try {
@@ -182,7 +129,7 @@ public final class Trial implements AutoCloseable {
         }
     }
 
-    private void prepare() throws InterruptedException {
+    void prepare() throws InterruptedException {
         try {
             connect(process.addresses());
             loaded = load(new ClusterState(Recording.read(), rates, settings.incompressible()));
@@ -236,18 +183,19 @@ public final class Trial implements AutoCloseable {
         }
     }
 
-    /** Runs the load until the measured time is {@code until}, or until the trial is over. */
-    private void takeTurn(Duration until) throws IOException, InterruptedException {
+    /**
+     * Runs the load until the measured time is {@code until}, or until the trial is over. A turn includes the
+     * background work that follows it.
+     */
+    void takeTurn(Duration until, Route route) throws IOException, InterruptedException {
         Traffic traffic = loaded;
-        if (traffic == null || (paused != null && paused.nanos() >= until.toNanos())) {
+        if (traffic == null || isOver || (paused != null && paused.nanos() >= until.toNanos())) {
             return;
         }
         try {
-            Future<?> ticks = begin(traffic);
-            Usage end;
+            Future<?> ticks = begin(traffic, route.select(connections.subList(0, Traffic.API_SERVERS)));
             try {
                 isOver = awaitEndOfTurn(traffic, until);
-                end = usage(traffic);
                 if (ticks.isDone()) {
                     throw new IllegalStateException("the load generator failed: " + ticks.exceptionNow());
                 }
@@ -255,14 +203,18 @@ public final class Trial implements AutoCloseable {
                 ticks.cancel(false);
             }
 
+            Usage end = usage(traffic);
             boolean isDrained = drain(traffic);
             if (isOver) {
                 finish(traffic, Objects.requireNonNull(start), end);
             } else if (!isDrained) {
                 throw new IOException("responses or events are missing after a turn");
-            } else {
+            }
+            if (settings.turn().isPositive()) {
                 awaitQuiet();
-                paused = usage(traffic).at(end.nanos());
+                Usage quiet = usage(traffic).at(end.nanos());
+                addTurn(traffic, until.minus(settings.turn()), route, quiet);
+                paused = quiet;
             }
         } catch (IOException e) {
             // Without its failures, a member that has exited would look better than an overloaded one.
@@ -271,14 +223,24 @@ public final class Trial implements AutoCloseable {
         }
     }
 
-    private Future<?> begin(Traffic traffic) throws IOException, InterruptedException {
+    private void addTurn(Traffic traffic, Duration from, Route route, Usage after)
+            throws IOException, InterruptedException {
+        if (!from.isNegative()) {
+            Map<String, Double> turn = onLoop(traffic::turnFigures);
+            turn.putAll(after.minus(paused == null ? Objects.requireNonNull(start) : paused)
+                    .perWrite());
+            turns.add(new ClusterReport.Turn(from.toMillis(), route.toString(), turn));
+        }
+    }
+
+    private Future<?> begin(Traffic traffic, List<GrpcConnection> targets) throws IOException, InterruptedException {
         Usage before = paused;
         if (before == null) {
             progress.accept("warming up");
-            return onLoop(traffic::start);
+            return onLoop(() -> traffic.start(targets));
         }
         waiting = totalUsage(traffic).minus(before).at(0);
-        return onLoop(traffic::resume);
+        return onLoop(() -> traffic.resume(targets));
     }
 
     private void awaitQuiet() throws IOException, InterruptedException {
@@ -372,16 +334,17 @@ public final class Trial implements AutoCloseable {
     }
 
     private Usage totalUsage(Traffic traffic) throws IOException, InterruptedException {
+        Duration measured = onLoop(traffic::measured);
         peers.sample();
         return new Usage(
-                onLoop(traffic::measured).toNanos(),
+                measured.toNanos(),
                 onLoop(traffic::writes),
                 servers.cpuNanos(),
                 new ProcessUsage(ProcessHandle.current().pid(), false).cpuNanos(),
                 servers.cpuNanosByThread(),
                 servers.wakeUps(),
                 servers.writeBytes(),
-                BlockDevice.writtenBytes(settings.folder()),
+                settings.measuresTogether() ? OptionalLong.empty() : BlockDevice.writtenBytes(settings.folder()),
                 peers.bytes());
     }
 
@@ -390,33 +353,30 @@ public final class Trial implements AutoCloseable {
         double writes = (double) Math.max(1, after.writes() - before.writes());
         figures.put("measured time, s", seconds);
         figures.put("writes/s", (after.writes() - before.writes()) / seconds);
-        figures.put(ClusterReport.CPU, (after.serverCpu() - before.serverCpu()) / 1e3 / writes);
-        figures.put("CPU per write, load generator, µs", (after.generatorCpu() - before.generatorCpu()) / 1e3 / writes);
+        figures.putAll(after.minus(before).perWrite());
+        if (!settings.measuresTogether()) {
+            figures.put(
+                    "CPU per write, load generator, µs", (after.generatorCpu() - before.generatorCpu()) / 1e3 / writes);
+        }
         if (paused != null) {
             figures.put(
                     "excluded CPU between turns, per write, µs",
                     (waiting.serverCpu() - waitingCpuAtStart) / 1e3 / writes);
         }
-        figures.put("wake-ups per write, all members", (after.wakeUps() - before.wakeUps()) / writes);
-        addBytes("disk writes per write, block device, KiB", before.deviceBytes(), after.deviceBytes(), writes);
-        figures.put("write_bytes per write, KiB", (after.processBytes() - before.processBytes()) / KIB / writes);
-        addBytes("peer traffic per write, KiB", before.peerBytes(), after.peerBytes(), writes);
         ThreadGroups.used(before.threadCpu(), after.threadCpu())
                 .forEach((group, nanos) -> cpuByThread.put(group, nanos / 1e3 / writes));
     }
 
-    private void addBytes(String name, OptionalLong before, OptionalLong after, double writes) {
-        if (before.isPresent() && after.isPresent()) {
-            figures.put(name, (after.getAsLong() - before.getAsLong()) / KIB / writes);
-        }
+    boolean isOver() {
+        return isOver;
     }
 
-    private ClusterReport.Run result(int round, String label, int nodes) {
+    ClusterReport.Run result(int round, String label, int nodes) {
         long failures = errors.values().stream().mapToLong(Long::longValue).sum();
         Map<String, Double> all = new LinkedHashMap<>();
         all.put("failed requests", (double) failures);
         all.putAll(figures);
-        return new ClusterReport.Run(round, label, nodes, all, cpuByThread, errors, minutes);
+        return new ClusterReport.Run(round, label, nodes, all, cpuByThread, errors, minutes, turns);
     }
 
     private static boolean isWithin(Duration limit, long sinceNanos) {

@@ -1,6 +1,8 @@
 package dev.quoin.benchmarks.cluster;
 
 import dev.quoin.benchmarks.proc.ThreadGroups;
+import dev.quoin.benchmarks.report.ClusterReport;
+import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.OptionalLong;
 
@@ -16,6 +18,20 @@ record Usage(
         OptionalLong deviceBytes,
         OptionalLong peerBytes) {
     static final Usage NONE = new Usage(0, 0, 0, 0, Map.of(), 0, 0, OptionalLong.empty(), OptionalLong.empty());
+
+    private static final double KIB = 1024;
+
+    /** Returns the servers' costs of a period by name. */
+    Map<String, Double> perWrite() {
+        double count = (double) Math.max(1, writes);
+        Map<String, Double> costs = new LinkedHashMap<>();
+        costs.put(ClusterReport.CPU, serverCpu / 1e3 / count);
+        costs.put("wake-ups per write, all members", wakeUps / count);
+        deviceBytes.ifPresent(bytes -> costs.put("disk writes per write, block device, KiB", bytes / KIB / count));
+        costs.put("write_bytes per write, KiB", processBytes / KIB / count);
+        peerBytes.ifPresent(bytes -> costs.put("peer traffic per write, KiB", bytes / KIB / count));
+        return costs;
+    }
 
     Usage minus(Usage other) {
         return new Usage(

@@ -7,6 +7,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.Function;
+import java.util.stream.IntStream;
 
 /**
  * The results of {@code bench cluster} or {@code bench upkeep}.
@@ -17,6 +18,9 @@ import java.util.function.Function;
  */
 public record ClusterReport(
         String command, Map<String, String> machine, List<ServerInfo> servers, List<Run> results, List<Run> probes) {
+    /** The name of the figure for the median latency. */
+    public static final String LEASE_P50 = "Lease update p50, ms";
+
     /** The name of the figure that limits the capacity. */
     public static final String LEASE_P99 = "Lease update p99, ms";
 
@@ -35,6 +39,7 @@ public record ClusterReport(
      * @param cpuByThread the CPU per write in µs, by thread group
      * @param errors the number of failures by error
      * @param minutes the figures of each full minute of a trial, by name
+     * @param turns the turns that began after the warm-up
      */
     public record Run(
             int round,
@@ -43,8 +48,9 @@ public record ClusterReport(
             Map<String, Double> figures,
             Map<String, Double> cpuByThread,
             Map<String, Long> errors,
-            List<Map<String, Double>> minutes) {
-        /** Creates a run without figures by minute. */
+            List<Map<String, Double>> minutes,
+            List<Turn> turns) {
+        /** Creates a run without figures by minute or turn. */
         public Run(
                 int round,
                 String server,
@@ -52,9 +58,17 @@ public record ClusterReport(
                 Map<String, Double> figures,
                 Map<String, Double> cpuByThread,
                 Map<String, Long> errors) {
-            this(round, server, nodes, figures, cpuByThread, errors, List.of());
+            this(round, server, nodes, figures, cpuByThread, errors, List.of(), List.of());
         }
     }
+
+    /**
+     * The measurements of one turn.
+     *
+     * @param startMillis the planned start, as the time under load since the warm-up
+     * @param through the members that received the writes and gets
+     */
+    public record Turn(long startMillis, String through, Map<String, Double> figures) {}
 
     /** Returns the tables, followed by the errors and warnings. */
     public String text() {
@@ -64,7 +78,12 @@ public record ClusterReport(
         if (minutes >= 2 * PARTS) {
             tables.add(byMinute(0, minutes / PARTS));
             tables.add(byMinute(minutes - minutes / PARTS, minutes));
+        } else if (minutes > 1) {
+            IntStream.range(0, minutes)
+                    .forEach(minute -> tables.add(comparison(
+                            "Minute " + (minute + 1), run -> run.minutes().get(minute))));
         }
+        tables.addAll(new TurnTables(this).tables());
         for (ServerInfo server : servers) {
             Grid threads = threads(server.label());
             if (!threads.rows().isEmpty()) {
@@ -87,19 +106,23 @@ public record ClusterReport(
     }
 
     Grid comparison() {
+        return comparison("Kubernetes cluster", Run::figures);
+    }
+
+    private Grid comparison(String title, Function<Run, Map<String, Double>> table) {
         List<String> labels = servers.stream().map(ServerInfo::label).toList();
         List<String> others = labels.subList(1, labels.size());
         List<String> header = new ArrayList<>(List.of(""));
         header.addAll(labels);
         others.forEach(label -> header.add(label + " / " + labels.getFirst()));
         List<List<String>> rows = new ArrayList<>();
-        for (String name : names(results, Run::figures)) {
+        for (String name : names(results, table)) {
             List<String> row = new ArrayList<>(List.of(name));
-            labels.forEach(label -> row.add(cell(values(runsOf(label), Run::figures, name))));
-            others.forEach(label -> row.add(ratioCell(ratios(label, labels.getFirst(), name))));
+            labels.forEach(label -> row.add(cell(values(runsOf(label), table, name))));
+            others.forEach(label -> row.add(ratioCell(ratios(label, labels.getFirst(), table, name))));
             rows.add(row);
         }
-        return new Grid("Kubernetes cluster: median (lowest to highest round)", header, rows);
+        return new Grid(title + ": median (lowest to highest round)", header, rows);
     }
 
     /**
@@ -147,17 +170,17 @@ public record ClusterReport(
         return new Grid("CPU of " + label + " by thread group", List.of("threads", "µs per write"), rows);
     }
 
-    private List<Run> runsOf(String label) {
+    List<Run> runsOf(String label) {
         return results.stream().filter(run -> run.server().equals(label)).toList();
     }
 
     /** Returns the ratio of each round in which both servers have the figure. */
-    private List<Double> ratios(String label, String baseline, String name) {
+    private List<Double> ratios(String label, String baseline, Function<Run, Map<String, Double>> table, String name) {
         List<Double> ratios = new ArrayList<>();
         for (Run run : runsOf(label)) {
             for (Run base : runsOf(baseline)) {
-                Double value = run.figures().get(name);
-                Double divisor = base.figures().get(name);
+                Double value = table.apply(run).get(name);
+                Double divisor = table.apply(base).get(name);
                 if (run.round() == base.round() && value != null && divisor != null && divisor > 0) {
                     ratios.add(value / divisor);
                 }
@@ -202,7 +225,7 @@ public record ClusterReport(
                 : number(median.value()) + " (" + number(median.min()) + " to " + number(median.max()) + ")";
     }
 
-    private static String number(double value) {
+    static String number(double value) {
         if (value >= 100 || value == Math.rint(value)) {
             return String.format(Locale.ROOT, "%,.0f", value);
         }

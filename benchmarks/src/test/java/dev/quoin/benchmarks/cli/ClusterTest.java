@@ -11,6 +11,7 @@ import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -64,6 +65,21 @@ class ClusterTest {
         assertThat(out.toString()).contains(ClusterReport.LEASE_P99, "CPU of etcd by thread group");
     }
 
+    @Test
+    void alternatesRoutesAfterSharedWarmUp() {
+        String peers = System.getenv("QUOIN_PEER_BIN");
+        assumeThat(peers).as("QUOIN_PEER_BIN").isNotNull();
+
+        int code = run("--compare etcd=" + peers + ",other=" + peers + " --members 3 --nodes 100 --pods 100 "
+                + "--compact-every 0 --list-every 0 --together --warmup 1s --turn 1s --through leader,follower "
+                + "--duration 4s --rounds 1 --work-dir " + directory);
+
+        assertThat(code).as("%s%s", err, out).isZero();
+        assertThat(out.toString())
+                .contains("Turns through leader", "Turns through follower")
+                .doesNotContain("Turns through all");
+    }
+
     @ParameterizedTest
     @CsvSource(
             delimiter = '|',
@@ -72,6 +88,8 @@ class ClusterTest {
                 "--values random      | --values must be recorded or incompressible, not random",
                 "--capacity --nodes 0 | --nodes must be from 100 to 200000",
                 "--turn 10ms          | --turn must be at least 1s and below 24h, and cannot be combined with --capacity",
+                "--through follower   | --through follower needs --members 3",
+                "--through all,leader | --through needs one route, or several and --turn",
                 "--duration 0         | --duration must be at least 1s and below 24h",
             })
     void rejectsInvalidOptionsWithOneLineError(String arguments, String message) {
