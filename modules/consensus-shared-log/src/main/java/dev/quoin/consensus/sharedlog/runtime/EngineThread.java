@@ -87,7 +87,7 @@ final class EngineThread implements EngineInbox, Leadership.Steps {
                 .gauge(
                         "quoin_shared_log_mismatch",
                         "Whether the shared log lacks records that this member's state covers (1) or not (0).",
-                        () -> feeder.isMismatched() ? 1 : 0);
+                        () -> feeder.continuity().isMismatched() ? 1 : 0);
         context.host()
                 .meters()
                 .gauge("quoin_shared_log_records", "The number of records that the shared log retains.", () ->
@@ -123,7 +123,7 @@ final class EngineThread implements EngineInbox, Leadership.Steps {
 
     /** Returns true if the log is the cluster's, as far as this member can tell. */
     private boolean mayServe() {
-        return feeder.isBound() && splits.obstacle().isEmpty();
+        return feeder.binding().isBound() && splits.obstacle().isEmpty();
     }
 
     /** Returns true if this member may lead. One that has stopped applying must not. */
@@ -204,22 +204,25 @@ final class EngineThread implements EngineInbox, Leadership.Steps {
     /** Returns true if no leader may be appending the records that this member needs before it can serve. */
     private boolean awaitsAdmission() {
         return !feeder.transfer().isWaiting()
-                && (!feeder.isBound() || !feeder.progress().numbering().isKnown());
+                && (!feeder.binding().isBound()
+                        || !feeder.progress().numbering().isKnown());
     }
 
     private void compareLogs(long now) {
         splits.tick(
                 now,
                 caughtUp
-                        && feeder.isBound()
+                        && feeder.binding().isBound()
                         && !feeder.hasEnded()
                         && !feeder.transfer().isWaiting()
                         && feeder.outage().message().isEmpty());
-        String obstacle = feeder.isBound() ? splits.obstacle() : feeder.obstacle();
+        String obstacle = feeder.binding().isBound()
+                ? splits.obstacle()
+                : feeder.binding().obstacle();
         if (obstacle.isEmpty()) {
             unobstructedAt = now;
             refusal.over(now);
-        } else if (feeder.isBound() || now - unobstructedAt > options.electionNanos()) {
+        } else if (feeder.binding().isBound() || now - unobstructedAt > options.electionNanos()) {
             refusal.failed(new ClusterException(Reason.REJECTED, obstacle), now);
         }
     }

@@ -2,7 +2,6 @@ package dev.quoin.consensus.sharedlog.runtime;
 
 import dev.quoin.api.config.ConfigException;
 import dev.quoin.api.consensus.ConsensusContext;
-import dev.quoin.api.consensus.Membership;
 import dev.quoin.api.host.Agent;
 import dev.quoin.api.log.LogBatch;
 import dev.quoin.api.log.SharedLog;
@@ -12,12 +11,8 @@ import dev.quoin.api.peer.Completion;
 import dev.quoin.consensus.sharedlog.order.CheckpointStore;
 import dev.quoin.consensus.sharedlog.order.History;
 import dev.quoin.consensus.sharedlog.order.LogApplier;
-import dev.quoin.consensus.sharedlog.order.OrderListener;
 import dev.quoin.consensus.sharedlog.order.Progress;
-import dev.quoin.consensus.sharedlog.place.Mismatch;
-import dev.quoin.consensus.sharedlog.record.LogRecord;
 import dev.quoin.consensus.sharedlog.record.Mark;
-import dev.quoin.consensus.sharedlog.record.Stance;
 import dev.quoin.consensus.sharedlog.record.Writer;
 import java.io.IOException;
 import java.util.ArrayDeque;
@@ -28,10 +23,9 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 
 /** Applies records on the apply thread, and reads the next batch while the current one is applied. */
-final class LogFeeder implements OrderListener, LogInput.Reader, StateTransfer.Listener {
+final class LogFeeder implements LogInput.Reader {
     private static final int INBOX = 1024;
     private static final int MAX_READ_AHEAD = 2;
-    private static final long PROBE_NANOS = 1_000_000_000;
     private static final long SCAN_NANOS = 100_000_000;
 
     private final ConsensusContext context;
@@ -41,6 +35,8 @@ final class LogFeeder implements OrderListener, LogInput.Reader, StateTransfer.L
     private final History history = new History();
     private final CloneDetector clones;
     private final Admission admission;
+    private final LogBinding binding;
+    private final Continuity continuity;
     private final RecoveryHandler recovery;
     private final LogApplier order;
     private final Agent agent;
@@ -55,16 +51,6 @@ final class LogFeeder implements OrderListener, LogInput.Reader, StateTransfer.L
     private volatile boolean ended;
 
     private volatile Progress progress;
-    private volatile boolean mismatched;
-
-    /** The stance of {@link #admission}, after the binding that it states has become durable. */
-    private volatile Stance stance = Stance.VISITING;
-
-    /** True once this process has continued its state from a log. */
-    private volatile boolean hasFollowed;
-
-    /** True if the log was too short. Unlike the saved flag, this covers an empty or different log. */
-    private boolean sawShortLog;
 
     LogFeeder(
             ConsensusContext context,
@@ -79,13 +65,17 @@ final class LogFeeder implements OrderListener, LogInput.Reader, StateTransfer.L
         this.checkpoint = checkpoint;
         clones = new CloneDetector(self, history);
         admission = new Admission(self, log, checkpoint);
-        order = new LogApplier(context.identity().clusterId(), self, context.stateMachine(), checkpoint, history, this);
+        binding = new LogBinding(this, engine, checkpoint, admission);
+        continuity = new Continuity(this, checkpoint);
+        trimmer = new Trimmer(log, options);
+        RecordEffects effects = new RecordEffects(self, this, engine, checkpoint, admission, trimmer, clones);
+        order = new LogApplier(
+                context.identity().clusterId(), self, context.stateMachine(), checkpoint, history, effects);
         progress = order.progress();
         agent = context.host().startAgent("shared-log-apply", INBOX, () -> {});
-        input = new LogInput(log, agent, context.host().clock(), history, this, options.electionNanos());
-        trimmer = new Trimmer(log, options);
+        input = new LogInput(log, agent, context.host().clock(), history, this, continuity, options.electionNanos());
         durability = new Durability(checkpoint, order.checksums(), options.catchUpEntries());
-        transfer = new StateTransfer(context, self, options, checkpoint, agent, engine, order.lineage(), this);
+        transfer = new StateTransfer(context, self, options, checkpoint, agent, engine, order.lineage(), continuity);
         recovery = new RecoveryHandler(context.identity(), this, input, order.checksums());
     }
 
@@ -100,59 +90,14 @@ final class LogFeeder implements OrderListener, LogInput.Reader, StateTransfer.L
         }
     }
 
-    boolean hasFollowed() {
-        return hasFollowed;
-    }
-
     /** Forgets the old log, and reads the configured one from its start. */
     void leaveLog(boolean joinOnly) {
         save(() -> checkpoint.saveJoinOnly(joinOnly));
         save(joinOnly ? admission::unbind : admission::bind);
         save(() -> checkpoint.leaveLog(progress.applied()));
         trimmer.leaveLog();
-        sawShortLog = false;
+        continuity.leaveLog();
         resume();
-    }
-
-    boolean mayOnlyJoin() {
-        return checkpoint.mayOnlyJoin();
-    }
-
-    /** Lets this member serve from the configured log, and found it if necessary, at the operator's request. */
-    void bind() {
-        save(admission::bind);
-        save(() -> checkpoint.saveJoinOnly(false));
-        publishStance();
-    }
-
-    /** Gives up the binding, and runs a task when that is durable. */
-    void unbind(Runnable done) {
-        stance = Stance.VISITING;
-        save(admission::unbind);
-        Tasks.deliver(agent, done);
-    }
-
-    /** Returns what this member's marks say about its binding. Thread-safe. */
-    Stance stance() {
-        return stance;
-    }
-
-    boolean areAllUpgraded() {
-        return checkpoint.binding().allUpgraded();
-    }
-
-    boolean isBound() {
-        return stance.equals(Stance.BOUND);
-    }
-
-    /** Returns the reason why this member is not bound, or an empty string. Thread-safe. */
-    String obstacle() {
-        return admission.obstacle();
-    }
-
-    /** Records the members' common format level. Thread-safe. */
-    void allowFormats(int level) {
-        agent.offer(() -> save(() -> admission.formatsReported(level, progress.membership())));
     }
 
     @Nullable
@@ -169,17 +114,6 @@ final class LogFeeder implements OrderListener, LogInput.Reader, StateTransfer.L
         });
     }
 
-    @Override
-    public boolean needsProof() {
-        return (sawShortLog || checkpoint.wasContradicted())
-                && progress.applied() >= progress.numbering().lastFounder();
-    }
-
-    /** Returns true if the log lacks records that the state covers. Thread-safe. */
-    boolean isMismatched() {
-        return mismatched || input.isTooShort();
-    }
-
     boolean isInDoubt() {
         return input.isInDoubt();
     }
@@ -194,7 +128,7 @@ final class LogFeeder implements OrderListener, LogInput.Reader, StateTransfer.L
 
     /** Returns the number of records in the log, or 0 before the first read. Thread-safe. */
     long retained() {
-        return hasFollowed ? Math.max(0, progress.position() - trimmer.deleted()) : 0;
+        return continuity.hasFollowed() ? Math.max(0, progress.position() - trimmer.deleted()) : 0;
     }
 
     /**
@@ -230,6 +164,30 @@ final class LogFeeder implements OrderListener, LogInput.Reader, StateTransfer.L
         return transfer;
     }
 
+    LogBinding binding() {
+        return binding;
+    }
+
+    Continuity continuity() {
+        return continuity;
+    }
+
+    LogApplier order() {
+        return order;
+    }
+
+    LogInput input() {
+        return input;
+    }
+
+    Durability durability() {
+        return durability;
+    }
+
+    Agent agent() {
+        return agent;
+    }
+
     long trimmed() {
         return trimmer.trimmed();
     }
@@ -244,87 +202,7 @@ final class LogFeeder implements OrderListener, LogInput.Reader, StateTransfer.L
         trimmer.markTrimmed(first - 1);
     }
 
-    @Override
-    public void endsBefore(long position) {
-        if (position > order.covered()) {
-            rewind();
-        } else if (progress.numbering().isKnown()) {
-            sawShortLog = true;
-            saveContradiction();
-        }
-    }
-
-    private void saveContradiction() {
-        if (!checkpoint.wasContradicted()) {
-            input.ifSameLog(() -> save(() -> checkpoint.saveContradicted(true)));
-        }
-    }
-
-    @Override
-    public boolean isOwnLog(LogBatch start) {
-        return order.isOwnLog(start);
-    }
-
-    @Override
-    public void differs(Mismatch found) {
-        if (found.position() > order.covered()) {
-            rewind();
-        } else {
-            mismatched = true;
-            broken(found.error());
-            if (hasFollowed) {
-                save(() -> checkpoint.saveContradicted(true));
-            }
-            saveContradiction();
-            lookFor(found.position(), history.at(found.position()), input.pass());
-        }
-    }
-
-    /** Polls for a lost record. If it returns or is trimmed, the state is checked again, as after a restart. */
-    private void lookFor(long position, int sum, int pass) {
-        if (sum == 0 || pass != input.pass()) {
-            return;
-        }
-        agent.schedule(PROBE_NANOS, () -> lookFor(position, sum, pass));
-        if (input.isIdle()) {
-            input.probe(
-                    position - 1,
-                    batch -> {
-                        if (batch.first() > order.covered() || History.startsWith(batch, position, sum)) {
-                            rewind();
-                        } else {
-                            saveContradiction();
-                        }
-                    },
-                    cause -> {});
-        }
-    }
-
-    @Override
-    public void forked() {
-        mismatched = true;
-        save(() -> checkpoint.saveContradicted(true));
-        broken(new Mismatch(order.covered()).error());
-    }
-
-    @Override
-    public void unproven() {
-        // This is not saved, so that a restart asks the other members again.
-        mismatched = true;
-        broken(new ClusterException(
-                Reason.CORRUPT,
-                "no snapshot confirms this member's last entry in the shared log:"
-                        + " if it has lost records, run quoin recover-log; otherwise restart this member after all"
-                        + " others are running; if this error remains, remove it and add it again"));
-    }
-
-    /** Forgets the records that had no effect on the state, such as heartbeats. */
-    private void rewind() {
-        save(() -> checkpoint.rewind(progress.applied()));
-        resume();
-    }
-
-    private void broken(ClusterException cause) {
+    void broken(ClusterException cause) {
         ended = true;
         input.end(cause);
         engine.wake();
@@ -336,8 +214,8 @@ final class LogFeeder implements OrderListener, LogInput.Reader, StateTransfer.L
         behind();
     }
 
-    @Override
-    public void behind() {
+    /** Stops reading, and requests a snapshot. */
+    void behind() {
         if (progress.applied() == 0
                 && !progress.numbering().isKnown()
                 && context.bootstrap().initialMembers().size() == 1) {
@@ -377,23 +255,20 @@ final class LogFeeder implements OrderListener, LogInput.Reader, StateTransfer.L
         context.host().fatal(reason, new ConfigException(reason));
     }
 
-    @Override
-    public void transferred() {
-        sawShortLog = false;
-        hasFollowed = true;
+    /** Continues from an installed snapshot. */
+    void transferred() {
         if (!checkpoint.now().numbering().isInitial(checkpoint.now().index())) {
-            changing();
+            save(admission::foundingEnded);
         }
         resume();
     }
 
-    private void resume() {
+    void resume() {
         batches.clear();
         order.resume();
-        admission.resumed();
-        stance = admission.isBound() ? stance : Stance.VISITING;
+        binding.resumed();
         publish();
-        mismatched = false;
+        continuity.resumed();
         ended = false;
         readFromProgress();
     }
@@ -406,11 +281,7 @@ final class LogFeeder implements OrderListener, LogInput.Reader, StateTransfer.L
 
     @Override
     public void took(LogBatch batch) {
-        sawShortLog = false;
-        if (checkpoint.wasContradicted()) {
-            save(() -> checkpoint.saveContradicted(false));
-        }
-        hasFollowed = true;
+        continuity.followed();
         save(admission::followed);
         batches.add(batch);
         readOn();
@@ -445,7 +316,7 @@ final class LogFeeder implements OrderListener, LogInput.Reader, StateTransfer.L
             pendingTasks.add(engine::sendHeartbeat);
         }
         publish();
-        publishStance();
+        binding.publishStance();
         if (order.isRemoved()) {
             ended = true;
         }
@@ -453,6 +324,11 @@ final class LogFeeder implements OrderListener, LogInput.Reader, StateTransfer.L
         if (!batches.isEmpty() && !ended) {
             Tasks.deliver(agent, this::applyNext);
         }
+    }
+
+    /** Runs a task on the engine's thread after the next progress has been published. */
+    void postAfterProgress(Runnable task) {
+        pendingTasks.add(task);
     }
 
     private void publish() {
@@ -463,17 +339,6 @@ final class LogFeeder implements OrderListener, LogInput.Reader, StateTransfer.L
         pendingTasks.forEach(engine::post);
         pendingTasks = new ArrayList<>();
         engine.wake();
-    }
-
-    private void publishStance() {
-        boolean isMarkDue = progress.numbering().isKnown() && admission.takeMark();
-        if (isMarkDue || !admission.stance().equals(stance)) {
-            // Use a new task, which runs after the disk write has completed.
-            Tasks.deliver(agent, () -> {
-                stance = admission.stance();
-                engine.post(isMarkDue ? engine::sendHeartbeat : () -> {});
-            });
-        }
     }
 
     /** Records that the state machine is durable up to an index. Thread-safe. */
@@ -487,7 +352,7 @@ final class LogFeeder implements OrderListener, LogInput.Reader, StateTransfer.L
     private void keep() {
         // The position of a state that has not been compared with this log must not let the log be trimmed.
         // A position in a log that this member only visits would keep it from returning to its own.
-        if (!hasFollowed || isMismatched() || !admission.isBound()) {
+        if (!continuity.hasFollowed() || continuity.isMismatched() || !admission.isBound()) {
             return;
         }
         save(() -> {
@@ -499,11 +364,11 @@ final class LogFeeder implements OrderListener, LogInput.Reader, StateTransfer.L
         });
     }
 
-    private interface FileChange {
+    interface FileChange {
         void run() throws IOException;
     }
 
-    private void save(FileChange change) {
+    void save(FileChange change) {
         try {
             change.run();
         } catch (IOException e) {
@@ -511,80 +376,8 @@ final class LogFeeder implements OrderListener, LogInput.Reader, StateTransfer.L
         }
     }
 
-    private long now() {
+    long now() {
         return context.host().clock().nanoTime();
-    }
-
-    /**
-     * Notifies the engine that a command was dropped. The notification must be posted before the new progress is
-     * published. Once the engine sees that progress, it discards the append that contains the command, and can no
-     * longer notify the proposer.
-     */
-    @Override
-    public void outdated(long number) {
-        engine.post(() -> engine.outdated(number));
-    }
-
-    @Override
-    public void changed(long number, Membership after, String refusal) {
-        pendingTasks.add(() -> engine.changed(number, after, refusal));
-    }
-
-    @Override
-    public void voided(long number) {
-        pendingTasks.add(() -> engine.voided(number));
-    }
-
-    @Override
-    public void changing() {
-        save(admission::foundingEnded);
-    }
-
-    @Override
-    public void durable(LogRecord report) {
-        // A busy member of an earlier release appends reports, but no marks.
-        save(() -> admission.witnessed(report.number()));
-        Progress now = order.progress();
-        boolean leads = now.claim().leader().equals(self);
-        trimmer.durable(report, now, leads, now());
-        if (leads && trimmer.needsNewTerm(now())) {
-            engine.takeOver(now.claim().term());
-        }
-    }
-
-    @Override
-    public void wanted(LogRecord request) {
-        Progress now = order.progress();
-        trimmer.wanted(request.writer().member(), now.position(), request.term(), now());
-        // The receiver stores the snapshot's position, which must also be valid if both members return to another log.
-        transfer.wanted(request, admission.isBound() ? now : order.coveredProgress());
-    }
-
-    @Override
-    public void marked(LogRecord record) {
-        Mark mark = Mark.decode(record.body());
-        Progress now = order.progress();
-        if (history.contradicts(record.term(), mark.sum())) {
-            // Either member may be wrong, and only the log can tell.
-            input.doubt(record.term());
-        } else if (mark.sum() != 0) {
-            save(() -> admission.marked(now.position(), record, mark, now.membership()));
-        }
-        save(() -> admission.noteRelease(record));
-        long removed = mark.leaving();
-        if (removed != 0) {
-            trimmer.leaving(removed, now, now());
-            if (record.writer().equals(self)) {
-                long survivor = trimmer.survivor(removed, self.member(), durability.position(), now, order::hasWritten);
-                long term = checkpoint.binding().allUpgraded() ? now.claim().term() : 0;
-                pendingTasks.add(() -> engine.survivorChosen(removed, survivor, term));
-            }
-        }
-    }
-
-    @Override
-    public void wrote(long position, LogRecord record) {
-        clones.wrote(position, record);
     }
 
     void close() {

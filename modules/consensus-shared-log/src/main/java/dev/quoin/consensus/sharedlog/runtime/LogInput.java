@@ -42,6 +42,7 @@ final class LogInput {
     private final Clock clock;
     private final History history;
     private final Reader reader;
+    private final Verifier verifier;
     private final Outage outage = new Outage("read");
     /** The position of the last record passed to the reader. */
     private long position;
@@ -83,6 +84,12 @@ final class LogInput {
         /** Receives the position of the log's first record. */
         void startsAt(long first);
 
+        /** Returns the progress of applying. */
+        Progress progress();
+    }
+
+    /** Decides what follows if the log may not continue the state. */
+    interface Verifier {
         /** Called if the log holds another record than the one that was read. */
         void differs(Mismatch mismatch);
 
@@ -94,9 +101,6 @@ final class LogInput {
 
         /** Returns true if only a matching checksum of the last known record allows reading on. */
         boolean needsProof();
-
-        /** Returns the progress of applying. */
-        Progress progress();
     }
 
     /**
@@ -104,12 +108,20 @@ final class LogInput {
      *
      * @param silenceNanos a time within which a heartbeat is expected
      */
-    LogInput(SharedLog log, Agent agent, Clock clock, History history, Reader reader, long silenceNanos) {
+    LogInput(
+            SharedLog log,
+            Agent agent,
+            Clock clock,
+            History history,
+            Reader reader,
+            Verifier verifier,
+            long silenceNanos) {
         this.log = log;
         this.agent = agent;
         this.clock = clock;
         this.history = history;
         this.reader = reader;
+        this.verifier = verifier;
         this.silenceNanos = silenceNanos;
         this.paused = true;
         this.inDoubt = true;
@@ -193,7 +205,7 @@ final class LogInput {
     void ifSameLog(Runnable task) {
         long founded = founded();
         Consumer<LogBatch> compare = batch -> {
-            if ((tooShort || ended) && reader.isOwnLog(batch)) {
+            if ((tooShort || ended) && verifier.isOwnLog(batch)) {
                 task.run();
             }
             readLater();
@@ -282,7 +294,7 @@ final class LogInput {
                 tooShort ? new ClusterException(Reason.CORRUPT, cause.getMessage() + Mismatch.ADVICE) : cause,
                 clock.nanoTime());
         if (tooShort) {
-            reader.endsBefore(position);
+            verifier.endsBefore(position);
         }
         if (!reading) {
             readLater();
@@ -324,8 +336,8 @@ final class LogInput {
         if (!matches(batch, known)) {
             return;
         }
-        if (reader.needsProof() && history.at(position) == 0) {
-            reader.differs(new Mismatch(position));
+        if (verifier.needsProof() && history.at(position) == 0) {
+            verifier.differs(new Mismatch(position));
             return;
         }
         tooShort = false;
@@ -350,10 +362,10 @@ final class LogInput {
             long at = batch.first() + i;
             byte[] record = batch.records().get(i);
             if (history.contradicts(at, History.sum(record))) {
-                reader.differs(new Mismatch(at));
+                verifier.differs(new Mismatch(at));
                 return false;
             }
-            if (at == founded() && history.at(position) == 0 && !reader.isOwnLog(new LogBatch(at, List.of(record)))) {
+            if (at == founded() && history.at(position) == 0 && !verifier.isOwnLog(new LogBatch(at, List.of(record)))) {
                 refused(new ClusterException(
                         Reason.CORRUPT, "this member's state does not match the shared log's founding record"));
                 return false;
@@ -364,7 +376,7 @@ final class LogInput {
 
     /** An earlier release stored no checksums, and may have trimmed the last record that any member covers. */
     private boolean needsLast() {
-        boolean required = reader.progress().entrySum() != 0 || reader.needsProof();
+        boolean required = reader.progress().entrySum() != 0 || verifier.needsProof();
         return required && inDoubt && seen < position && history.at(position) != 0;
     }
 

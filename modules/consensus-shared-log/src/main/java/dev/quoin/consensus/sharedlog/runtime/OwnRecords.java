@@ -39,7 +39,7 @@ final class OwnRecords {
     /** Creates a mark that announces the removal of a member. */
     LogRecord leaving(long member) {
         // The stance is read first, so that it has held at the reported position.
-        Stance stance = feeder.get().stance();
+        Stance stance = feeder.get().binding().stance();
         Progress now = progress();
         // A member of an earlier release stops at a wrong checksum, even if its own state is right.
         int sum = feeder.get().isInDoubt() ? 0 : now.sum();
@@ -49,7 +49,7 @@ final class OwnRecords {
                 feeder.get().since(),
                 member,
                 stance,
-                feeder.get().areAllUpgraded());
+                feeder.get().binding().areAllUpgraded());
         return new LogRecord(RecordKind.MARK, self, now.position(), cluster, mark.encode());
     }
 

@@ -29,7 +29,7 @@ record RecoveryHandler(MemberIdentity identity, LogFeeder feeder, LogInput input
             if (status() == Status.FOLLOWING) {
                 refuse(response, "it follows a log again");
             } else {
-                feeder.unbind(() -> response.done(new byte[0]));
+                feeder.binding().unbind(() -> response.done(new byte[0]));
             }
             return;
         }
@@ -40,7 +40,7 @@ record RecoveryHandler(MemberIdentity identity, LogFeeder feeder, LogInput input
                 && move.position() == 0
                 && move.applied() == feeder.progress().applied()) {
             // The member is already reading its log, and has found nothing that contradicts its state.
-            feeder.bind();
+            feeder.binding().bind();
             response.done(new byte[0]);
         } else if (mayMove(move, response)) {
             if (move.position() == 0) {
@@ -60,9 +60,9 @@ record RecoveryHandler(MemberIdentity identity, LogFeeder feeder, LogInput input
     }
 
     private Status status() {
-        if (feeder.isMismatched()) {
+        if (feeder.continuity().isMismatched()) {
             // After a restart, the state is on disk, and no append for the old log is in flight.
-            return feeder.hasFollowed() ? Status.NEEDS_RESTART : Status.MISMATCHED;
+            return feeder.continuity().hasFollowed() ? Status.NEEDS_RESTART : Status.MISMATCHED;
         }
         if (!input.outage().message().isEmpty()) {
             return Status.UNKNOWN;
@@ -71,12 +71,12 @@ record RecoveryHandler(MemberIdentity identity, LogFeeder feeder, LogInput input
             return Status.JOINING;
         }
         if (!feeder.progress().numbering().isKnown()) {
-            return feeder.mayOnlyJoin() ? Status.WAITING : Status.JOINING;
+            return feeder.binding().mayOnlyJoin() ? Status.WAITING : Status.JOINING;
         }
         if (input.isInDoubt()) {
             return Status.UNKNOWN;
         }
-        return feeder.isBound() ? Status.FOLLOWING : Status.UNBOUND;
+        return feeder.binding().isBound() ? Status.FOLLOWING : Status.UNBOUND;
     }
 
     private boolean mayMove(MoveRequest move, Completion<byte[]> response) {

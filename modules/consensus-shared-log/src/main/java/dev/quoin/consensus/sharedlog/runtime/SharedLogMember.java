@@ -130,7 +130,7 @@ final class SharedLogMember implements ConsensusNode {
     public void allowFormats(int level) {
         EngineThread running = running();
         if (running != null) {
-            running.feeder.allowFormats(level);
+            running.feeder.binding().allowFormats(level);
         }
     }
 
