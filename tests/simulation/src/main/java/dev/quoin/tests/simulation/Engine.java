@@ -62,6 +62,8 @@ enum Engine {
      */
     private static final Duration OUTAGES = Duration.ofSeconds(12);
 
+    private static final int DELAYED_APPENDS = 8;
+
     /** Each thread simulates one cluster at a time. */
     private static final ThreadLocal<ClusterLog> LAST = new ThreadLocal<>();
 
@@ -80,8 +82,19 @@ enum Engine {
         if (known == null || known.simulation != simulation) {
             known = new ClusterLog(simulation, SimulatedLog.apart(simulation, OUTAGES));
             LAST.set(known);
+            delayAppends(simulation, known.log);
         }
         return known.log;
+    }
+
+    /** Keeps some appends in transit for up to many terms, restarts and trims. */
+    private static void delayAppends(Simulation simulation, SimulatedLog log) {
+        RandomGenerator random = simulation.random("delayed appends");
+        long release = random.nextLong(1, OUTAGES.toNanos());
+        for (int i = 0; i < DELAYED_APPENDS; i++) {
+            simulation.after(Duration.ofNanos(random.nextLong(release)), () -> log.hold(record -> true));
+        }
+        simulation.after(Duration.ofNanos(release), log::release);
     }
 
     /** Returns the engine for the members of one cluster. */

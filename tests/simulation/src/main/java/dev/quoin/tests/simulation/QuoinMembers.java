@@ -191,7 +191,7 @@ public final class QuoinMembers implements MemberFactory {
         return true;
     }
 
-    /** Selects a copy of the shared log, or an empty log. */
+    /** Selects a current or rewound copy of the shared log, or an empty log. */
     @Override
     public boolean misconfigure(MemberSite site) {
         if (engine != Engine.SHARED_LOG) {
@@ -204,6 +204,9 @@ public final class QuoinMembers implements MemberFactory {
         if (isWrong) {
             MemoryLog other =
                     random.nextInt(4) == 0 ? new MemoryLog() : log.content().copy();
+            if (random.nextBoolean()) {
+                other.loseBehind(other.end() - random.nextInt(other.size() + 1));
+            }
             log.configure(site.identity().memberId(), "log at " + simulation.now(), other);
         } else {
             log.configure(site.identity().memberId(), "", log.content());
