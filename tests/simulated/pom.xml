@@ -65,6 +65,11 @@
     </dependency>
     <dependency>
       <groupId>dev.quoin</groupId>
+      <artifactId>quoin-consensus-shared-log</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>dev.quoin</groupId>
       <artifactId>quoin-backend-rocksdb</artifactId>
       <scope>test</scope>
     </dependency>

@@ -228,7 +228,7 @@ final class ConsensusParts {
         peers.whenRemoved(removal::happened);
         MembersRpc.respond(peers, storage.store, storage.headers.message(0));
         VersionRpc.respond(peers, storage.store, config.member().apiVersion(), quotaSize::report);
-        storage.hashes.respond(peers);
+        storage.hashes.respond(peers, consensus::isDetached);
         settings = config.sharedSettings().isEmpty()
                 ? null
                 : new SettingsCheck(context, peers, sharedSettings(config, archive), config.repairUrls());

@@ -166,6 +166,16 @@ public interface ConsensusNode extends AutoCloseable {
     default void allowFormats(int level) {}
 
     /**
+     * Returns true if this member refuses its log, or has not yet matched it with its state. That state may then differ
+     * from the cluster's, so the node keeps it out of its peers' corruption checks.
+     *
+     * <p>Blocks: no.
+     */
+    default boolean isDetached() {
+        return false;
+    }
+
+    /**
      * Returns true if writes require a majority of the members to be running. If so, a node rejects membership changes
      * that could lose the quorum.
      *

@@ -249,7 +249,7 @@ public final class CorruptionCheck {
         }
         if (isOver || skipsSlowMembers(current.decidedAt, status, found)) {
             end();
-            conclude(round, status, found);
+            conclude(current, status, found);
         }
     }
 
@@ -273,11 +273,13 @@ public final class CorruptionCheck {
         pause.begin(now(), hashes.lastNanos());
     }
 
-    private void conclude(HashRound round, ConsensusStatus status, Findings found) {
+    private void conclude(Comparison current, ConsensusStatus status, Findings found) {
+        HashRound round = current.round;
         CorruptionRules.Self self =
                 new CorruptionRules.Self(status.leader(), status.learner(), divergent.isEnabled(), divergent.canStop());
         CorruptionRules.Decision decision = CorruptionRules.decide(initial.state(), self, found);
-        List<Long> suspects = schedule.ended(round, found, initial.state().isDue());
+        List<Long> suspects = schedule.ended(
+                round, found, current.isAtPresent, initial.state().isDue());
         Runnable act = () -> act(decision.action(), round, found, suspects);
         if (decision.clearsAlarm() && results.hasClusterAlarm()) {
             // Unlike an offer, a timer is never refused. A lost task would leave a diverged member running.

@@ -2,12 +2,14 @@ package dev.quoin.control.corruption;
 
 import dev.quoin.api.host.Agent;
 import dev.quoin.api.host.Host;
+import dev.quoin.api.peer.ClusterException;
 import dev.quoin.core.peer.PeerHub;
 import dev.quoin.core.store.KeyHash;
 import dev.quoin.core.store.ScanChecksum;
 import dev.quoin.core.store.Store;
 import dev.quoin.core.store.StoreView;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
@@ -59,16 +61,25 @@ public final class HashKeeper implements AutoCloseable {
         this.agent = host.startAgent("hash", INBOX, () -> {});
     }
 
-    /** Registers the handler for hash requests from peers. */
-    public void respond(PeerHub peers) {
-        peers.respond(
-                RPC_METHOD,
-                (request, respond) ->
-                        respond.done(query(HashPoint.decode(request)).encode()));
-        peers.respond(
-                SCAN_METHOD,
-                (request, respond) ->
-                        respond.done(query(HashPoint.decode(request).ofScan()).encode()));
+    /**
+     * Registers the handler for hash requests from peers.
+     *
+     * @param isDetached true while this member does not follow the cluster's log. It then reports no hash, because an
+     *     alarm would stop the writes of the members that do
+     */
+    public void respond(PeerHub peers, BooleanSupplier isDetached) {
+        for (String method : List.of(RPC_METHOD, SCAN_METHOD)) {
+            peers.respond(method, (request, respond) -> {
+                HashPoint point = HashPoint.decode(request);
+                if (isDetached.getAsBoolean()) {
+                    respond.failed(new ClusterException(
+                            ClusterException.Reason.REJECTED, "this member does not follow the log"));
+                } else {
+                    respond.done(query(method.equals(SCAN_METHOD) ? point.ofScan() : point)
+                            .encode());
+                }
+            });
+        }
     }
 
     /**

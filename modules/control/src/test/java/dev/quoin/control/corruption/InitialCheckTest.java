@@ -136,7 +136,7 @@ class InitialCheckTest {
         }
 
         void serve() {
-            hashes.respond(peers);
+            hashes.respond(peers, () -> false);
             peers.start(new Silent());
         }
 

@@ -135,6 +135,14 @@ final class SharedLogMember implements ConsensusNode {
     }
 
     @Override
+    public boolean isDetached() {
+        EngineThread running = engine;
+        return running == null
+                || running.feeder.continuity().isMismatched()
+                || !running.feeder.binding().isBound();
+    }
+
+    @Override
     public boolean reportsTerms() {
         return true;
     }
