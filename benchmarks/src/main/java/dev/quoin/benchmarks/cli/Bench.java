@@ -7,6 +7,7 @@ import dev.quoin.benchmarks.compare.Measurements;
 import dev.quoin.benchmarks.compare.Plan;
 import dev.quoin.benchmarks.http2.GrpcConnector;
 import dev.quoin.benchmarks.report.Caveats;
+import dev.quoin.benchmarks.report.Failure;
 import dev.quoin.benchmarks.report.PhaseRow;
 import dev.quoin.benchmarks.report.Report;
 import dev.quoin.benchmarks.report.ServerInfo;
@@ -50,7 +51,7 @@ import picocli.CommandLine.Spec;
             "  table          Compares the backends with etcd under ten workloads.",
             "  costs          Measures the CPU cost of TLS, encryption and other options.",
             "  control-plane  Compares stores under a real Kubernetes control plane.",
-            "  ordinary       Compares small clusters with CPU limits and delays.",
+            "  ordinary       Compares small, limited clusters with etcd and kine.",
             "  incidents      Counts failed and slow requests while a member has trouble.",
             "  applications   Checks that applications keep working during a lasting fault.",
             "  streams        Checks that new authenticated streams get a response.",
@@ -172,12 +173,14 @@ public final class Bench implements Callable<Integer> {
                 findings.phases(),
                 findings.states(),
                 findings.profiles(),
-                findings.disk());
+                findings.disk(),
+                findings.failures());
         PrintWriter out = command.getOut();
         out.print(TerminalReport.of(report));
         out.flush();
         output.write(report);
-        boolean failed = findings.phases().stream().mapToLong(PhaseRow::errors).sum() > 0;
+        boolean failed = findings.phases().stream().mapToLong(PhaseRow::errors).sum() > 0
+                || findings.failures().stream().anyMatch(failure -> failure.stage() == Failure.Stage.RESTART);
         return failed ? FAILED : output.checkLosses(report, command.getErr());
     }
 

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.Callable;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
@@ -46,6 +47,8 @@ final class Join implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException {
+        OutputOptions.checkFiles(
+                files, Stream.of(html, markdown, svg).filter(Objects::nonNull).toList());
         Map<String, Report> runs = new LinkedHashMap<>();
         for (Path file : files) {
             runs.put(file.getFileName().toString().replaceFirst("\\.json$", ""), Render.read(file));

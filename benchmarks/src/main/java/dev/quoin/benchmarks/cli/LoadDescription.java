@@ -97,11 +97,9 @@ final class LoadDescription {
                         + "the sample repeats, which favors backends that compress");
         facts.put(
                 Report.ASSUMED + "deletions",
-                "one request per deleted key; deletions in excess of the creations alternate with puts of empty values");
-        facts.put(
-                Report.ASSUMED + "leases",
-                "restored leases are not renewed, so their keys can expire in a different round on each server");
-        facts.put(Report.ASSUMED + "disk use", "no defragmentation, so etcd keeps the snapshot's free pages");
+                "each removes one key that the load has created, or creates an empty one while too few exist");
+        facts.put(Report.ASSUMED + "leases", "restored leases are renewed, so no key expires");
+        facts.put(Report.ASSUMED + "disk use", "a store with over 10% of free pages is defragmented after the restore");
     }
 
     private static String value(LoadShape shape) {

@@ -46,8 +46,12 @@ final class OutputOptions {
 
     /** Throws if a report would overwrite an input or cannot be written, so that a long run does not start in vain. */
     void checkFiles(List<Path> inputs) throws IOException {
-        for (Path file :
-                Stream.of(json, html, markdown).filter(Objects::nonNull).toList()) {
+        checkFiles(
+                inputs, Stream.of(json, html, markdown).filter(Objects::nonNull).toList());
+    }
+
+    static void checkFiles(List<Path> inputs, List<Path> reports) throws IOException {
+        for (Path file : reports) {
             Path target = Files.exists(file) ? file : file.toAbsolutePath().normalize();
             for (Path input : inputs) {
                 if (Files.exists(target) && Files.exists(input) && Files.isSameFile(target, input)) {

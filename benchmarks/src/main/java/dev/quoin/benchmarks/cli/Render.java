@@ -6,6 +6,7 @@ import dev.quoin.benchmarks.report.TerminalReport;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
@@ -34,6 +35,7 @@ final class Render implements Callable<Integer> {
     @Override
     public Integer call() throws IOException {
         output.check();
+        output.checkFiles(List.of(file));
         Report report = read(file);
         var out = Objects.requireNonNull(spec).commandLine().getOut();
         out.print(TerminalReport.of(report));

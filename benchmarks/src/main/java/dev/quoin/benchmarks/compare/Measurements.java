@@ -2,15 +2,18 @@ package dev.quoin.benchmarks.compare;
 
 import dev.quoin.benchmarks.profile.CpuProfile;
 import dev.quoin.benchmarks.report.DiskRow;
+import dev.quoin.benchmarks.report.Failure;
 import dev.quoin.benchmarks.report.PhaseRow;
 import dev.quoin.benchmarks.report.ServerRow;
 import java.io.PrintWriter;
 import java.io.Writer;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
+import java.util.Set;
 
 /** Collects measurements and prints progress as they arrive. */
 public final class Measurements {
@@ -18,6 +21,7 @@ public final class Measurements {
     private final List<ServerRow> states = new ArrayList<>();
     private final List<CpuProfile> profiles = new ArrayList<>();
     private final List<DiskRow> disk = new ArrayList<>();
+    private final Set<Failure> failures = new LinkedHashSet<>();
     private final PrintWriter watcher;
 
     /** Creates a collector that prints one line per measurement to the writer. */
@@ -65,6 +69,10 @@ public final class Measurements {
         disk.add(row);
     }
 
+    void add(Failure failure) {
+        failures.add(failure);
+    }
+
     void add(CpuProfile profile) {
         profiles.add(profile);
     }
@@ -99,6 +107,10 @@ public final class Measurements {
 
     public List<DiskRow> disk() {
         return List.copyOf(disk);
+    }
+
+    public List<Failure> failures() {
+        return List.copyOf(failures);
     }
 
     /** The profiles taken. */

@@ -1,5 +1,6 @@
 package dev.quoin.benchmarks.compare;
 
+import dev.quoin.benchmarks.http2.BlockingCall;
 import dev.quoin.benchmarks.http2.GrpcConnector;
 import dev.quoin.benchmarks.load.LoadGenerator;
 import dev.quoin.benchmarks.load.LoadShape;
@@ -36,6 +37,7 @@ final class RunningServer implements AutoCloseable {
     private final Thread atExit = new Thread(this::deleteAtExit);
     private @Nullable ServerProcess process;
     private @Nullable Replay replay;
+    private @Nullable LeaseRenewals renewals;
     private @Nullable Long restoredBytes;
     private String token = "";
     private long fillRevisions;
@@ -65,6 +67,9 @@ final class RunningServer implements AutoCloseable {
             setup.restore(home, progress);
             launch();
             replay = setup.prepare(home, connector);
+            renewals = new LeaseRenewals(
+                    BlockingCall.await(connector.connect(home.clients().getFirst())));
+            SnapshotSetup.defragment(home, connector, progress);
             IdleCpu.awaitQuiet(process().account());
             restoredBytes = home.bytesOnDisk();
         } catch (InterruptedException e) {
@@ -120,9 +125,16 @@ final class RunningServer implements AutoCloseable {
     }
 
     void restart() throws IOException {
+        stopRenewals();
         disk.restarted();
         process().close();
         launch();
+    }
+
+    private void stopRenewals() {
+        if (renewals != null) {
+            renewals.close();
+        }
     }
 
     /** Writes the keys that a workload needs, unless they exist. Returns true if it wrote them. */
@@ -179,6 +191,7 @@ final class RunningServer implements AutoCloseable {
 
     @Override
     public void close() throws IOException {
+        stopRenewals();
         try (home) {
             if (process != null) {
                 process.close();

@@ -3,6 +3,7 @@ package dev.quoin.benchmarks.compare;
 import dev.quoin.benchmarks.http2.GrpcConnector;
 import dev.quoin.benchmarks.load.Workload;
 import dev.quoin.benchmarks.proc.Memory;
+import dev.quoin.benchmarks.report.Failure;
 import dev.quoin.benchmarks.report.Median;
 import dev.quoin.benchmarks.report.ServerRow;
 import dev.quoin.benchmarks.server.ServerSpec;
@@ -77,7 +78,12 @@ final class ServerGroup {
             RunningServer server = servers.get(i);
             ServerRow state = states.get(i);
             if (plan.restart() && !plan.hasUsers(server.label())) {
-                state = state.restarted(restartMillis(server));
+                try {
+                    state = state.restarted(restartMillis(server));
+                } catch (IOException e) {
+                    measurements.progress(round, server.label(), "the restart failed: " + e.getMessage());
+                    measurements.add(new Failure(server.label(), Failure.Stage.RESTART));
+                }
             }
             measurements.add(state);
         }

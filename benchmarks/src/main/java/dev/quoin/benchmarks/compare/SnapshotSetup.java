@@ -12,9 +12,13 @@ import dev.quoin.protocol.method.EtcdMethods;
 import dev.quoin.protocol.rpc.AlarmMember;
 import dev.quoin.protocol.rpc.AlarmRequest;
 import dev.quoin.protocol.rpc.AlarmResponse;
+import dev.quoin.protocol.rpc.DefragmentRequest;
 import dev.quoin.protocol.rpc.LeaseGrantRequest;
 import dev.quoin.protocol.rpc.LeaseGrantResponse;
+import dev.quoin.protocol.rpc.StatusRequest;
+import dev.quoin.protocol.rpc.StatusResponse;
 import java.io.IOException;
+import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.time.Duration;
 import java.util.List;
@@ -33,6 +37,7 @@ final class SnapshotSetup {
     /** A store can need twice the size of its data, for half-filled pages or for sorting. */
     private static final int STORE_FACTOR = 2;
 
+    private static final double MIN_SHARE_IN_USE = 0.9;
     private static final int WRITE_OVERHEAD_BYTES = 100;
     private static final Duration PROGRESS_INTERVAL = Duration.ofSeconds(10);
     private static final Duration LEASE_TTL = Duration.ofDays(30);
@@ -100,6 +105,27 @@ final class SnapshotSetup {
                             + Duration.ofNanos(lastProgress - begun).toSeconds() + " s");
                 }
             });
+        }
+    }
+
+    /** Removes the snapshot's free pages, which etcd's restore copies and Quoin's omits. */
+    static void defragment(ServerHome home, GrpcConnector connector, Consumer<String> progress)
+            throws IOException, InterruptedException {
+        for (InetSocketAddress member : home.clients()) {
+            GrpcConnection connection = BlockingCall.await(connector.connect(member));
+            try {
+                StatusResponse status = StatusResponse.parseFrom(BlockingCall.make(
+                        connection, EtcdMethods.MAINTENANCE_STATUS, StatusRequest.getDefaultInstance()));
+                if (status.getDbSizeInUse() < MIN_SHARE_IN_USE * status.getDbSize()) {
+                    progress.accept("defragmenting");
+                    BlockingCall.make(
+                            connection, EtcdMethods.MAINTENANCE_DEFRAGMENT, DefragmentRequest.getDefaultInstance());
+                }
+            } catch (IOException e) {
+                throw new IOException("cannot defragment " + home.spec().label() + ": " + e.getMessage(), e);
+            } finally {
+                connection.close();
+            }
         }
     }
 

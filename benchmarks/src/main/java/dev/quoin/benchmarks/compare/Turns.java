@@ -1,8 +1,10 @@
 package dev.quoin.benchmarks.compare;
 
 import dev.quoin.benchmarks.load.LoadGenerator;
+import dev.quoin.benchmarks.load.PhaseResult;
 import dev.quoin.benchmarks.load.Workload;
 import dev.quoin.benchmarks.profile.FlightRecorder;
+import dev.quoin.benchmarks.report.Failure;
 import dev.quoin.benchmarks.report.PhaseRow;
 import java.io.IOException;
 import java.time.Duration;
@@ -126,7 +128,11 @@ final class Turns {
         Duration spent;
         do {
             for (Target target : targets) {
-                target.load().run(workload, counts ? plan.time() : time, counts ? plan.requests() : Long.MAX_VALUE);
+                PhaseResult result = target.load()
+                        .run(workload, counts ? plan.time() : time, counts ? plan.requests() : Long.MAX_VALUE);
+                if (result.errorCount() > 0) {
+                    measurements.add(new Failure(target.server().label(), Failure.Stage.WARM_UP));
+                }
             }
             spent = counts ? Duration.ofNanos((System.nanoTime() - begun) / targets.size()) : time;
         } while (spent.compareTo(time) < 0);

@@ -7,14 +7,17 @@ import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
-/** A unary call whose caller waits for the response. */
+/** A call whose caller waits for the response. */
 public final class BlockingCall extends GrpcCall {
     /** The time after which a server counts as stalled, even if it works on a whole store. */
     public static final Duration LIMIT = Duration.ofHours(1);
@@ -27,10 +30,21 @@ public final class BlockingCall extends GrpcCall {
     /** Returns the response message. Throws unless the status is OK. */
     public static ByteString make(GrpcConnection connection, EtcdMethods method, MessageLite request)
             throws IOException, InterruptedException {
+        return stream(connection, method, OneCall.frame(request)).getFirst();
+    }
+
+    /** Sends messages that have their gRPC prefixes, ends the stream, and returns all response messages. */
+    public static List<ByteString> stream(GrpcConnection connection, EtcdMethods method, byte[] frames)
+            throws IOException, InterruptedException {
         BlockingCall call = new BlockingCall();
-        call.setRequest(method, OneCall.frame(request));
+        call.setRequest(method, frames);
         await(connection, call, call.done);
-        return ByteString.copyFrom(call.response.toByteArray()).substring(PREFIX_BYTES);
+        List<ByteString> messages = new ArrayList<>();
+        for (ByteBuffer in = ByteBuffer.wrap(call.response.toByteArray()); in.hasRemaining(); ) {
+            int length = in.getInt(in.position() + 1);
+            messages.add(ByteString.copyFrom(in.position(in.position() + PREFIX_BYTES), length));
+        }
+        return messages;
     }
 
     /** Starts any call from outside the event loop, and waits for {@code done}. Throws unless the status is OK. */

@@ -42,6 +42,7 @@ public final class Caveats {
     /** Returns all reasons to distrust a run's figures. */
     static List<String> warnings(Report report) {
         List<String> warnings = new ArrayList<>(busy(report.machine()).stream().toList());
+        report.failures().forEach(failure -> warnings.add(failure.text()));
         Summary summary = new Summary(report);
         if (summary.rounds() == 1 && summary.servers().size() > 1) {
             warnings.add("a single round cannot tell a difference from noise: raise --rounds");

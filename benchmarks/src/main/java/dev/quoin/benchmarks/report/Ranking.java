@@ -28,7 +28,7 @@ final class Ranking {
     private final Summary summary;
     private final List<List<String>> rows = new ArrayList<>();
 
-    /** The servers without failed requests. Refusing a request is cheap, and must not win. */
+    /** The servers without failures. Refusing a request is cheap, and must not win. */
     private final List<String> candidates;
 
     private Ranking(Report report) {
@@ -36,6 +36,8 @@ final class Ranking {
         summary = new Summary(report);
         candidates = summary.servers().stream()
                 .filter(server -> summary.titles().stream().allMatch(title -> summary.errors(title, server) == 0))
+                .filter(server ->
+                        report.failures().stream().map(Failure::server).noneMatch(server::equals))
                 .toList();
     }
 

@@ -26,7 +26,8 @@ public record Report(
         List<PhaseRow> phases,
         List<ServerRow> states,
         List<CpuProfile> profiles,
-        List<DiskRow> disk) {
+        List<DiskRow> disk,
+        List<Failure> failures) {
     /** The format version. Increment it when a change to these records is incompatible with older JSON. */
     public static final int FORMAT = 1;
 
@@ -36,9 +37,10 @@ public record Report(
     /** The prefix of the settings that a user's data did not determine. */
     public static final String ASSUMED = "assumed ";
 
-    /** Accepts the JSON of earlier releases, which has no disk activity. */
+    /** Accepts the JSON of earlier releases, which has no disk activity or failures. */
     public Report {
         disk = Objects.requireNonNullElse(disk, List.of());
+        failures = Objects.requireNonNullElse(failures, List.of());
     }
 
     /** Returns the settings that say what a load took from a user's data, and what it assumed. */

@@ -17,6 +17,8 @@ final class BoundedSample<T> {
     /** The lowest evicted rank. Admitting higher ranks into the freed space would favor small and late items. */
     private long rankLimit = Long.MAX_VALUE;
 
+    private long firstRank = Long.MIN_VALUE;
+
     BoundedSample(long maxBytes, ToIntFunction<T> size) {
         this.maxBytes = maxBytes;
         this.size = size;
@@ -24,7 +26,7 @@ final class BoundedSample<T> {
 
     /** Offers an item, which replaces any item of the same rank. */
     void offer(long rank, T item) {
-        if (rank >= rankLimit) {
+        if (rank < firstRank || rank >= rankLimit) {
             return;
         }
         remove(rank);
@@ -41,6 +43,13 @@ final class BoundedSample<T> {
         if (item != null) {
             bytes -= OVERHEAD_BYTES + size.applyAsInt(item);
         }
+    }
+
+    /** Admits only the ranks that did not fit so far, for another pass. Returns false if there are none. */
+    boolean moveToNextRanks() {
+        firstRank = rankLimit;
+        rankLimit = Long.MAX_VALUE;
+        return firstRank < rankLimit;
     }
 
     /** Returns the items in the order of their ranks. */

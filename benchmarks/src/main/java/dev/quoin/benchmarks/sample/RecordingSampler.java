@@ -14,7 +14,6 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Base64;
 import java.util.List;
-import java.util.Locale;
 import java.util.stream.Stream;
 
 /** Samples the successful writes in the output of {@code quoinctl record}. */
@@ -50,10 +49,10 @@ public final class RecordingSampler {
             // Gson throws several unchecked exceptions for unexpected JSON, and their messages can quote it.
             throw new IOException(file + " is damaged at line " + number, e);
         }
-        if (sampler.writes.count() == 0) {
-            throw new IOException(file + " has no writes");
+        if (!sampler.writes.hasPuts()) {
+            throw new IOException(file + " has no puts");
         }
-        String origin = String.format(Locale.ROOT, "the %,d writes in the recording", sampler.writes.count());
+        String origin = sampler.writes.origin("writes in the recording");
         return new DataSample(
                 snapshot.file(),
                 snapshot.fileBytes(),
@@ -93,9 +92,9 @@ public final class RecordingSampler {
         if (put != null) {
             ByteString key = bytes(put, "key");
             KeyWrite.Kind kind = absentKeys.contains(key) ? KeyWrite.Kind.CREATE : KeyWrite.Kind.UPDATE;
-            writes.add(new KeyWrite(kind, key, bytes(put, "value"), put.has("lease")));
+            writes.addPut(new KeyWrite(kind, key, bytes(put, "value"), put.has("lease")));
         } else if (delete != null) {
-            writes.add(new KeyWrite(KeyWrite.Kind.DELETE, bytes(delete, "key"), ByteString.EMPTY, false));
+            writes.addDeletion();
         }
     }
 

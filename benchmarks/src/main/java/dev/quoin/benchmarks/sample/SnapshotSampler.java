@@ -12,14 +12,13 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Locale;
 import java.util.SplittableRandom;
 
-/** Samples a snapshot in one pass over its {@code key} bucket, which has a row for each version, in revision order. */
+/** Samples a snapshot from its {@code key} bucket, which has a row for each version, in revision order. */
 public final class SnapshotSampler {
     private static final int MAX_KEY_BYTES = 8 << 20;
 
-    /** A shorter history says too little about the mix of writes. */
+    /** A history with fewer puts says too little about the mix of writes. */
     private static final int MIN_HISTORY = 100;
 
     /** The size of a row's key: the revision, a separator and the subrevision. A tombstone has one more byte. */
@@ -51,42 +50,62 @@ public final class SnapshotSampler {
         long compacted = compaction == null ? 0 : revision(ByteBuffer.wrap(compaction));
         boolean hasHistory = hasHistory(versions, compacted);
         long revision = 0;
+        long lastDeletion = compacted;
         for (BucketCursor rows = versions.rows(); rows.next(); ) {
             revision = revision(rows.key());
-            KeyValue version = KeyValue.parseFrom(rows.value());
-            boolean isTombstone = rows.key().remaining() > REVISION_BYTES;
-            KeyWrite.Kind kind;
-            if (isTombstone) {
-                keys.remove(rank(version.getKey()));
-                kind = KeyWrite.Kind.DELETE;
-            } else {
-                keys.offer(rank(version.getKey()), version.getKey());
-                kind = hasHistory && version.getVersion() == 1 ? KeyWrite.Kind.CREATE : KeyWrite.Kind.UPDATE;
-            }
-            if (hasHistory ? revision > compacted : !isTombstone) {
-                writes.add(new KeyWrite(kind, version.getKey(), version.getValue(), version.getLease() != 0));
+            KeyValue version = sampleKey(rows);
+            if (isTombstone(rows)) {
+                // A range deletion or a lease's expiry is one write, however many keys it removes.
+                if (hasHistory && revision > lastDeletion) {
+                    lastDeletion = revision;
+                    writes.addDeletion();
+                }
+            } else if (!hasHistory || revision > compacted) {
+                KeyWrite.Kind kind =
+                        hasHistory && version.getVersion() == 1 ? KeyWrite.Kind.CREATE : KeyWrite.Kind.UPDATE;
+                writes.addPut(new KeyWrite(kind, version.getKey(), version.getValue(), version.getLease() != 0));
             }
         }
-        if (keys.items().isEmpty()) {
-            throw new IOException(file + " has too few current keys to make a load from");
+        // A mass deletion can remove every sampled key, while keys that did not fit into the sample remain.
+        while (keys.items().isEmpty()) {
+            if (!keys.moveToNextRanks()) {
+                throw new IOException(file + " has too few current keys to make a load from");
+            }
+            for (BucketCursor rows = versions.rows(); rows.next(); ) {
+                sampleKey(rows);
+            }
         }
-        String origin = String.format(
-                Locale.ROOT,
+        String origin = writes.origin(
                 hasHistory
-                        ? "the %,d writes in the snapshot's history"
-                        : "the %,d stored values, assumed to be updated equally often because the history is too short",
-                writes.count());
+                        ? "writes in the snapshot's history"
+                        : "stored values, assumed to be updated equally often because the history is too short");
         return new DataSample(file, Files.size(file), revision, keys.items(), writes.writes(), origin);
+    }
+
+    /** Applies the current row to the sample of keys, and returns that row. */
+    private KeyValue sampleKey(BucketCursor rows) throws IOException {
+        KeyValue version = KeyValue.parseFrom(rows.value());
+        if (isTombstone(rows)) {
+            keys.remove(rank(version.getKey()));
+        } else {
+            keys.offer(rank(version.getKey()), version.getKey());
+        }
+        return version;
+    }
+
+    private static boolean isTombstone(BucketCursor rows) throws IOException {
+        return rows.key().remaining() > REVISION_BYTES;
     }
 
     private static boolean hasHistory(Bucket versions, long compacted) throws IOException {
         BucketCursor rows = versions.rows();
         boolean found =
                 rows.seek(ByteBuffer.allocate(Long.BYTES).putLong(compacted + 1).array());
-        for (int count = 1; found && count < MIN_HISTORY; count++) {
-            found = rows.next();
+        int puts = 0;
+        for (; found && puts < MIN_HISTORY; found = rows.next()) {
+            puts += isTombstone(rows) ? 0 : 1;
         }
-        return found;
+        return puts == MIN_HISTORY;
     }
 
     private Bucket bucket(Bucket root, String name) throws IOException {

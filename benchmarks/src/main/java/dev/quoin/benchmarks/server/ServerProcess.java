@@ -122,7 +122,9 @@ public final class ServerProcess implements AutoCloseable {
     /** Returns the end of a log, to append to an error message. */
     public static String lastLine(Path log) throws IOException {
         List<String> lines = Files.exists(log) ? Files.readAllLines(log) : List.of();
-        return lines.isEmpty() ? "; it wrote no log" : "; its last line: " + lines.getLast();
+        return lines.isEmpty()
+                ? "; it wrote no log"
+                : "; its last log line, which can contain stored keys: " + lines.getLast();
     }
 
     /** Returns the client address of each member. */

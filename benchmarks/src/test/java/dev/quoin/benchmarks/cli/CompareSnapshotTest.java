@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assumptions.assumeThat;
 
 import dev.quoin.benchmarks.http2.GrpcConnector;
+import dev.quoin.benchmarks.report.Failure;
 import dev.quoin.benchmarks.report.JsonReport;
 import dev.quoin.benchmarks.report.PhaseRow;
 import dev.quoin.benchmarks.report.Report;
@@ -54,7 +55,7 @@ class CompareSnapshotTest {
                 GrpcConnector connector = new GrpcConnector(1)) {
             home.authenticate(connector);
             try (ServerProcess _ = ServerProcess.start(home, connector)) {
-                assertThat(etcdctl(home, "put", SECRET, SECRET)).contains("OK");
+                assertThat(etcdctl(home, "put", SECRET, SECRET.repeat(200))).contains("OK");
                 etcdctl(home, "user", "add", "root", "--no-password");
                 assertThat(etcdctl(home, "auth", "enable")).contains("Authentication Enabled");
                 assertThat(etcdctl(home, "put", "large", "x".repeat(100_000))).contains("space exceeded");
@@ -78,10 +79,14 @@ class CompareSnapshotTest {
     }
 
     private int run(String more) {
+        return execute(arguments(more));
+    }
+
+    private int execute(String[] arguments) {
         return Bench.commandLine()
                 .setOut(new PrintWriter(out))
                 .setErr(new PrintWriter(err))
-                .execute(arguments(more));
+                .execute(arguments);
     }
 
     @Test
@@ -97,6 +102,32 @@ class CompareSnapshotTest {
                 .isEqualTo(report.disk().getLast().puts());
         assertThat(out.toString()).contains("disk after the restore", "assumed rate");
         assertThat(out + Files.readString(json)).doesNotContain(SECRET);
+        assertThat(work).isEmptyDirectory();
+    }
+
+    @Test
+    void reportsFailedWarmUpAndRestartWithoutLosingResults() throws IOException {
+        Path failing = Files.writeString(reports.resolve("failing"), """
+                #!/bin/sh
+                [ "$1" = --version ] || mkdir started || { echo %s; exit 1; }
+                exec %s "$@" --max-request-bytes=1000
+                """.formatted(SECRET, program("etcd")));
+        assertThat(failing.toFile().setExecutable(true)).isTrue();
+        Files.createSymbolicLink(reports.resolve("etcdutl"), program("etcdutl"));
+        Path json = reports.resolve("report.json");
+
+        int code = execute(
+                "--compare a=%s,b=%s --snapshot %s --work-dir %s --json %s --warmup 1ms --idle 0s --rounds 1 --requests 20"
+                        .formatted(failing, program("etcd"), source.resolve(SECRET), work, json)
+                        .split(" "));
+
+        assertThat(code).isEqualTo(1);
+        assertThat(err.toString()).contains("which can contain stored keys: " + SECRET);
+        Report report = JsonReport.read(Files.readString(json));
+        assertThat(report.failures())
+                .containsExactly(new Failure("a", Failure.Stage.WARM_UP), new Failure("a", Failure.Stage.RESTART));
+        assertThat(report.states().getLast().restartMillis()).isPositive();
+        assertThat(out + Files.readString(json)).contains("a failed to restart").doesNotContain(SECRET);
         assertThat(work).isEmptyDirectory();
     }
 

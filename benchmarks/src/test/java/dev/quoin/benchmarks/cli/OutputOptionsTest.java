@@ -10,6 +10,8 @@ import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class OutputOptionsTest {
     @TempDir
@@ -34,6 +36,16 @@ class OutputOptionsTest {
                 assertThat(errorOf(option + directory.resolve(name))).contains("would overwrite the input");
             }
         }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"render,--html", "render,--markdown", "render,--json", "join,--html", "join,--markdown", "join,--svg"})
+    void refusesToOverwriteSavedRun(String command, String option) throws IOException {
+        String run = Files.writeString(directory.resolve("run.json"), "{}").toString();
+        StringWriter err = new StringWriter();
+        assertThat(Bench.commandLine().setErr(new PrintWriter(err)).execute(command, run, option, run))
+                .isEqualTo(2);
+        assertThat(err.toString()).contains("would overwrite the input");
     }
 
     @Test

@@ -94,6 +94,12 @@ class RankingTest {
     }
 
     @Test
+    void serverThatFailedOnlyInWarmUpCannotWin() throws IOException {
+        Report run = with("\"failures\": .", "$0{\"server\": \"rocksdb\", \"stage\": \"WARM_UP\"}");
+        assertThat(rows(run)).isNotEmpty().noneMatch(row -> row.contains("rocksdb"));
+    }
+
+    @Test
     void marksSizesAfterUnequalWrites() throws IOException {
         assertThat(rows(with("\"disk\": .", "$0{\"server\": \"etcd\", \"puts\": 500},")))
                 .anyMatch(row -> row.startsWith("disk after the load, MiB (unequal writes)"));

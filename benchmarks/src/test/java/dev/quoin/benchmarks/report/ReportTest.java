@@ -43,6 +43,7 @@ class ReportTest {
                 phases,
                 List.of(),
                 List.of(),
+                List.of(),
                 List.of());
     }
 
@@ -204,6 +205,7 @@ class ReportTest {
                 before.settings(),
                 before.servers(),
                 slower,
+                List.of(),
                 List.of(),
                 List.of(),
                 List.of());

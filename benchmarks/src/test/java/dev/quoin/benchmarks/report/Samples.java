@@ -38,7 +38,8 @@ final class Samples {
                         List.of(new CpuProfile.Share("a.B.c", 70), new CpuProfile.Share("d.E.f", 30)),
                         List.of(new CpuProfile.Share("core: store", 100)),
                         List.of(new CpuProfile.Share("apply", 100)))),
-                List.of(new DiskRow(1, "rocksdb", "put", 3 << 20, 1000.0, 40.0, 2.0, false)));
+                List.of(new DiskRow(1, "rocksdb", "put", 3 << 20, 1000.0, 40.0, 2.0, false)),
+                List.of());
     }
 
     static PhaseRow row(int round, String server, double rate, Double cpu) {

@@ -44,6 +44,7 @@ class SummaryTest {
                 List.of(Samples.row(1, "etcd", 10, null)),
                 List.of(),
                 List.of(),
+                List.of(),
                 List.of()));
         assertThat(unknown.median("put, warm", "etcd", Metric.SERVER_CPU)).isEmpty();
         assertThat(unknown.median("put, warm", "rocksdb", Metric.RATE)).isEmpty();

@@ -3,6 +3,7 @@ package dev.quoin.benchmarks.sample;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.google.protobuf.ByteString;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -39,6 +40,20 @@ class SamplersTest {
     }
 
     @Test
+    void findsLastKeyAfterMassDeletion() throws Exception {
+        Path file = SnapshotSamples.writeMassDeletion(directory.resolve("snapshot.db"), 150_000, 0);
+        DataSample sample = SnapshotSampler.read(file, 1);
+        assertThat(sample.keys()).containsExactly(ByteString.copyFromUtf8("secret149999"));
+        assertThat(sample.describeWrites()).contains("the 150,001 writes");
+    }
+
+    @Test
+    void assumesUpdatesIfHistoryHasOnlyDeletions() throws Exception {
+        Path file = SnapshotSamples.writeMassDeletion(directory.resolve("snapshot.db"), 1000, 1000);
+        assertThat(SnapshotSampler.read(file, 1).describeWrites()).contains("assumed", "100% updates");
+    }
+
+    @Test
     void rejectsUnusableSnapshots() throws Exception {
         Path file = snapshot(0, 0, 0);
         assertRejected(file, "too few current keys");
@@ -70,7 +85,10 @@ class SamplersTest {
         assertThat(RecordingSampler.read(file, snapshot, 1).writes())
                 .extracting(write -> write.kind() + " " + write.key().toStringUtf8()
                         + write.value().size())
-                .containsExactlyInAnyOrder("UPDATE a1", "CREATE c2", "DELETE e0");
+                .containsExactlyInAnyOrder("UPDATE a1", "CREATE c2", "DELETE c0");
+        Files.writeString(file, lines + "{\"delete_range\":{\"key\":\"f\"}}\n".repeat(5));
+        assertThat(RecordingSampler.read(file, snapshot, 1).describeWrites())
+                .contains("without 5 deletions", "33% deletions");
         Files.writeString(file, lines + "{\"put\":");
         assertThatThrownBy(() -> RecordingSampler.read(file, snapshot, 1)).hasMessage(file + " is damaged at line 6");
     }

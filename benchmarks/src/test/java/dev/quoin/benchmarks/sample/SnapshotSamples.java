@@ -17,14 +17,14 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.function.IntFunction;
 
-/** Writes snapshots in which every four revisions create a key, update it, create another key, and delete that. */
+/** Writes snapshots with generated histories. */
 final class SnapshotSamples {
     /** The start of every key and value. */
     static final String SECRET = "secret";
 
     private SnapshotSamples() {}
 
-    /** Writes a snapshot with revisions from 1 to {@code revisions}. */
+    /** Writes a snapshot in which every four revisions create a key, update it, create another key, and delete that. */
     static Path write(Path file, int revisions, int valueBytes, int compacted)
             throws IOException, GeneralSecurityException {
         ByteString value = ByteString.copyFrom(Arrays.copyOf(ascii(SECRET), valueBytes));
@@ -32,7 +32,7 @@ final class SnapshotSamples {
                 "key",
                 revisions,
                 valueBytes + 100,
-                i -> revision(i + 1, i % 4 == 3),
+                i -> revision(i + 1, 0, i % 4 == 3),
                 i -> KeyValue.newBuilder()
                         .setKey(ByteString.copyFromUtf8(SECRET + i / 2))
                         .setVersion(i % 2 + 1)
@@ -41,8 +41,32 @@ final class SnapshotSamples {
                         .setValue(i % 4 == 3 ? ByteString.EMPTY : value)
                         .build()
                         .toByteArray());
+        return write(file, keys, compacted);
+    }
+
+    /** Writes a snapshot that creates one key per revision, and then deletes all but the last in one revision. */
+    static Path writeMassDeletion(Path file, int count, int compacted) throws IOException, GeneralSecurityException {
+        BucketSource keys = new Generated(
+                "key",
+                2 * count - 1,
+                100,
+                i -> i < count ? revision(i + 1, 0, false) : revision(count + 1, i - count, true),
+                i -> KeyValue.newBuilder()
+                        .setKey(ByteString.copyFromUtf8(SECRET + i % count))
+                        .setVersion(1)
+                        .build()
+                        .toByteArray());
+        return write(file, keys, compacted);
+    }
+
+    private static Path write(Path file, BucketSource keys, int compacted)
+            throws IOException, GeneralSecurityException {
         BucketSource meta = new Generated(
-                "meta", compacted > 0 ? 1 : 0, 100, _ -> ascii("scheduledCompactRev"), _ -> revision(compacted, false));
+                "meta",
+                compacted > 0 ? 1 : 0,
+                100,
+                _ -> ascii("scheduledCompactRev"),
+                _ -> revision(compacted, 0, false));
         MessageDigest digest = MessageDigest.getInstance("SHA-256");
         try (BboltStream pages = new BboltStream(List.of(keys, meta));
                 OutputStream out = Files.newOutputStream(file)) {
@@ -59,9 +83,13 @@ final class SnapshotSamples {
         return text.getBytes(StandardCharsets.US_ASCII);
     }
 
-    private static byte[] revision(int revision, boolean isTombstone) {
+    private static byte[] revision(int revision, int subrevision, boolean isTombstone) {
         byte[] key = new byte[18];
-        ByteBuffer.wrap(key).putLong(revision).put((byte) '_').putLong(0).put((byte) 't');
+        ByteBuffer.wrap(key)
+                .putLong(revision)
+                .put((byte) '_')
+                .putLong(subrevision)
+                .put((byte) 't');
         return Arrays.copyOf(key, isTombstone ? 18 : 17);
     }
 
