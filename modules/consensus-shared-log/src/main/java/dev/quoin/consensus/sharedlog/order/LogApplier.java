@@ -39,6 +39,10 @@ public final class LogApplier {
     private final Set<Long> writers = new HashSet<>();
     private long lastWriter;
     private Claim claim = Claim.NONE;
+
+    /** The position of {@link #claim}, or 0 if it was loaded from the checkpoint. */
+    private long claimPosition;
+
     private int sum;
     private long position;
     private long heartbeats;
@@ -74,6 +78,7 @@ public final class LogApplier {
     public void resume() {
         application.reload();
         claim = checkpoint.now().claim();
+        claimPosition = 0;
         position = covered();
         history.resume(position, Math.min(position, checkpoint.now().position()), this::storedSum);
         sum = history.at(position);
@@ -272,13 +277,27 @@ public final class LogApplier {
             return true;
         }
 
-        heartbeats += record.writer().equals(claim.leader()) ? 1 : 0;
+        heartbeats += isHeartbeat(record) ? 1 : 0;
         long index = numbering.indexOf(at);
         if (record.kind() == RecordKind.CLAIM) {
             return claim(index, record);
         }
         applyRecord(at, index, record);
         return true;
+    }
+
+    /**
+     * Returns true for a record of the leader, unless it shows that the leader has not applied its own claim. Such a
+     * member expires no leases, and cannot know that its records would keep the others from replacing it.
+     */
+    private boolean isHeartbeat(LogRecord record) {
+        return record.writer().equals(claim.leader())
+                && switch (record.kind()) {
+                    case CLAIM -> false;
+                    case MARK -> record.term() >= claimPosition;
+                    case COMMAND -> record.term() == 0 || record.term() == claim.term();
+                    case CHANGE, REMOVAL, FOUNDING, KEY, DURABLE, WANTED -> true;
+                };
     }
 
     /**
@@ -344,6 +363,7 @@ public final class LogApplier {
                 return false;
             }
             claim = next;
+            claimPosition = checkpoint.now().numbering().positionOf(index);
             application.add(RecordName.of(record), index, next.term(), NO_COMMAND);
         }
         return true;

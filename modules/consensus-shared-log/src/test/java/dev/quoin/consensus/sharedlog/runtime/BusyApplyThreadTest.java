@@ -2,6 +2,9 @@ package dev.quoin.consensus.sharedlog.runtime;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.quoin.api.consensus.Priority;
+import dev.quoin.consensus.sharedlog.record.LogRecord;
+import dev.quoin.consensus.sharedlog.record.RecordKind;
 import dev.quoin.testkit.consensus.SimCluster;
 import dev.quoin.testkit.consensus.SimMember;
 import dev.quoin.testkit.host.Simulation;
@@ -59,6 +62,22 @@ class BusyApplyThreadTest {
         resume.run();
         cluster.proposeAndAwait(member, "c", "d");
         assertThat(SimCluster.commandsOf(member)).containsExactly("a", "b", "c", "d");
+    }
+
+    @Test
+    void leaderThatCannotApplyItsNewClaimIsReplaced() {
+        SimCluster three = new SimCluster(simulation, log.under(new SharedLogEngineProvider()), Map.of(), 3);
+        three.startAll();
+        SimMember leader = three.awaitLeader();
+        three.proposeAndAwait(leader, "a");
+        leader.host().suspend("shared-log-apply"::equals);
+        // After a timeout of its own decision, a leader claims a new term.
+        log.hold(record -> LogRecord.decode(record, 1).kind() == RecordKind.COMMAND);
+        leader.node().propose(new byte[] {'b'}, Priority.URGENT, reason -> {});
+
+        simulation.runFor(Duration.ofSeconds(15));
+
+        assertThat(three.members()).anyMatch(member -> member != leader && member.leads());
     }
 
     @Test
