@@ -43,7 +43,11 @@ public final class BackgroundCheck {
 
     /** Returns true if a snapshot waits for this check, and nothing suggests that the data is wrong. */
     boolean isAwaited() {
-        return state == CheckState.UNCHECKED && !snapshots.waiting().isEmpty();
+        return state == CheckState.UNCHECKED && delaysSnapshot();
+    }
+
+    boolean delaysSnapshot() {
+        return !snapshots.waiting().isEmpty();
     }
 
     /** Skips the members that are themselves waiting for this check, and ends the check if no other voter responds. */

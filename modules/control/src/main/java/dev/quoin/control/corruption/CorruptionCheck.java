@@ -179,7 +179,9 @@ public final class CorruptionCheck {
     private CheckSchedule.@Nullable Plan planUrgent(boolean leader) {
         // A report may be outdated, or not come from the leader.
         HashPoint reported = leader || initial.state().isRunning() ? null : divergent.takeReport();
-        if (reported == null && consensus.status().leaderId() == 0) {
+        // After a move or a migration, a shared log may have no leader until the delayed snapshots have been sent.
+        boolean needsLeader = consensus.needsQuorum() || !initial.delaysSnapshot();
+        if (reported == null && needsLeader && consensus.status().leaderId() == 0) {
             return null;
         }
         pause.urgentAttemptBegan();

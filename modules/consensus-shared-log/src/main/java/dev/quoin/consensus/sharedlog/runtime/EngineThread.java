@@ -126,6 +126,17 @@ final class EngineThread implements EngineInbox, Leadership.Steps {
         return feeder.binding().isBound() && splits.obstacle().isEmpty();
     }
 
+    /**
+     * Returns true unless the log continues this member's state, and no split keeps it from serving. The binding does
+     * not matter, because the members of a move compare their stores before they are bound. Thread-safe.
+     */
+    boolean isDetached() {
+        return !feeder.continuity().hasFollowed()
+                || feeder.continuity().isMismatched()
+                || feeder.transfer().isWaiting()
+                || !splits.obstacle().isEmpty();
+    }
+
     /** Returns true if this member may lead. One that has stopped applying must not. */
     private boolean isReady() {
         return caughtUp && mayServe() && !feeder.hasEnded();

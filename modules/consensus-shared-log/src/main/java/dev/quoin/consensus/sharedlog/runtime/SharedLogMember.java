@@ -137,9 +137,7 @@ final class SharedLogMember implements ConsensusNode {
     @Override
     public boolean isDetached() {
         EngineThread running = engine;
-        return running == null
-                || running.feeder.continuity().isMismatched()
-                || !running.feeder.binding().isBound();
+        return running == null || running.isDetached();
     }
 
     @Override

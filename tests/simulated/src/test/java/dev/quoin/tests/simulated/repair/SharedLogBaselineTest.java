@@ -64,6 +64,21 @@ class SharedLogBaselineTest {
         assertThat(alarmedMembers()).containsExactly(diverged.id());
     }
 
+    @Test
+    void memberOnSecondPrimaryRaisesNoAlarm() throws Exception {
+        Machine split = cluster.followers().getFirst();
+        cluster.close();
+        log.route(split.id(), log.content().copy());
+        split.restart();
+        assertThat(cluster.leader().put("key", "minority").isOk()).isTrue();
+        split.stop();
+        cluster.machines.stream().filter(machine -> machine != split).forEach(Machine::restart);
+        assertThat(cluster.leader().put("key", "majority").isOk()).isTrue();
+        split.restart();
+        cluster.run(CHECKED);
+        assertThat(alarmedMembers()).isEmpty();
+    }
+
     private List<Long> alarmedMembers() throws InvalidProtocolBufferException {
         RecordedCall call = cluster.leader().call(EtcdMethods.MAINTENANCE_ALARM, AlarmRequest.getDefaultInstance());
         return AlarmResponse.parseFrom(call.messages().getFirst()).getAlarmsList().stream()
