@@ -158,7 +158,8 @@
     <quoin.jvm.args>--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow</quoin.jvm.args>
     <!-- C2 costs most tests more time than it saves. A module clears this property if it needs C2. -->
     <quoin.test.compiler>-XX:TieredStopAtLevel=1</quoin.test.compiler>
-    <!-- The timeout of a module's tests, in seconds. Set it to 0 for a long run. -->
+    <!-- The timeouts of a module's *Test and *IT classes, in seconds. Set them to 0 for a long run. -->
+    <surefire.timeout>1200</surefire.timeout>
     <failsafe.timeout>3600</failsafe.timeout>
     <!-- JUnit tag expressions for the *Test and *IT classes. The profiles "gate" and "full" select more tests. -->
     <quoin.unit.tags>!full</quoin.unit.tags>
@@ -837,7 +838,7 @@
             </systemPropertyVariables>
             <groups>${quoin.unit.tags}</groups>
             <!-- Kills tests that hang. -->
-            <forkedProcessTimeoutInSeconds>1200</forkedProcessTimeoutInSeconds>
+            <forkedProcessTimeoutInSeconds>${surefire.timeout}</forkedProcessTimeoutInSeconds>
           </configuration>
         </plugin>
         <plugin>
@@ -1008,6 +1009,7 @@
       <properties>
         <quoin.unit.tags>any() | none()</quoin.unit.tags>
         <quoin.process.tags>any() | none()</quoin.process.tags>
+        <surefire.timeout>10800</surefire.timeout>
         <failsafe.timeout>10800</failsafe.timeout>
         <quoin.cache.skip>false</quoin.cache.skip>
         <quoin.packages.skip>false</quoin.packages.skip>
