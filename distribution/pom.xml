@@ -414,7 +414,7 @@
         <artifactId>exec-maven-plugin</artifactId>
         <executions>
           <execution>
-            <id>signatures</id>
+            <id>trim-jars</id>
             <phase>package</phase>
             <goals>
               <goal>exec</goal>
@@ -423,7 +423,7 @@
               <executable>${java.home}/bin/java</executable>
               <arguments>
                 <argument>-XX:TieredStopAtLevel=1</argument>
-                <argument>${project.basedir}/src/assembly/RemoveSignatures.java</argument>
+                <argument>${project.basedir}/src/assembly/TrimJars.java</argument>
                 <argument>${project.build.directory}/quoin-${project.version}</argument>
               </arguments>
             </configuration>

@@ -3,6 +3,8 @@ package dev.quoin.tests.distribution;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.lang.module.ModuleDescriptor;
+import java.lang.module.ModuleFinder;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -51,6 +53,16 @@ class StartCacheIT {
                 .singleElement()
                 .asString()
                 .contains("shared objects file");
+    }
+
+    /** The JDK constructs every declared provider when TLS starts, and the cache would hold their classes. */
+    @Test
+    void tlsPluginDeclaresNoSecurityProvider() {
+        assertThat(ModuleFinder.of(tree.home().resolve("plugins/tls")).findAll())
+                .flatMap(module -> module.descriptor().provides())
+                .map(ModuleDescriptor.Provides::service)
+                .isNotEmpty()
+                .doesNotContain("java.security.Provider");
     }
 
     @Test
