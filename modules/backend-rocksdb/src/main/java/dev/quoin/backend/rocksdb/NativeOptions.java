@@ -30,7 +30,12 @@ final class NativeOptions {
     private static final long INFO_LOG_LIMIT = 4L << 20;
     private static final int INFO_LOGS = 2;
 
-    private static final double BLOOM_SHARE = 0.02;
+    /**
+     * The size of a memtable's filter, relative to the memtable. Even an empty table has one in memory. With default
+     * flags, this gives 10 bits to each of 80,000 keys, and the store is usually synced before it has as many.
+     */
+    private static final double BLOOM_SHARE = 0.003;
+
     private static final long ARENA_BLOCK = 16 << 10;
     static final int LEVELS = 7;
     private static final int FILES_IN_BASE_LEVEL = 4;
@@ -58,10 +63,7 @@ final class NativeOptions {
      * that compaction does not copy them.
      */
     final ColumnFamilyOptions rarelyRead;
-    /**
-     * The size of a memtable's Bloom filter. A memtable allocates the whole filter when it receives its first record,
-     * so the size does not depend on how much the memtable holds.
-     */
+    /** The size of a memtable's Bloom filter. RocksDB counts the whole filter once the memtable has a record. */
     final long memtableFilterBytes;
 
     /** Limits compactions to the free disk space. */
