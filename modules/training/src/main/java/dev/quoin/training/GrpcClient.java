@@ -9,6 +9,7 @@ import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
+import io.netty.channel.ChannelHandler;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.ChannelInitializer;
 import io.netty.channel.EventLoopGroup;
@@ -82,8 +83,17 @@ final class GrpcClient implements AutoCloseable {
 
     /** Returns the response, or empty if the call is rejected. A stream is canceled after its first response. */
     Optional<ByteString> attempt(EtcdMethods method, Message request) throws IOException {
-        boolean unary = method.kind() == MethodKind.UNARY;
-        GrpcResponseHandler response = new GrpcResponseHandler(unary);
+        GrpcResponseHandler response = new GrpcResponseHandler(method.kind() == MethodKind.UNARY);
+        send(method, request, response);
+        return await(response.message());
+    }
+
+    /** Opens a stream that lasts as long as the connection. Netty discards its responses. */
+    void subscribe(EtcdMethods method, Message request) throws IOException {
+        send(method, request, new GrpcResponseHandler.CloseOnError());
+    }
+
+    private void send(EtcdMethods method, Message request, ChannelHandler response) throws IOException {
         Http2Headers headers = new DefaultHttp2Headers()
                 .method("POST")
                 .scheme(member.tls() == null ? "http" : "https")
@@ -100,8 +110,7 @@ final class GrpcClient implements AutoCloseable {
         Channel stream = await(
                 new Http2StreamChannelBootstrap(connection).handler(response).open());
         var _ = stream.write(new DefaultHttp2HeadersFrame(headers));
-        var _ = stream.writeAndFlush(new DefaultHttp2DataFrame(message, unary));
-        return await(response.message());
+        var _ = stream.writeAndFlush(new DefaultHttp2DataFrame(message, method.kind() == MethodKind.UNARY));
     }
 
     private <T> T await(Future<T> step) throws IOException {

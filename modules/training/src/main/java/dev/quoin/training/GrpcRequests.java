@@ -45,7 +45,7 @@ final class GrpcRequests {
      * Requests a lease that outlives the training run. If the lease expired during the run, the expiry would interrupt
      * the node's idle period.
      */
-    private static final LeaseGrantRequest GRANT =
+    static final LeaseGrantRequest GRANT =
             LeaseGrantRequest.newBuilder().setTTL(3600).build();
 
     private static final WatchRequest WATCH = WatchRequest.newBuilder()
@@ -66,6 +66,7 @@ final class GrpcRequests {
                 client.call(EtcdMethods.KV_RANGE, GET);
                 client.call(EtcdMethods.WATCH, WATCH);
             }
+            ApiServerRequests.ask(client, rounds);
         }
     }
 }
