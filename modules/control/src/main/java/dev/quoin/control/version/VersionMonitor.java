@@ -44,8 +44,8 @@ public final class VersionMonitor {
     /** The tick interval while the cluster has no version, or this member has not seen a leader. */
     private static final long SOON = SECOND / 20;
     /**
-     * The tick interval while the cluster has neither a version nor a leader. It is short because a new member cannot
-     * serve clients until both exist.
+     * The first tick interval while the cluster has neither a version nor a leader. It is short because a new member
+     * cannot serve clients until both exist. It grows to {@link #SOON}, because the other members may start much later.
      */
     private static final long AT_ONCE = SECOND / 500;
     /** The maximum time to wait for a round of RPCs or for a proposal. Their own timeouts are shorter than this. */
@@ -135,7 +135,8 @@ public final class VersionMonitor {
         ConsensusStatus status = consensus.status();
         hadLeader |= status.leaderId() != 0;
         long interval = agreed.version != null && hadLeader ? EVERY : SOON;
-        agent.schedule(agreed.version == null && status.leaderId() == 0 ? AT_ONCE : interval, this::tick);
+        long leaderless = Math.clamp((clock.nanoTime() - begun) / 10, AT_ONCE, SOON);
+        agent.schedule(agreed.version == null && status.leaderId() == 0 ? leaderless : interval, this::tick);
         known.presumeEtcd(withoutDirectoryId());
         Map<Long, List<URI>> others = PeerDirectory.others(store, info.id());
         boolean isOutdated =
