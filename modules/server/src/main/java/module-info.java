@@ -27,6 +27,7 @@ module dev.quoin.distribution {
     requires java.management;
     requires java.naming;
     requires jdk.jfr;
+    requires jdk.management;
     requires jdk.unsupported;
     requires org.jctools.core;
     requires org.slf4j;

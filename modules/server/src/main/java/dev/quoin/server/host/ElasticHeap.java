@@ -33,6 +33,13 @@ public final class ElasticHeap implements AutoCloseable {
     /** Those collections take at most the inverse of this factor of the time. */
     private static final int RECHECK_FACTOR = 100;
 
+    /** A heap within its budget is collected at most this often, if it is {@link #WASTE_FACTOR} times its live data. */
+    private static final long WASTE_NANOS = Duration.ofMinutes(5).toNanos();
+
+    private static final int WASTE_FACTOR = 4;
+    /** The live data of an idle member, which is assumed until the first collection. */
+    private static final long IDLE_LIVE_BYTES = 12 << 20;
+
     private static final int INBOX = 2;
 
     /** The JVM's heap. */
@@ -56,12 +63,15 @@ public final class ElasticHeap implements AutoCloseable {
     private long collectAtBytes;
     private long recheckAtNanos;
     private long lastUsed;
+    private long live = IDLE_LIVE_BYTES;
+    private long collectedAtNanos;
 
     ElasticHeap(Host host, Heap heap, long budget) {
         this.heap = heap;
         this.budget = budget;
         this.clock = host.clock();
         this.collectAtBytes = limitAfter(0);
+        this.collectedAtNanos = clock.nanoTime();
         overruns = host.meters()
                 .counter(
                         "quoin_heap_overruns_total",
@@ -77,22 +87,26 @@ public final class ElasticHeap implements AutoCloseable {
 
     /** Watches the heap of this process, which must use the serial collector. */
     public static ElasticHeap watch(Host host, long budget) {
-        return new ElasticHeap(host, new SerialHeap(), budget);
+        ElasticHeap watched = new ElasticHeap(host, new SerialHeap(), budget);
+        new YoungGeneration(watched.agent, new YoungGeneration.Serial()).start();
+        return watched;
     }
 
     /** Returns the size of the old generation at which to collect. Half of the budget is for the young generation. */
-    private long limitAfter(long live) {
-        return Math.max(budget / 2, live + live / 2);
+    private long limitAfter(long bytes) {
+        return Math.max(budget / 2, bytes + bytes / 2);
     }
 
     private void check() {
         long old = heap.oldUsed(budget / 2);
-        if (old > collectAtBytes || excess > 0 && clock.nanoTime() - recheckAtNanos >= 0) {
+        boolean wastes = lastUsed > WASTE_FACTOR * live && clock.nanoTime() - collectedAtNanos > WASTE_NANOS;
+        if (old > collectAtBytes || wastes || excess > 0 && clock.nanoTime() - recheckAtNanos >= 0) {
             long begun = clock.nanoTime();
             heap.collect();
             long ended = clock.nanoTime();
             recheckAtNanos = ended + Math.max(RECHECK_NANOS, RECHECK_FACTOR * (ended - begun));
-            long live = heap.oldUsed(0);
+            collectedAtNanos = ended;
+            live = heap.oldUsed(0);
             collectAtBytes = limitAfter(live);
             report(Math.max(0, live - budget));
         } else {

@@ -27,8 +27,10 @@ public final class MemoryTrimmer implements AutoCloseable {
      */
     private static final int LATE_CHECKS = 12;
 
-    /** The growth of the process after which the native heap is trimmed. */
-    private static final long GROWTH_BYTES = 64L << 20;
+    /** The native heap is trimmed after the process has grown by 1/8, within these bounds. */
+    private static final long MIN_GROWTH_BYTES = 8L << 20;
+
+    private static final long MAX_GROWTH_BYTES = 64L << 20;
 
     private static final int INBOX = 2;
 
@@ -101,7 +103,7 @@ public final class MemoryTrimmer implements AutoCloseable {
     private void trimIfGrown() {
         double resident = residentBytes.getAsDouble();
         lowest = Math.min(lowest, resident);
-        if (resident - lowest > GROWTH_BYTES) {
+        if (resident - lowest > Math.clamp(lowest / 8, MIN_GROWTH_BYTES, MAX_GROWTH_BYTES)) {
             trimNative.run();
             lowest = residentBytes.getAsDouble();
         }

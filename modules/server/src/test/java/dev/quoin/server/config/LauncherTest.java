@@ -147,6 +147,27 @@ class LauncherTest {
         assertThat(run("memory", "\"$budget\"", Map.of("memory", ""))).isEqualTo(Long.toString(budget * MEBI));
     }
 
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "0::/pod/app | pod/app/cpu.max | 50000 100000 | true",
+                "0::/pod/app | pod/cpu.max | 25000 100000 | true",
+                "0::/pod/app | pod/app/cpu.max | 60000 100000 | false",
+                "0::/pod/app | pod/app/cpu.max | max 100000 | false",
+                "3:cpu,cpuacct:/pod | cpu/pod/cpu.cfs_quota_us | 25000 | true",
+                "3:cpu,cpuacct:/pod | cpu/pod/cpu.cfs_quota_us | -1 | false",
+            })
+    void lowCpuLimitDisablesC2(String group, String file, String limit, boolean disabled) throws Exception {
+        write("proc/self/cgroup", group + "\n");
+        write("sys/fs/cgroup/" + file, limit + "\n");
+        write("sys/fs/cgroup/cpu/pod/cpu.cfs_period_us", "100000\n");
+        write("lib/jvm.options", "");
+        write("lib/shipped-plugins", "");
+        assertThat(javaOptions("QUOIN_MEMORY", "1GiB").contains("TieredStopAtLevel=1"))
+                .isEqualTo(disabled);
+    }
+
     /** The machine has 16 GiB, so the default budget is 1 GiB with a heap of 256 MiB. Sizes are in MiB. */
     @ParameterizedTest
     @CsvSource({

@@ -6,7 +6,7 @@ import dev.quoin.testkit.host.SimHost;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
-/** Tests when full collections are requested. {@code ElasticHeapIT} tests the real heap. */
+/** Tests when full collections are requested. {@code HeapIT} tests the real heap. */
 class ElasticHeapTest {
     private static final long MEBI = 1 << 20;
     private static final long BUDGET = 256 * MEBI;
@@ -42,6 +42,19 @@ class ElasticHeapTest {
             host.simulation().runFor(Duration.ofHours(1));
             assertThat(heap.garbage).isZero();
             assertThat(heap.collections).isEqualTo(2);
+        }
+    }
+
+    @Test
+    void lightLoadKeepsHeapNearLiveData() {
+        try (ElasticHeap watched = new ElasticHeap(host, heap, BUDGET)) {
+            heap.live = 12 * MEBI;
+            for (int minute = 0; minute < 200; minute++) {
+                promote(1);
+                host.simulation().runFor(Duration.ofMinutes(1));
+            }
+            assertThat(heap.peak).isLessThan(50 * MEBI);
+            assertThat(heap.collections).isLessThan(10);
         }
     }
 

@@ -61,10 +61,10 @@ class MemoryTrimmerTest {
                 resident::get,
                 released::incrementAndGet,
                 trimmed::incrementAndGet)) {
-            resident.set(60L << 20);
+            resident.set(6L << 20);
             run(10, Duration.ofMillis(900));
             assertThat(trimmed).hasValue(0);
-            resident.set(70L << 20);
+            resident.set(10L << 20);
             run(60, Duration.ofMillis(900));
             assertThat(trimmed).hasValue(1);
             assertThat(released).hasValue(0);

@@ -1,0 +1,102 @@
+package dev.quoin.server.host;
+
+import com.sun.management.HotSpotDiagnosticMXBean;
+import dev.quoin.api.host.Agent;
+import java.lang.management.ManagementFactory;
+import java.lang.ref.WeakReference;
+import java.time.Duration;
+
+/**
+ * Enlarges the young generation of a member that collects it several times per second. The young generation is always
+ * resident, so the launcher starts with a small one, and the serial collector ignores the allocation rate. Any later
+ * full collection shrinks it again. Runs on the agent of {@link ElasticHeap}.
+ */
+final class YoungGeneration {
+    private static final long BUSY_NANOS = Duration.ofMillis(250).toNanos();
+    private static final long IDLE_NANOS = Duration.ofSeconds(1).toNanos();
+    /** The number of consecutive checks that must find a collection. */
+    private static final int BUSY_CHECKS = 4;
+
+    /** The JVM's young generation. */
+    interface Space {
+        /** Returns true if it was collected since the last call. */
+        boolean wasCollected();
+
+        /** Gives it the size for a busy member, unless it has that size. Returns false if it cannot grow. */
+        boolean enlarge();
+    }
+
+    private final Agent agent;
+    private final Space space;
+    private int busyChecks;
+
+    YoungGeneration(Agent agent, Space space) {
+        this.agent = agent;
+        this.space = space;
+    }
+
+    void start() {
+        agent.schedule(IDLE_NANOS, this::check);
+    }
+
+    private void check() {
+        busyChecks = space.wasCollected() ? busyChecks + 1 : 0;
+        if (busyChecks == BUSY_CHECKS) {
+            busyChecks = 0;
+            if (!space.enlarge()) {
+                return;
+            }
+        }
+        agent.schedule(busyChecks > 0 ? BUSY_NANOS : IDLE_NANOS, this::check);
+    }
+
+    /**
+     * The young generation of the serial collector. A full collection sizes the old generation by the share that must
+     * be free, which can be changed at run time. With the launcher's options, the young one gets half of that size.
+     */
+    static final class Serial implements Space {
+        private static final long BUSY_OLD_BYTES = 80 << 20;
+        private static final long MIN_BUSY_EDEN_BYTES = 24 << 20;
+        private static final String MIN_FREE = "MinHeapFreeRatio";
+        private static final String MAX_FREE = "MaxHeapFreeRatio";
+
+        /** Detects collections without the management classes, which a lightly loaded member need not load. */
+        private WeakReference<Object> sentinel = new WeakReference<>(new Object());
+
+        @Override
+        public boolean wasCollected() {
+            boolean collected = sentinel.refersTo(null);
+            sentinel = new WeakReference<>(new Object());
+            return collected;
+        }
+
+        @Override
+        public boolean enlarge() {
+            if (isLarge()) {
+                return true;
+            }
+            System.gc();
+            if (isLarge()) {
+                return true;
+            }
+            long live =
+                    Runtime.getRuntime().totalMemory() - Runtime.getRuntime().freeMemory();
+            HotSpotDiagnosticMXBean options = ManagementFactory.getPlatformMXBean(HotSpotDiagnosticMXBean.class);
+            String minFree = options.getVMOption(MIN_FREE).getValue();
+            String maxFree = options.getVMOption(MAX_FREE).getValue();
+            // The JVM refuses a minimum above the maximum.
+            options.setVMOption(MAX_FREE, "100");
+            options.setVMOption(MIN_FREE, Integer.toString(Math.clamp(100 - 100 * live / BUSY_OLD_BYTES, 40, 90)));
+            System.gc();
+            options.setVMOption(MIN_FREE, minFree);
+            options.setVMOption(MAX_FREE, maxFree);
+            return isLarge();
+        }
+
+        private static boolean isLarge() {
+            return ManagementFactory.getMemoryPoolMXBeans().stream()
+                    .filter(pool -> pool.getName().equals("Eden Space"))
+                    .allMatch(pool -> pool.getUsage().getCommitted() >= MIN_BUSY_EDEN_BYTES);
+        }
+    }
+}
