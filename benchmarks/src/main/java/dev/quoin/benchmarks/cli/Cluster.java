@@ -17,6 +17,7 @@ import dev.quoin.benchmarks.server.ServerSpec;
 import dev.quoin.benchmarks.server.ServerSpecs;
 import dev.quoin.benchmarks.server.ServerVersion;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -91,6 +92,11 @@ final class Cluster implements Callable<Integer> {
     @Option(names = "--values", description = "recorded or incompressible (default: recorded)")
     String values = "recorded";
 
+    @Option(
+            names = "--single-writes",
+            description = "load the objects with the API server's transactions instead of batches, as kine requires")
+    boolean singleWrites;
+
     @Option(names = "--warmup", description = "load before the measurement (default: 1m)")
     Duration warmUp = Duration.ofMinutes(1);
 
@@ -148,6 +154,14 @@ final class Cluster implements Callable<Integer> {
             description = "a command that runs every member, such as 'strace -f --seccomp-bpf ...'; split at spaces")
     String prefix = "";
 
+    @Option(
+            names = "--database",
+            split = ",",
+            paramLabel = "LABEL=DIR",
+            description =
+                    "the data directory of a running PostgreSQL server, whose costs count toward one of the servers")
+    List<String> databases = List.of();
+
     @Mixin
     ConditionOptions limits = new ConditionOptions();
 
@@ -184,6 +198,7 @@ final class Cluster implements Callable<Integer> {
                     specs.stream().anyMatch(server -> server.label().equals(label)),
                     "--start names no server: " + label);
         }
+        settings.databases().keySet().forEach(label -> ServerOptions.requireCompared("--database", label, specs));
         List<ServerInfo> servers = new ArrayList<>();
         for (ServerSpec server : specs) {
             servers.add(new ServerInfo(server.label(), ServerVersion.withBackend(server), server.flags()));
@@ -246,6 +261,7 @@ final class Cluster implements Callable<Integer> {
                 pods,
                 historyGigabytes,
                 incompressible,
+                singleWrites,
                 warmUp,
                 duration,
                 turn,
@@ -255,9 +271,24 @@ final class Cluster implements Callable<Integer> {
                 listEvery,
                 pageSize,
                 prefix.isBlank() ? List.of() : List.of(prefix.strip().split("\\s+")),
+                databasesByLabel(),
                 folder,
                 keepData,
                 capacity);
+    }
+
+    private Map<String, List<Path>> databasesByLabel() {
+        Map<String, List<Path>> directories = new TreeMap<>();
+        for (String database : databases) {
+            String[] parts = database.split("=", 2);
+            require(parts.length == 2, "--database is LABEL=DIR, not " + database);
+            require(
+                    rounds == 1 && !capacity,
+                    "--database needs --rounds 1 and no --capacity, because it keeps its data");
+            require(Files.exists(Path.of(parts[1], "postmaster.pid")), "PostgreSQL is not running in " + parts[1]);
+            directories.computeIfAbsent(parts[0], _ -> new ArrayList<>()).add(Path.of(parts[1]));
+        }
+        return directories;
     }
 
     static void requireRange(String option, double value, int min, int max) {

@@ -38,13 +38,25 @@ final class Loader {
     private final Rates rates;
     private final GrpcConnection connection;
     private final int maxPending;
+    private final boolean guarded;
     private long revision;
 
     Loader(ClusterState state, Rates rates, GrpcConnection connection, int maxPending) {
+        this(state, rates, connection, maxPending, false);
+    }
+
+    private Loader(ClusterState state, Rates rates, GrpcConnection connection, int maxPending, boolean guarded) {
+        this.guarded = guarded;
         this.maxPending = maxPending;
         this.state = state;
         this.rates = rates;
         this.connection = connection;
+    }
+
+    /** Returns a loader that sends each write in its own transaction, as the API server does. */
+    static Loader withSingleWrites(ClusterState state, Rates rates, GrpcConnection connection) {
+        // The next write of a Node or Lease needs the revision of the previous one.
+        return new Loader(state, rates, connection, Math.min(MAX_PENDING, rates.nodes()), true);
     }
 
     /** Returns the store's revision after the writes so far. */
@@ -83,7 +95,8 @@ final class Loader {
     }
 
     /** Waits until all writes are stored, and returns the bytes of their values. */
-    long write(long count, int perTxn, LongFunction<Write> source) throws IOException, InterruptedException {
+    long write(long count, int maxPerTxn, LongFunction<Write> source) throws IOException, InterruptedException {
+        int perTxn = guarded ? 1 : maxPerTxn;
         Deque<Batch> pending = new ArrayDeque<>();
         long bytes = 0;
         for (long first = 0; first < count; first += perTxn) {
@@ -103,11 +116,18 @@ final class Loader {
         return bytes;
     }
 
-    private CompletableFuture<Request> send(List<Write> writes) {
+    private TxnRequest transaction(List<Write> writes) {
+        if (guarded) {
+            return writes.getFirst().guarded(0);
+        }
         TxnRequest.Builder txn = TxnRequest.newBuilder();
         writes.forEach(write -> txn.addSuccess(write.operation(0)));
+        return txn.build();
+    }
+
+    private CompletableFuture<Request> send(List<Write> writes) {
         CompletableFuture<Request> response = new CompletableFuture<>();
-        Request request = new Request(EtcdMethods.KV_TXN, txn.build(), response::complete);
+        Request request = new Request(EtcdMethods.KV_TXN, transaction(writes), response::complete);
         connection.executor().execute(() -> {
             request.start(connection);
             connection.flush();
@@ -124,6 +144,9 @@ final class Loader {
             }
             Thread.sleep(RETRY_PAUSE);
             response = await(send(batch.writes()));
+        }
+        if (!response.succeeded) {
+            throw new IOException("loading failed: a transaction found an unexpected revision");
         }
         revision = Math.max(revision, response.revision);
         for (Write write : batch.writes()) {

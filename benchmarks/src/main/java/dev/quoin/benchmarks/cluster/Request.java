@@ -18,7 +18,7 @@ final class Request extends ScannedCall {
     private static final int HEADER_TERM = 0x14;
 
     // TxnResponse and RangeResponse use the same field numbers, but with different wire types.
-    private static final int TXN_SUCCEEDED = 0x2;
+    private static final int TXN_SUCCEEDED_OR_LEASE_ID = 0x2;
     private static final int TXN_RESPONSE = 0x3;
     private static final int TXN_RANGE = 0x31;
     private static final int TXN_RANGE_KV = 0x312;
@@ -33,6 +33,9 @@ final class Request extends ScannedCall {
     long revision;
     long term;
     boolean succeeded;
+
+    /** The ID of a granted lease. kine ignores the requested ID. */
+    long lease;
 
     /** The modification revision that a transaction has read after a conflict, or 0. */
     long conflictingRevision;
@@ -72,7 +75,10 @@ final class Request extends ScannedCall {
         switch (path) {
             case HEADER_REVISION -> revision = value;
             case HEADER_TERM -> term = value;
-            case TXN_SUCCEEDED -> succeeded = value != 0;
+            case TXN_SUCCEEDED_OR_LEASE_ID -> {
+                succeeded = value != 0;
+                lease = value;
+            }
             case TXN_RANGE_MOD_REVISION -> conflictingRevision = value;
             case RANGE_MORE -> more = value != 0;
             default -> {}

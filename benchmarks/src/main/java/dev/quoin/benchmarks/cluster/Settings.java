@@ -3,6 +3,7 @@ package dev.quoin.benchmarks.cluster;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -10,12 +11,14 @@ import org.jspecify.annotations.Nullable;
  *
  * @param pods the number of stored pods, or null to derive it from the number of nodes
  * @param historyGigabytes the history to load, or null for the writes of one compaction interval
+ * @param singleWrites whether loading uses one guarded transaction per write
  * @param turn how long a server gets the load while the others wait, if several run at once
  * @param together whether all servers get the load at the same time; with turns, only during the warm-up
  * @param routes the routes of successive turns
  * @param compactEvery the compaction interval, or zero for no compactions
  * @param listEvery the interval between full lists, or zero for no lists
  * @param prefix the command that runs each member, or an empty list
+ * @param databases the data directories of PostgreSQL, by the label of the server that uses them
  * @param folder the parent of the data directories
  * @param stopAtFailure whether a trial ends as soon as it is clear that the server does not hold the cluster
  */
@@ -24,6 +27,7 @@ public record Settings(
         @Nullable Integer pods,
         @Nullable Double historyGigabytes,
         boolean incompressible,
+        boolean singleWrites,
         Duration warmUp,
         Duration duration,
         Duration turn,
@@ -33,6 +37,7 @@ public record Settings(
         Duration listEvery,
         int pageSize,
         List<String> prefix,
+        Map<String, List<Path>> databases,
         Path folder,
         boolean keepData,
         boolean stopAtFailure) {

@@ -221,12 +221,11 @@ final class Traffic {
     }
 
     private void grantEventLease() {
-        long id = ++lastLeaseId;
         LeaseGrantRequest grant = LeaseGrantRequest.newBuilder()
-                .setID(id)
+                .setID(++lastLeaseId)
                 .setTTL(EVENT_TTL_SECONDS)
                 .build();
-        send(anyApiServer(), EtcdMethods.LEASE_GRANT, grant, _ -> eventLease = id);
+        send(anyApiServer(), EtcdMethods.LEASE_GRANT, grant, response -> eventLease = response.lease);
     }
 
     private void compact(long planned) {

@@ -4,16 +4,19 @@ import dev.quoin.benchmarks.http2.BlockingCall;
 import dev.quoin.benchmarks.http2.GrpcConnection;
 import dev.quoin.benchmarks.http2.GrpcConnector;
 import dev.quoin.benchmarks.proc.BlockDevice;
+import dev.quoin.benchmarks.proc.Database;
 import dev.quoin.benchmarks.proc.Memory;
 import dev.quoin.benchmarks.proc.ProcessUsage;
 import dev.quoin.benchmarks.proc.TcpTraffic;
 import dev.quoin.benchmarks.proc.ThreadGroups;
 import dev.quoin.benchmarks.report.ClusterReport;
+import dev.quoin.benchmarks.server.Directories;
 import dev.quoin.benchmarks.server.ServerHome;
 import dev.quoin.benchmarks.server.ServerProcess;
 import dev.quoin.benchmarks.server.ServerSpec;
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -56,6 +59,7 @@ public final class Trial implements AutoCloseable {
     private final GrpcConnector connector;
     private final ServerProcess process;
     private final ProcessUsage servers;
+    private final Database database;
     private final TcpTraffic peers;
     private final List<GrpcConnection> connections = new ArrayList<>();
     private final Map<String, Double> figures = new LinkedHashMap<>();
@@ -73,7 +77,7 @@ public final class Trial implements AutoCloseable {
     /** The usage during the turns of other servers. */
     private Usage waiting = Usage.NONE;
 
-    private long waitingCpuAtStart;
+    private Usage waitingAtStart = Usage.NONE;
     private int polls;
     private boolean isOver;
 
@@ -91,6 +95,7 @@ public final class Trial implements AutoCloseable {
         this.connector = connector;
         this.process = process;
         servers = process.account();
+        database = new Database(settings.databases().getOrDefault(home.spec().label(), List.of()));
         figures.put("start until all members serve, s", process.startTime().toNanos() / 1e9);
         peers = new TcpTraffic(settings.members() > 1 ? home.peerPorts() : List.<Integer>of());
     }
@@ -157,7 +162,9 @@ public final class Trial implements AutoCloseable {
         double seconds = gigabytes == null
                 ? (double) settings.compactEvery().toSeconds()
                 : gigabytes * 1e9 / state.historyBytesPerSecond();
-        Loader loader = new Loader(state, rates, connections.getFirst(), Loader.MAX_PENDING);
+        Loader loader = settings.singleWrites()
+                ? Loader.withSingleWrites(state, rates, connections.getFirst())
+                : new Loader(state, rates, connections.getFirst(), Loader.MAX_PENDING);
         long begun = System.nanoTime();
         figures.put("loaded objects, MB", loader.objects() / 1e6);
         figures.put("loaded history, MB", loader.history(seconds) / 1e6);
@@ -176,9 +183,9 @@ public final class Trial implements AutoCloseable {
                 throw new IOException(
                         "the members are still busy " + BACKGROUND_LIMIT.toMinutes() + " minutes after loading");
             }
-            long before = servers.cpuNanos();
+            long before = cpuNanos();
             Thread.sleep(POLL);
-            double cores = (double) (servers.cpuNanos() - before) / (double) POLL.toNanos();
+            double cores = (double) (cpuNanos() - before) / (double) POLL.toNanos();
             idlePolls = cores > IDLE_CORES * settings.members() ? 0 : idlePolls + 1;
         }
     }
@@ -247,9 +254,9 @@ public final class Trial implements AutoCloseable {
         long begun = System.nanoTime();
         long used;
         do {
-            long before = servers.cpuNanos();
+            long before = cpuNanos();
             Thread.sleep(QUIET_POLL);
-            used = servers.cpuNanos() - before;
+            used = cpuNanos() - before;
         } while (used > QUIET_POLL.toNanos() / 3 && isWithin(DRAIN_LIMIT, begun));
     }
 
@@ -275,7 +282,13 @@ public final class Trial implements AutoCloseable {
         addCosts(before, after);
         figures.put("resident memory per member, MiB", memory.resident() / MIB / settings.members());
         figures.put("peak resident memory per member, MiB", memory.peakResident() / MIB / settings.members());
+        figures.put(
+                "total memory with any database (PSS), MiB",
+                (memory.proportional() + database.proportionalBytes()) / MIB);
         figures.put("disk use per member, MiB", home.bytesOnDisk() / MIB / settings.members());
+        for (Path directory : database.directories()) {
+            figures.merge("disk use of the database, MiB", Directories.bytesOnDisk(directory) / MIB, Double::sum);
+        }
     }
 
     /**
@@ -307,7 +320,7 @@ public final class Trial implements AutoCloseable {
             servers.resetPeak();
             start = usage(traffic);
             minuteStart = start;
-            waitingCpuAtStart = waiting.serverCpu();
+            waitingAtStart = waiting;
         } else if (minutes.size()
                 < Math.min(measured.toMinutes(), settings.duration().toMinutes())) {
             Usage now = usage(traffic);
@@ -329,6 +342,10 @@ public final class Trial implements AutoCloseable {
         progress.accept("minute " + minutes.size() + ": " + minute);
     }
 
+    private long cpuNanos() throws IOException {
+        return servers.cpuNanos() + database.cpuNanos();
+    }
+
     private Usage usage(Traffic traffic) throws IOException, InterruptedException {
         return totalUsage(traffic).minus(waiting);
     }
@@ -336,14 +353,18 @@ public final class Trial implements AutoCloseable {
     private Usage totalUsage(Traffic traffic) throws IOException, InterruptedException {
         Duration measured = onLoop(traffic::measured);
         peers.sample();
+        Map<String, Long> threads = new TreeMap<>(servers.cpuNanosByThread());
+        if (!database.directories().isEmpty()) {
+            threads.put("database", database.cpuNanos());
+        }
         return new Usage(
                 measured.toNanos(),
                 onLoop(traffic::writes),
-                servers.cpuNanos(),
+                cpuNanos(),
                 new ProcessUsage(ProcessHandle.current().pid(), false).cpuNanos(),
-                servers.cpuNanosByThread(),
+                threads,
                 servers.wakeUps(),
-                servers.writeBytes(),
+                servers.writeBytes() + database.writeBytes(),
                 settings.measuresTogether() ? OptionalLong.empty() : BlockDevice.writtenBytes(settings.folder()),
                 peers.bytes());
     }
@@ -359,9 +380,10 @@ public final class Trial implements AutoCloseable {
                     "CPU per write, load generator, µs", (after.generatorCpu() - before.generatorCpu()) / 1e3 / writes);
         }
         if (paused != null) {
+            Usage excluded = waiting.minus(waitingAtStart);
+            figures.put("excluded CPU between turns, per write, µs", excluded.serverCpu() / 1e3 / writes);
             figures.put(
-                    "excluded CPU between turns, per write, µs",
-                    (waiting.serverCpu() - waitingCpuAtStart) / 1e3 / writes);
+                    "excluded write_bytes between turns, per write, KiB", excluded.processBytes() / 1024.0 / writes);
         }
         ThreadGroups.used(before.threadCpu(), after.threadCpu())
                 .forEach((group, nanos) -> cpuByThread.put(group, nanos / 1e3 / writes));

@@ -1,5 +1,7 @@
 package dev.quoin.benchmarks.proc;
 
+import java.util.Arrays;
+
 /**
  * A line of {@code /proc/PID/stat} or {@code /proc/PID/task/TID/stat}.
  *
@@ -22,16 +24,27 @@ public record ProcStat(String name, long ticks) {
      * the last closing parenthesis.
      */
     public static ProcStat parse(String line) {
+        return parse(line, 2);
+    }
+
+    /** Parses a line, and includes the CPU time of the children that the process has waited for. */
+    static ProcStat withExitedChildren(String line) {
+        return parse(line, 4);
+    }
+
+    private static ProcStat parse(String line, int timeFields) {
         int open = line.indexOf('(');
         int close = line.lastIndexOf(')');
         if (open < 0 || close < open) {
             throw new IllegalArgumentException("not a stat line: " + line);
         }
         String[] fields = line.substring(close + 1).trim().split(" ", -1);
-        if (fields.length <= USER_TIME + 1) {
+        if (fields.length < USER_TIME + timeFields) {
             throw new IllegalArgumentException("not a stat line: " + line);
         }
-        long ticks = Long.parseLong(fields[USER_TIME]) + Long.parseLong(fields[USER_TIME + 1]);
+        long ticks = Arrays.stream(fields, USER_TIME, USER_TIME + timeFields)
+                .mapToLong(Long::parseLong)
+                .sum();
         return new ProcStat(line.substring(open + 1, close), ticks);
     }
 

@@ -71,10 +71,11 @@ public final class ProcessUsage {
         }
     }
 
-    private static long field(Path file, String name) throws IOException {
+    static long field(Path file, String name) throws IOException {
         return Files.readAllLines(file).stream()
                 .filter(line -> line.startsWith(name))
-                .mapToLong(line -> Long.parseLong(line.substring(name.length()).trim()))
+                .mapToLong(line ->
+                        Long.parseLong(line.substring(name.length()).trim().split(" ", 2)[0]))
                 .sum();
     }
 

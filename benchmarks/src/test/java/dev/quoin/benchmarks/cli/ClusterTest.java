@@ -41,7 +41,7 @@ class ClusterTest {
         Path data = Files.createDirectory(directory.resolve("data"));
         Path json = directory.resolve("report.json");
 
-        int code = run("--compare etcd=" + peers + (inTurns ? ",other=" + peers + " --turn 1s" : "")
+        int code = run("--compare etcd=" + peers + (inTurns ? ",other=" + peers + " --turn 1s --single-writes" : "")
                 + " --nodes 300 --pods 200 --history-gigabytes 0.002 --page-size 70 "
                 + "--warmup 0s --duration 5s --rounds 1 --work-dir " + data + " --json " + json);
 
@@ -90,6 +90,7 @@ class ClusterTest {
                 "--turn 10ms          | --turn must be at least 1s and below 24h, and cannot be combined with --capacity",
                 "--through follower   | --through follower needs --members 3",
                 "--through all,leader | --through needs one route, or several and --turn",
+                "--database a         | --database is LABEL=DIR, not a",
                 "--duration 0         | --duration must be at least 1s and below 24h",
             })
     void rejectsInvalidOptionsWithOneLineError(String arguments, String message) {
