@@ -17,7 +17,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Values tend to begin alike, so a value is represented by the place at which it departs from the range's first
  * value, and by its next few bytes. Rows that are equal in this respect are looked up once, and represented in the same
- * way against one of them, the pivot. Only if that is not enough does each comparison look up two values.
+ * way against one of them, the pivot. Rows that are still equal get another pivot. Only after {@link #MAX_PIVOTS} of
+ * them does each comparison look up two values.
  */
 final class RowOrder implements Comparator<RowOrder.Row> {
     /** The heap of a row in a tree, apart from the content of its arrays. */
@@ -31,6 +32,8 @@ final class RowOrder implements Comparator<RowOrder.Row> {
 
     private static final int MAX_REFERENCE_BYTES = 8 << 10;
 
+    private static final int MAX_PIVOTS = 6;
+
     private final StoreView view;
     private final RangeQuery query;
     private final boolean descending;
@@ -43,8 +46,16 @@ final class RowOrder implements Comparator<RowOrder.Row> {
      *
      * @param pivot the pivot's record or outline
      * @param distance 0 if the two values are equal
+     * @param parent the departure from the previous pivot, which the rows of this pivot share
+     * @param level the number of previous pivots
      */
-    private record Departure(byte[] pivot, int distance, long high, long low) {
+    private record Departure(
+            byte[] pivot,
+            int distance,
+            long high,
+            long low,
+            @Nullable Departure parent,
+            int level) {
         static final Comparator<Departure> ORDER = Comparator.comparingInt(Departure::distance)
                 .thenComparingLong(departure -> departure.high ^ Long.MIN_VALUE)
                 .thenComparingLong(departure -> departure.low ^ Long.MIN_VALUE);
@@ -138,28 +149,48 @@ final class RowOrder implements Comparator<RowOrder.Row> {
     }
 
     private int compareSimilar(Row one, Row other) {
-        Departure known = other.departure != null ? other.departure : one.departure;
-        byte[] pivot = known != null ? known.pivot : other.record;
-        Departure first = departure(one, pivot);
-        int order = Departure.ORDER.compare(first, departure(other, pivot));
-        return order != 0 || first.distance == 0 || Arrays.equals(digest(one), digest(other))
-                ? order
+        Departure parent = null;
+        for (int level = 0; level < MAX_PIVOTS; level++) {
+            Departure known = known(other, level) != null ? known(other, level) : known(one, level);
+            Departure origin = known != null ? known : new Departure(other.record, 0, 0, 0, parent, level);
+            Departure first = departure(one, origin);
+            int order = Departure.ORDER.compare(first, departure(other, origin));
+            if (order != 0 || first.distance == 0) {
+                return order;
+            }
+            parent = first;
+        }
+        return Arrays.equals(digest(one), digest(other))
+                ? 0
                 : Arrays.compareUnsigned(value(one.record), value(other.record));
     }
 
-    private Departure departure(Row row, byte[] pivot) {
-        if (row.departure == null || row.departure.pivot != pivot) {
-            row.departure = new Departure(pivot, 0, 0, 0);
-            byte[] value = value(row.record);
-            // The pivot stays in the backend's cache, so reading it again is not counted.
-            ByteBuffer base =
-                    new KvRecord().read(view.withValue(ByteBuffer.wrap(pivot))).valueInPlace();
-            int common = base.mismatch(ByteBuffer.wrap(value));
-            if (common >= 0) {
-                ByteBuffer next = ByteBuffer.wrap(Arrays.copyOfRange(value, common, common + 2 * Long.BYTES));
-                int distance = -Integer.signum(Keys.compare(base, value)) * (Integer.MAX_VALUE - common);
-                row.departure = new Departure(pivot, distance, next.getLong(), next.getLong());
-            }
+    private static @Nullable Departure known(Row row, int level) {
+        Departure departure = row.departure;
+        while (departure != null && departure.level != level) {
+            departure = departure.parent;
+        }
+        return departure;
+    }
+
+    /** Returns a row's departure from the pivot of {@code origin}. The row must have the same parent. */
+    private Departure departure(Row row, Departure origin) {
+        byte[] pivot = origin.pivot;
+        Departure departure = known(row, origin.level);
+        if (departure != null && departure.pivot == pivot) {
+            return departure;
+        }
+        byte[] value = value(row.record);
+        // The pivot stays in the backend's cache, so reading it again is not counted.
+        ByteBuffer base =
+                new KvRecord().read(view.withValue(ByteBuffer.wrap(pivot))).valueInPlace();
+        int common = base.mismatch(ByteBuffer.wrap(value));
+        if (common < 0) {
+            row.departure = new Departure(pivot, 0, 0, 0, origin.parent, origin.level);
+        } else {
+            ByteBuffer next = ByteBuffer.wrap(Arrays.copyOfRange(value, common, common + 2 * Long.BYTES));
+            int distance = -Integer.signum(Keys.compare(base, value)) * (Integer.MAX_VALUE - common);
+            row.departure = new Departure(pivot, distance, next.getLong(), next.getLong(), origin.parent, origin.level);
         }
         return row.departure;
     }

@@ -123,14 +123,15 @@ class RangeShapesTest {
         assertThat(backend.reads() - before).isLessThan(3L * deleted);
     }
 
-    @Test
-    void sortLooksUpEachOfManySimilarValuesOnlyAFewTimes() {
+    @ParameterizedTest
+    @ValueSource(ints = {1, 2, 3})
+    void sortLooksUpEachOfManySimilarValuesOnlyAFewTimes(int outliers) {
         int count = 2000;
         for (int i = 0; i < count; i++) {
-            byte[] key = ("k" + i).getBytes(UTF_8);
+            byte[] key = ("k" + (count + i)).getBytes(UTF_8);
             byte[] value = new byte[1000];
             random.nextBytes(value);
-            Arrays.fill(value, 0, i == 0 ? 0 : 200, (byte) 7);
+            Arrays.fill(value, 0, 200 * Math.min(i, outliers), (byte) 7);
             apply(txn -> txn.put(key, value, 0, value.length, 0));
         }
         RangeQuery query = RangeQuery.of(RangeRequest.newBuilder()
@@ -148,7 +149,7 @@ class RangeShapesTest {
             }
             read.close();
         }
-        assertThat(backend.reads() - before).isBetween((long) count, 6L * count);
+        assertThat(backend.reads() - before).isBetween((long) count, (4 + 2L * outliers) * count);
     }
 
     @Test
