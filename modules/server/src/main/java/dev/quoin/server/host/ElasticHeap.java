@@ -33,10 +33,10 @@ public final class ElasticHeap implements AutoCloseable {
     /** Those collections take at most the inverse of this factor of the time. */
     private static final int RECHECK_FACTOR = 100;
 
-    /** A heap within its budget is collected at most this often, if it is {@link #WASTE_FACTOR} times its live data. */
+    /** A smaller old generation is collected at most this often, if it is {@link #WASTE_FACTOR} times its live data. */
     private static final long WASTE_NANOS = Duration.ofMinutes(5).toNanos();
 
-    private static final int WASTE_FACTOR = 4;
+    private static final int WASTE_FACTOR = 3;
     /** The live data of an idle member, which is assumed until the first collection. */
     private static final long IDLE_LIVE_BYTES = 12 << 20;
 
@@ -99,7 +99,8 @@ public final class ElasticHeap implements AutoCloseable {
 
     private void check() {
         long old = heap.oldUsed(budget / 2);
-        boolean wastes = lastUsed > WASTE_FACTOR * live && clock.nanoTime() - collectedAtNanos > WASTE_NANOS;
+        boolean wastes = clock.nanoTime() - collectedAtNanos > WASTE_NANOS
+                && heap.oldUsed(WASTE_FACTOR * live) > WASTE_FACTOR * live;
         if (old > collectAtBytes || wastes || excess > 0 && clock.nanoTime() - recheckAtNanos >= 0) {
             long begun = clock.nanoTime();
             heap.collect();

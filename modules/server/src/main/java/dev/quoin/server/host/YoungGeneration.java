@@ -3,8 +3,11 @@ package dev.quoin.server.host;
 import com.sun.management.HotSpotDiagnosticMXBean;
 import dev.quoin.api.host.Agent;
 import java.lang.management.ManagementFactory;
+import java.lang.management.MemoryPoolMXBean;
+import java.lang.management.MemoryUsage;
 import java.lang.ref.WeakReference;
 import java.time.Duration;
+import java.util.stream.Stream;
 
 /**
  * Enlarges the young generation of a member that collects it several times per second. The young generation is always
@@ -14,6 +17,7 @@ import java.time.Duration;
 final class YoungGeneration {
     private static final long BUSY_NANOS = Duration.ofMillis(250).toNanos();
     private static final long IDLE_NANOS = Duration.ofSeconds(1).toNanos();
+    private static final long RETRY_NANOS = Duration.ofMinutes(1).toNanos();
     /** The number of consecutive checks that must find a collection. */
     private static final int BUSY_CHECKS = 4;
 
@@ -41,13 +45,12 @@ final class YoungGeneration {
 
     private void check() {
         busyChecks = space.wasCollected() ? busyChecks + 1 : 0;
+        long delay = busyChecks > 0 ? BUSY_NANOS : IDLE_NANOS;
         if (busyChecks == BUSY_CHECKS) {
             busyChecks = 0;
-            if (!space.enlarge()) {
-                return;
-            }
+            delay = space.enlarge() ? IDLE_NANOS : RETRY_NANOS;
         }
-        agent.schedule(busyChecks > 0 ? BUSY_NANOS : IDLE_NANOS, this::check);
+        agent.schedule(delay, this::check);
     }
 
     /**
@@ -72,15 +75,14 @@ final class YoungGeneration {
 
         @Override
         public boolean enlarge() {
-            if (isLarge()) {
-                return true;
+            // The first attempt takes garbage for live data, and so may ask for too little.
+            for (int attempt = 0; attempt < 2 && !isLarge(); attempt++) {
+                collect(usage("Tenured Gen").mapToLong(MemoryUsage::getUsed).sum());
             }
-            System.gc();
-            if (isLarge()) {
-                return true;
-            }
-            long live =
-                    Runtime.getRuntime().totalMemory() - Runtime.getRuntime().freeMemory();
+            return isLarge();
+        }
+
+        private static void collect(long live) {
             HotSpotDiagnosticMXBean options = ManagementFactory.getPlatformMXBean(HotSpotDiagnosticMXBean.class);
             String minFree = options.getVMOption(MIN_FREE).getValue();
             String maxFree = options.getVMOption(MAX_FREE).getValue();
@@ -90,13 +92,16 @@ final class YoungGeneration {
             System.gc();
             options.setVMOption(MIN_FREE, minFree);
             options.setVMOption(MAX_FREE, maxFree);
-            return isLarge();
         }
 
         private static boolean isLarge() {
+            return usage("Eden Space").allMatch(eden -> eden.getCommitted() >= MIN_BUSY_EDEN_BYTES);
+        }
+
+        private static Stream<MemoryUsage> usage(String name) {
             return ManagementFactory.getMemoryPoolMXBeans().stream()
-                    .filter(pool -> pool.getName().equals("Eden Space"))
-                    .allMatch(pool -> pool.getUsage().getCommitted() >= MIN_BUSY_EDEN_BYTES);
+                    .filter(pool -> pool.getName().equals(name))
+                    .map(MemoryPoolMXBean::getUsage);
         }
     }
 }

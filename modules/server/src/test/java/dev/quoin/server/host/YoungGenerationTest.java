@@ -23,11 +23,14 @@ class YoungGenerationTest {
     }
 
     @Test
-    void stopsTryingIfItCannotGrow() {
+    void pausesIfItCannotGrow() {
         space.grows = false;
         new YoungGeneration(host.startAgent("heap", 2, () -> {}), space).start();
         collectEvery(Duration.ofMillis(100));
         assertThat(space.enlargements).isOne();
+        host.simulation().runFor(Duration.ofMinutes(1));
+        collectEvery(Duration.ofMillis(100));
+        assertThat(space.enlargements).isEqualTo(2);
     }
 
     @Test
@@ -66,7 +69,7 @@ class YoungGenerationTest {
         public static void main(String[] arguments) {
             YoungGeneration.Space young = new YoungGeneration.Serial();
             assertThat(young.enlarge()).isTrue();
-            assertThat(edenBytes()).isBetween(24L * MEBI, 48L * MEBI);
+            assertThat(edenBytes()).isBetween(24L * MEBI, 64L * MEBI);
             assertThat(young.wasCollected()).isTrue();
             assertThat(young.wasCollected()).isFalse();
             System.gc();
