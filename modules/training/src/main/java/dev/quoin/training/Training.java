@@ -40,10 +40,11 @@ record Training(Workspace work, List<String> flags, String transports) {
             JsonRequests.ask(recorded, ROUNDS);
         }
         long quietSince = System.nanoTime();
+        int printed = recorded.child().output().length();
         cacheQuoinctl(recorded);
         PollingWait.await(
                 QUIET.minusNanos(System.nanoTime() - quietSince),
-                () -> recorded.child().output().contains("System.gc()"));
+                () -> recorded.child().output().indexOf("System.gc()", printed) >= 0);
         recorded.child().stop();
         work.killAll();
         work.start("quoin", flags, Workspace.CREATE).awaitSuccess();

@@ -7,7 +7,7 @@ import java.lang.management.MemoryPoolMXBean;
 import java.lang.management.MemoryUsage;
 import java.lang.ref.WeakReference;
 import java.time.Duration;
-import java.util.stream.Stream;
+import java.util.function.ToLongFunction;
 
 /**
  * Enlarges the young generation of a member that collects it several times per second. The young generation is always
@@ -59,7 +59,7 @@ final class YoungGeneration {
      */
     static final class Serial implements Space {
         private static final long BUSY_OLD_BYTES = 80 << 20;
-        private static final long MIN_BUSY_EDEN_BYTES = 24 << 20;
+        private static final long MIN_BUSY_YOUNG_BYTES = 30 << 20;
         private static final String MIN_FREE = "MinHeapFreeRatio";
         private static final String MAX_FREE = "MaxHeapFreeRatio";
 
@@ -77,7 +77,7 @@ final class YoungGeneration {
         public boolean enlarge() {
             // The first attempt takes garbage for live data, and so may ask for too little.
             for (int attempt = 0; attempt < 2 && !isLarge(); attempt++) {
-                collect(usage("Tenured Gen").mapToLong(MemoryUsage::getUsed).sum());
+                collect(bytes("Tenured Gen", MemoryUsage::getUsed));
             }
             return isLarge();
         }
@@ -95,13 +95,17 @@ final class YoungGeneration {
         }
 
         private static boolean isLarge() {
-            return usage("Eden Space").allMatch(eden -> eden.getCommitted() >= MIN_BUSY_EDEN_BYTES);
+            return bytes("Eden Space", MemoryUsage::getCommitted)
+                            + 2 * bytes("Survivor Space", MemoryUsage::getCommitted)
+                    >= MIN_BUSY_YOUNG_BYTES;
         }
 
-        private static Stream<MemoryUsage> usage(String name) {
+        private static long bytes(String name, ToLongFunction<MemoryUsage> kind) {
             return ManagementFactory.getMemoryPoolMXBeans().stream()
                     .filter(pool -> pool.getName().equals(name))
-                    .map(MemoryPoolMXBean::getUsage);
+                    .map(MemoryPoolMXBean::getUsage)
+                    .mapToLong(kind)
+                    .sum();
         }
     }
 }

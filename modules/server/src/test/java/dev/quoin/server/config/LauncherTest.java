@@ -166,6 +166,8 @@ class LauncherTest {
         write("lib/shipped-plugins", "");
         assertThat(javaOptions("QUOIN_MEMORY", "1GiB").contains("TieredStopAtLevel=1"))
                 .isEqualTo(disabled);
+        assertThat(javaOptions("QUOIN_MAKE_CACHE", "record")).containsOnlyOnce("TieredStopAtLevel");
+        assertThat(javaOptions("JAVA_TOOL_OPTIONS", "-XX:-TieredCompilation")).doesNotContain("TieredStopAtLevel");
     }
 
     /** The machine has 16 GiB, so the default budget is 1 GiB with a heap of 256 MiB. Sizes are in MiB. */
