@@ -53,6 +53,8 @@ type cluster struct {
 	index   int
 	opts    *options
 	members []*member
+	// database holds the log. It is nil with Raft.
+	database *database
 	// leader and term are those of the last successful probe.
 	leader *member
 	term   uint64
@@ -89,9 +91,6 @@ func (c *cluster) others(m *member) []*member {
 }
 
 func (c *cluster) start() (err error) {
-	if err = os.MkdirAll(filepath.Dir(c.logFile("")), 0o755); err != nil {
-		return err
-	}
 	scheme := "http://"
 	if c.opts.tls {
 		scheme = "https://"
@@ -127,6 +126,9 @@ func (c *cluster) start() (err error) {
 
 // spawn starts a process that ends with the cluster.
 func (c *cluster) spawn(name string, command *exec.Cmd) (*process, error) {
+	if err := os.MkdirAll(filepath.Dir(c.logFile(name)), 0o755); err != nil {
+		return nil, err
+	}
 	p, err := startProcess(command, c.logFile(name))
 	if err == nil {
 		c.processes = append(c.processes, p)
@@ -148,6 +150,9 @@ func (c *cluster) startMember(m *member) (err error) {
 		"--initial-advertise-peer-urls="+m.peerURL(),
 		"--initial-cluster="+strings.Join(peers, ","))
 	command.Args = append(command.Args, c.securityFlags()...)
+	if c.database != nil {
+		command.Args = append(command.Args, c.database.flags...)
+	}
 	m.process, err = c.spawn(m.name, command)
 	return err
 }

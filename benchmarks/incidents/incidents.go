@@ -8,6 +8,7 @@ import (
 	"fmt"
 	"os/exec"
 	"regexp"
+	"slices"
 	"sync"
 	"syscall"
 	"time"
@@ -29,9 +30,15 @@ type incident struct {
 
 func (in incident) String() string { return in.name }
 
-const noIncident = "none"
+const (
+	noIncident       = "none"
+	postgresFailover = "postgres-failover"
+)
 
 var incidentsAndNone = append([]incident{{noIncident, follower, func(*fault) error { return nil }}}, incidents...)
+
+// applicationIncidents adds an incident that needs a cluster of its own, and that etcd cannot run.
+var applicationIncidents = slices.Concat(incidentsAndNone, []incident{{postgresFailover, leader, (*fault).failOver}})
 
 var incidents = []incident{
 	{"transfer", leader, (*fault).transfer},
@@ -51,6 +58,7 @@ var incidents = []incident{
 }
 
 const (
+	promotions   = 3
 	flapInterval = 300 * time.Millisecond
 	// The ballast is 24 MiB, which exceeds the space that a Quoin member reserves for a full volume.
 	ballastWrites   = 96
@@ -99,6 +107,18 @@ func (f *fault) stopFor(signal syscall.Signal, downtime time.Duration) error {
 	f.sick.process.stop(signal)
 	time.Sleep(downtime)
 	return f.cluster.startMember(f.sick)
+}
+
+// failOver spreads the promotions over the incident.
+func (f *fault) failOver() error {
+	interval := time.Until(f.end) / promotions
+	for left := time.Duration(promotions); left > 0; left-- {
+		time.Sleep(time.Until(f.end.Add(beforeIncident - left*interval)))
+		if err := f.cluster.database.failOver(); err != nil {
+			return err
+		}
+	}
+	return nil
 }
 
 func (f *fault) freeze() error {

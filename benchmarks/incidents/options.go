@@ -81,7 +81,7 @@ func (o *options) incidentsFlags(flags *flag.FlagSet) func() error {
 
 func (o *options) applicationsFlags(flags *flag.FlagSet) func() error {
 	o.tls, o.tokenTTL, o.timeLimit = true, 20*time.Second, 4*time.Hour
-	selected := flags.String("incident", joinNames(incidentsAndNone), "`list` of incidents")
+	selected := flags.String("incident", joinNames(incidentsAndNone), "`list` of incidents, which may include "+postgresFailover)
 	names := flags.String("application", "go",
 		"`list` of "+joinNames(otherApplications)+", and go or some of "+joinNames(goApplications))
 	flags.IntVar(&o.rounds, "rounds", 1, "number of runs of each incident")
@@ -101,7 +101,7 @@ func (o *options) applicationsFlags(flags *flag.FlagSet) func() error {
 		case o.progressTimeout < 2*backupInterval:
 			return fmt.Errorf("--progress-timeout must be at least %v", 2*backupInterval)
 		}
-		if o.incidents, err = choose("incident", *selected, incidentsAndNone); err != nil {
+		if o.incidents, err = choose("incident", *selected, applicationIncidents); err != nil {
 			return err
 		}
 		o.clients = splitDistinct(*names)
@@ -172,6 +172,10 @@ func parseOptions(command string, arguments []string) (*options, error) {
 		}
 		if slices.ContainsFunc(o.stores, func(other store) bool { return other.Name == s.Name }) {
 			return nil, fmt.Errorf("two stores have the name %q", s.Name)
+		}
+		needsQuoin := slices.ContainsFunc(o.incidents, func(in incident) bool { return in.name == postgresFailover })
+		if needsQuoin && len(s.quoinPrograms) < len(s.Programs) {
+			return nil, fmt.Errorf("the store %s cannot run %s; use --compare quoin", s.Name, postgresFailover)
 		}
 		o.stores = append(o.stores, s)
 	}

@@ -63,7 +63,7 @@ type timeline struct {
 	// The incident lasts from start to repaired. At healed, all members accept writes again.
 	start, repaired, healed, end time.Time
 	timeout                      time.Duration
-	// faulty is false for the incident none. stopped is true if the sick member's process did not run.
+	// faulty is false if no member has a fault. stopped is true if the sick member's process did not run.
 	faulty, stopped bool
 }
 

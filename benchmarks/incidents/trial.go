@@ -2,6 +2,7 @@ package main
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"slices"
 	"sync"
@@ -66,6 +67,11 @@ func (t *trial) setUp(round int) (err error) {
 	unlock := sync.OnceFunc(setUpMutex.Unlock)
 	defer unlock()
 	c := t.cluster
+	if t.incident.name == postgresFailover {
+		if c.database, err = startDatabase(c); err != nil {
+			return err
+		}
+	}
 	if err = c.start(); err != nil {
 		return err
 	}
@@ -116,16 +122,24 @@ func (t *trial) setUp(round int) (err error) {
 	})
 }
 
-func (t *trial) run(result *trialResult) error {
+func (t *trial) run(result *trialResult) (err error) {
 	c, meter, term := t.cluster, startCPUMeter(), t.cluster.term
-	times := timeline{start: time.Now(), timeout: c.opts.progressTimeout, faulty: t.incident.name != noIncident}
+	var writes *ledger
+	if c.database != nil {
+		if writes, err = startLedger(c); err != nil {
+			return err
+		}
+		defer writes.close()
+	}
+	faulty := t.incident.name != noIncident && t.incident.name != postgresFailover
+	times := timeline{start: time.Now(), timeout: c.opts.progressTimeout, faulty: faulty}
 	f := &fault{cluster: c, sick: t.sick, end: times.start.Add(c.opts.incidentDuration), lasting: true}
 	go t.feed.burst(t.ctx, c.opts.burst)
 	if err := t.incident.inject(f); err != nil {
 		return err
 	}
 	times.stopped = f.stopped || t.sick.process.hasExited()
-	err := c.heal()
+	err = c.heal()
 	if err != nil {
 		err = fmt.Errorf("the cluster does not heal: %w", err)
 	}
@@ -142,6 +156,10 @@ func (t *trial) run(result *trialResult) error {
 	result.Elections, result.Exits, result.Healed = int(c.term-term), c.exits, times.healed.Sub(times.start).Milliseconds()
 	for _, p := range t.tracked {
 		result.Applications = append(result.Applications, p.judge(times))
+	}
+	if writes != nil {
+		verdict, unread := writes.judge(c.members, times)
+		result.Applications, err = append(result.Applications, verdict), errors.Join(err, unread)
 	}
 	for _, program := range t.libraries {
 		if program.hasExited() {

@@ -27,7 +27,7 @@ var authMethods = []string{authCertificate, authSimple, authJWT, authExternal}
 
 // authOf gives each incident every method in four consecutive seeds or rounds.
 func (o *options) authOf(in incident, round int) string {
-	i := slices.IndexFunc(incidentsAndNone, func(other incident) bool { return other.name == in.name })
+	i := slices.IndexFunc(applicationIncidents, func(other incident) bool { return other.name == in.name })
 	return cmp.Or(o.auth, authMethods[(o.seed%len(authMethods)+i+round-1)%len(authMethods)])
 }
 
