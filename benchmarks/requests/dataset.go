@@ -10,6 +10,9 @@ import (
 	pb "go.etcd.io/etcd/api/v3/etcdserverpb"
 )
 
+// sortedBytes is long enough to tell any two generated values apart.
+const sortedBytes = sharedBytes + 16
+
 // A record describes one version of a key. Of the value, it keeps only a checksum and enough bytes to sort by.
 type record struct {
 	key, valuePrefix     string
@@ -57,7 +60,7 @@ func (d *dataset) write(ctx context.Context, c *client, indexes []int, version i
 		for _, i := range batch {
 			key, value := generate(i, version)
 			txn.Success = append(txn.Success, putOp(&pb.PutRequest{Key: key, Value: value}))
-			d.current[i] = &record{key: string(key), valuePrefix: string(value[:min(len(value), 96)]),
+			d.current[i] = &record{key: string(key), valuePrefix: string(value[:min(len(value), sortedBytes)]),
 				version: version, checksum: crc32.ChecksumIEEE(value)}
 		}
 		if err := c.call(ctx, "Txn", txn, response); err != nil {

@@ -12,16 +12,16 @@ import (
 )
 
 type options struct {
-	quoin, etcd, workDir, logDir        string
-	filter, skip                        *regexp.Regexp
-	seed                                uint64
-	strength, sample, megabytes, rounds int
-	deadline, stopAfter                 time.Duration
-	list                                bool
+	quoin, etcd, workDir, logDir, store       string
+	filter, skip                              *regexp.Regexp
+	seed                                      uint64
+	strength, sample, megabytes, keys, rounds int
+	deadline, stopAfter                       time.Duration
+	list                                      bool
 }
 
 func parseOptions(command string, arguments []string) (*options, error) {
-	o := &options{megabytes: 400, rounds: 1}
+	o := &options{store: "pods", megabytes: 400, rounds: 1}
 	flags := flag.NewFlagSet(command, flag.ContinueOnError)
 	flags.SetOutput(io.Discard)
 	flags.StringVar(&o.quoin, "quoin", os.Getenv("BENCH_QUOIN"), "the `program` under test")
@@ -39,6 +39,8 @@ func parseOptions(command string, arguments []string) (*options, error) {
 		flags.DurationVar(&o.deadline, "deadline", time.Minute, "deadline for all requests of a case")
 		flags.DurationVar(&o.stopAfter, "stop-after", 0, "begin no further case after this time")
 	} else {
+		flags.StringVar(&o.store, "store", o.store, "`contents` of the store: pods, deletions or similar")
+		flags.IntVar(&o.keys, "keys", 0, "`number` of deleted keys (default 200000) or of similar values (default 5000)")
 		flags.IntVar(&o.megabytes, "megabytes", o.megabytes, "total size of the current pods")
 		flags.IntVar(&o.rounds, "rounds", o.rounds, "measurements of each shape, whose median counts")
 	}
@@ -57,6 +59,10 @@ func parseOptions(command string, arguments []string) (*options, error) {
 		return nil, fmt.Errorf("--strength must be from 1 to %d", len(levels))
 	case o.megabytes < 1 || o.rounds < 1:
 		return nil, errors.New("--megabytes and --rounds must be at least 1")
+	case o.store != "pods" && o.store != "deletions" && o.store != "similar":
+		return nil, fmt.Errorf("--store must be pods, deletions or similar, not %q", o.store)
+	case o.keys < 0 || o.keys > 0 && o.store == "pods":
+		return nil, errors.New("--keys must be positive, and needs --store deletions or similar")
 	case o.strength == 0 && command == "ranges" && o.megabytes <= 1000:
 		o.strength = 3
 	case o.strength == 0:

@@ -6,7 +6,6 @@ import (
 	"errors"
 	"fmt"
 	"log"
-	"os"
 	"slices"
 	"sync"
 	"time"
@@ -16,16 +15,15 @@ const (
 	// maxResponseBytes bounds the key range of a shape that returns all values, since a response cannot exceed 2 GiB.
 	maxResponseBytes = 400e6
 	maxRatio         = 3
-	warmUpKeys       = 2000
 	// A cheap shape is repeated for at least this long.
 	minMeasuredTime = 150 * time.Millisecond
 	rangeTimeout    = 5 * time.Minute
 )
 
-// A podStore is a member that holds the pods.
-type podStore struct {
+// A rangeStore is a member that holds the contents.
+type rangeStore struct {
 	*member
-	pods *dataset
+	data *dataset
 }
 
 // compareRanges prints the CPU time that each shape takes on both stores.
@@ -39,17 +37,16 @@ func compareRanges(ctx context.Context, opts *options) (bool, error) {
 		printNames(shapes)
 		return true, nil
 	}
-	generate, podBytes, err := readPods(os.Getenv("BENCH_OBJECTS"))
+	c, err := chooseContents(opts)
 	if err != nil {
 		return false, err
 	}
-	pods := opts.megabytes * 1e6 / podBytes
-	log.Printf("loading %d pods of %d bytes on average, and warming up", pods, podBytes)
-	var stores [2]podStore
+	log.Printf("loading %d values of %d bytes on average, and warming up", c.keys, c.valueBytes)
+	var stores [2]rangeStore
 	var failures [2]error
 	var loading sync.WaitGroup
 	for i, program := range []string{opts.etcd, opts.quoin} {
-		loading.Go(func() { failures[i] = stores[i].prepare(ctx, opts, program, pods, generate) })
+		loading.Go(func() { failures[i] = stores[i].prepare(ctx, opts, program, c) })
 	}
 	loading.Wait()
 	defer stores[0].stop()
@@ -62,9 +59,9 @@ func compareRanges(ctx context.Context, opts *options) (bool, error) {
 	var worst shape
 	worstRatio, above, failed := 0.0, 0, 0
 	for _, s := range shapes {
-		keys := pods
+		keys := c.keys
 		if s[output] == 0 && s[limit] == 0 {
-			keys = min(pods, maxResponseBytes/podBytes)
+			keys = min(keys, maxResponseBytes/c.valueBytes)
 		}
 		etcd, err := stores[0].measure(ctx, s, keys, opts.rounds)
 		if err != nil {
@@ -85,25 +82,25 @@ func compareRanges(ctx context.Context, opts *options) (bool, error) {
 			above++
 		}
 	}
-	fmt.Printf("\n%d shapes on %d MB: %d failed, and %d took more than %d times etcd's CPU.\n",
-		len(shapes), opts.megabytes, failed, above, maxRatio)
+	fmt.Printf("\n%d shapes on %s: %d failed, and %d took more than %d times etcd's CPU.\n",
+		len(shapes), c.description, failed, above, maxRatio)
 	if failed < len(shapes) {
 		fmt.Printf("Worst shape: %v, with %.2f times etcd's CPU.\n", worst, worstRatio)
 	}
 	return failed+above == 0, ctx.Err()
 }
 
-func (p *podStore) prepare(ctx context.Context, opts *options, program string, pods int, generate generator) (err error) {
-	quota := fmt.Sprint("--quota-backend-bytes=", max(2<<30, opts.megabytes*3e6))
+func (p *rangeStore) prepare(ctx context.Context, opts *options, program string, c contents) (err error) {
+	quota := fmt.Sprint("--quota-backend-bytes=", max(2<<30, 3*c.keys*c.valueBytes))
 	if p.member, err = startMember(ctx, opts, program, 0, quota); err != nil {
 		return err
 	}
-	if p.pods, err = load(ctx, p.admin, pods, generate); err != nil {
+	if p.data, err = c.fill(ctx, p.admin); err != nil {
 		return fmt.Errorf("%s: %w", program, err)
 	}
 	// The warm-up does not depend on the selected shapes. Errors are left for the measurement to report.
 	for _, s := range slices.Repeat(coveringShapes(3, opts.seed), 3) {
-		_, _ = p.fetch(ctx, s.query(p.pods, warmUpKeys))
+		_, _ = p.fetch(ctx, s.query(p.data, c.warmUpKeys))
 	}
 	if !p.awaitQuiet(2*time.Second, 5*time.Minute) {
 		return fmt.Errorf("%s does not become idle", program)
@@ -111,15 +108,15 @@ func (p *podStore) prepare(ctx context.Context, opts *options, program string, p
 	return nil
 }
 
-func (p *podStore) fetch(ctx context.Context, q query) ([]byte, error) {
+func (p *rangeStore) fetch(ctx context.Context, q query) ([]byte, error) {
 	ctx, cancel := context.WithTimeout(ctx, rangeTimeout)
 	defer cancel()
 	return p.admin.fetch(ctx, q.method, q.request)
 }
 
 // measure returns the CPU milliseconds per request, including garbage collection and compilation that follow at once.
-func (p *podStore) measure(ctx context.Context, s shape, keys, rounds int) (millis float64, err error) {
-	q := s.query(p.pods, keys)
+func (p *rangeStore) measure(ctx context.Context, s shape, keys, rounds int) (millis float64, err error) {
+	q := s.query(p.data, keys)
 	var times []float64
 	var response []byte
 	for range rounds {
