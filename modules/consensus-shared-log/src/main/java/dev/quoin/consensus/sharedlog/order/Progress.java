@@ -12,7 +12,7 @@ import dev.quoin.consensus.sharedlog.place.Numbering;
  * @param numbering the mapping from positions to indexes
  * @param membership the current configuration
  * @param claim the current leader's claim
- * @param heartbeats the number of heartbeats read so far. Every record that a leader writes counts as a heartbeat
+ * @param heartbeats the number of heartbeats read so far. A leader's other records count too
  * @param sum the checksum of the record at {@code position}, or 0 if unknown
  * @param entrySum the checksum of the record of the last applied entry, or 0 if unknown
  */

@@ -55,6 +55,9 @@ final class EngineThread implements EngineInbox, Leadership.Steps {
     /** The last time at which this member applied a record, or had applied all of its own. */
     private long keptUpAt;
 
+    /** The result of {@link #isStalled}, for other threads. */
+    private volatile boolean stalled;
+
     EngineThread(
             ConsensusContext context, SharedLog log, CheckpointStore checkpoint, EngineOptions options, Writer self) {
         this.context = context;
@@ -155,7 +158,10 @@ final class EngineThread implements EngineInbox, Leadership.Steps {
             appliedPosition = progress.position();
             keptUpAt = now;
         }
+        stalled = isStalled(now);
+        // A stalled follower delivers no events. With a leader, it would still forward its clients' lease renewals.
         boolean silent = !mayServe()
+                || (stalled && !leadership.isOwn())
                 || writer.isSilent(now, appends.waitingSince(now))
                 || feeder.outage().isLongerThan(options.outageNanos(), now);
         if (silent && memberStatus.ownTerm() > 0) {
@@ -248,11 +254,14 @@ final class EngineThread implements EngineInbox, Leadership.Steps {
      * If the log was trimmed past its state, it has been replaced, and must be able to request a snapshot.
      */
     private boolean isStalledLeader(long now) {
+        return isStalled(now) && leadership.isOwn() && !feeder.transfer().isWaiting();
+    }
+
+    /** Returns true if this member has applied nothing for the outage timeout, although its own record is waiting. */
+    private boolean isStalled(long now) {
         return appliedPosition < appendedPosition
                 && now - keptUpAt > options.outageNanos()
-                && leadership.isOwn()
-                && leadership.membership().voters().size() > 1
-                && !feeder.transfer().isWaiting();
+                && leadership.membership().voters().size() > 1;
     }
 
     void acknowledged(Append append, long position) {
@@ -279,7 +288,7 @@ final class EngineThread implements EngineInbox, Leadership.Steps {
         return Stream.of(reading, appending, feeder.transfer().text(), refusal.message())
                 .filter(text -> !text.isEmpty())
                 .findFirst()
-                .orElse("");
+                .orElse(stalled ? "this member has stopped applying the shared log" : "");
     }
 
     void change(MemberChange change, Completion<Membership> done) {

@@ -65,6 +65,29 @@ class BusyApplyThreadTest {
     }
 
     @Test
+    void followerThatStopsApplyingReportsNoLeaderUntilItResumes() {
+        SimCluster three = new SimCluster(simulation, log.under(new SharedLogEngineProvider()), Map.of(), 3);
+        three.startAll();
+        SimMember leader = three.awaitLeader();
+        simulation.runFor(Duration.ofSeconds(5));
+        SimMember follower = three.members().stream()
+                .filter(member -> member != leader)
+                .findFirst()
+                .orElseThrow();
+        Runnable resume = follower.host().suspend("shared-log-apply"::equals);
+
+        simulation.runFor(Duration.ofSeconds(6));
+        assertThat(follower.node().status().leaderId()).isZero();
+        assertThat(follower.node().trouble()).contains("stopped applying");
+
+        resume.run();
+        simulation.runFor(Duration.ofSeconds(1));
+        assertThat(follower.node().status().leaderId()).isNotZero();
+        assertThat(follower.node().trouble()).isEmpty();
+        assertThat(leader.leads()).isTrue();
+    }
+
+    @Test
     void leaderThatCannotApplyItsNewClaimIsReplaced() {
         SimCluster three = new SimCluster(simulation, log.under(new SharedLogEngineProvider()), Map.of(), 3);
         three.startAll();
