@@ -116,6 +116,7 @@ public final class ElasticHeap implements AutoCloseable {
             report(Math.clamp(old - budget, 0, excess));
         }
         long used = heap.used();
+        live = Math.min(live, used);
         agent.schedule(Math.abs(used - lastUsed) > BUSY_BYTES ? BUSY_NANOS : IDLE_NANOS, this::check);
         lastUsed = used;
     }

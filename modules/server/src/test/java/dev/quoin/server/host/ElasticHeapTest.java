@@ -48,6 +48,9 @@ class ElasticHeapTest {
     @Test
     void lightLoadKeepsHeapNearLiveData() {
         try (ElasticHeap watched = new ElasticHeap(host, heap, BUDGET)) {
+            // Another class collects the heap after a burst.
+            heap.live = 150 * MEBI;
+            host.simulation().runFor(Duration.ofSeconds(1));
             heap.live = 12 * MEBI;
             for (int minute = 0; minute < 200; minute++) {
                 promote(1);
