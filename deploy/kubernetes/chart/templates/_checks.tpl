@@ -38,7 +38,7 @@ read the cluster, so it skips these checks.
       {{- end }}
     {{- end }}
     {{- range $container.env }}
-      {{- $hasBackup = or $hasBackup (eq .name "QUOIN_BACKUP_URL") }}
+      {{- $hasBackup = or $hasBackup (and (eq .name "QUOIN_BACKUP_URL") (or .value .valueFrom)) }}
     {{- end }}
   {{- end }}
   {{- /* A change to the default is what a forgotten --reuse-values looks like, even while the members are stopped. */}}
@@ -84,7 +84,7 @@ read the cluster, so it skips these checks.
     {{- fail "The new pods would not join the cluster. Add --set postgres.join=true" }}
   {{- end }}
 
-  {{- if and $hasBackup (not (.Values.backup).url) }}
+  {{- if and $hasBackup (not (.Values.backup).url) (not (contains " --backup-url " (include "quoin.extraSettings" .))) }}
     {{- fail (printf "The backup would stop, because backup.url is empty. Add --reuse-values. %s" $skip) }}
   {{- end }}
 
@@ -108,6 +108,19 @@ read the cluster, so it skips these checks.
         {{- end }}
         {{- fail (printf "%s-%d is not ready, and the rollout would stop another member. %s %s" $name $i $repair $skip) }}
       {{- end }}
+    {{- end }}
+  {{- end }}
+{{- end }}
+{{- end }}
+
+{{/* A member does not start if a setting is both a variable and a flag, even if the variable is empty. */}}
+{{- define "quoin.checkVariables" -}}
+{{- range include "quoin.command" . | fromYamlArray }}
+  {{- $flag := regexFind "^--?[a-z0-9-]+" . }}
+  {{- $suffix := trimAll "-" $flag | upper | replace "-" "_" }}
+  {{- range $.Values.extraEnv }}
+    {{- if has .name (list (print "QUOIN_" $suffix) (print "ETCD_" $suffix)) }}
+      {{- fail (printf "%s in extraEnv conflicts with the flag %s. Remove the variable, and set the value in flags" .name $flag) }}
     {{- end }}
   {{- end }}
 {{- end }}

@@ -7,6 +7,7 @@
 #   quoinctl user add {{ .Release.Name }} --no-password
 #   quoinctl user grant-role {{ .Release.Name }} root
 {{- include "quoin.checkUpgrade" . }}
+{{- include "quoin.checkVariables" . }}
 {{- $directory := .Values.storage.directory | default "data" }}
 {{- $postgres := .Values.postgres | default dict }}
 {{- if and $postgres.urlRequired (not $postgres.url) }}
@@ -109,61 +110,7 @@ spec:
             - secretRef: { name: {{ . }} }
           {{- end }}
           command:
-            - quoin
-            - --name=$(POD_NAME)
-            - --data-dir=/var/lib/quoin/{{ $directory }}
-            - --listen-client-urls=https://0.0.0.0:2379
-            - --advertise-client-urls=https://$(POD_NAME).{{ .Release.Name }}.{{ .Release.Namespace }}.svc:2379
-            - --listen-peer-urls=https://0.0.0.0:2380
-            - --initial-advertise-peer-urls=https://$(POD_NAME).{{ .Release.Name }}:2380
-            - --listen-metrics-urls=http://0.0.0.0:2381
-            - --initial-cluster={{ include "quoin.cluster" . }}
-            - --initial-cluster-token={{ .Release.Name }}
-            {{- if $postgres.url }}
-            {{- $url := $postgres.url }}
-            {{- if $postgres.caSecret }}
-            {{- $url = printf "%s%ssslrootcert=/etc/quoin/postgres-ca/ca.crt" $url (ternary "&" "?" (contains "?" $url)) }}
-            {{- /* The mode "require" verifies the server in a libpq URL, but not in a JDBC URL. */}}
-            {{- $verifying := ternary "=verify-(ca|full)$" "=(verify-(ca|full)|require)$" (hasPrefix "jdbc:" $url) }}
-            {{- range regexFindAll "[?&]sslmode=[^&]*" $url -1 }}
-            {{- if not (regexMatch $verifying (lower .)) }}
-            {{- fail "The sslmode in postgres.url would ignore postgres.caSecret. Use sslmode=verify-full" }}
-            {{- end }}
-            {{- else }}
-            {{- $url = printf "%s&sslmode=verify-full" $url }}
-            {{- end }}
-            {{- end }}
-            - --consensus=shared-log
-            - --log=postgres
-            - {{ printf "--postgres-url=%s" $url | quote }}
-            - --postgres-table={{ $postgres.table | default "quoin_log" }}
-            {{- if $postgres.passwordSecret }}
-            - --postgres-password-file=/etc/quoin/postgres/password
-            {{- end }}
-            {{- if $postgres.oneCopy }}
-            - --postgres-one-copy
-            {{- end }}
-            {{- if $postgres.join }}
-            - --initial-cluster-state=existing
-            {{- end }}
-            {{- else if gt (int .Values.replicas) 1 }}
-            - --auto-repair
-            {{- end }}
-            - --cert-file=/etc/quoin/tls/tls.crt
-            - --key-file=/etc/quoin/tls/tls.key
-            - --trusted-ca-file=/etc/quoin/tls/ca.crt
-            - --client-cert-auth
-            - --peer-cert-file=/etc/quoin/tls/tls.crt
-            - --peer-key-file=/etc/quoin/tls/tls.key
-            - --peer-trusted-ca-file=/etc/quoin/tls/ca.crt
-            - --peer-client-cert-auth
-            {{- if not (contains "-peer-cert-allowed-" (join " " .Values.flags)) }}
-            # The issuer also signs the certificates of applications, and the peer protocol has no roles.
-            - --peer-cert-allowed-cn={{ .Release.Name }}
-            {{- end }}
-            {{- range .Values.flags }}
-            - {{ . | quote }}
-            {{- end }}
+            {{- include "quoin.command" . | nindent 12 }}
           securityContext:
             allowPrivilegeEscalation: false
             capabilities: { drop: [ALL] }

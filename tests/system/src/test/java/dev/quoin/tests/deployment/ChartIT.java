@@ -164,6 +164,18 @@ class ChartIT {
                 .doesNotContain("runAsUser", "fsGroup");
     }
 
+    @Test
+    void variableNeverConflictsWithFlag() {
+        String variable = "--set=extraEnv[0].value=x,extraEnv[0].name=";
+        assertThat(render(variable + "QUOIN_PEER_CERT_ALLOWED_CN")).doesNotContain("--peer-cert-allowed-cn");
+        assertThat(template(variable + "ETCD_AUTO_REPAIR").errors()).contains("conflicts with the flag --auto-repair");
+        assertThat(template(variable + "QUOIN_MEMORY", "--set=flags={--memory=1GB}")
+                        .errors())
+                .contains("conflicts with the flag --memory");
+        assertThat(template("--set=extraEnv[0].name=QUOIN_PEER_CERT_ALLOWED_CN").errors())
+                .contains("conflicts with the flag --peer-cert-allowed-cn");
+    }
+
     /** A member refuses to start with both an allowed common name and an allowed host name. */
     @Test
     void ownPeerRestrictionReplacesDefault() {
