@@ -92,8 +92,12 @@ final class EngineCluster implements AutoCloseable {
 
     /** Writes a new key, and returns true if the member acknowledged it. */
     boolean tryWrite(QuoinServer member) {
+        return tryWrite(member, TIMEOUT);
+    }
+
+    boolean tryWrite(QuoinServer member, Duration timeout) {
         String key = history.newKey();
-        return post(member, "kv/put", "{\"key\":" + json(key) + "}").isPresent() && acknowledged.add(key);
+        return post(member, "kv/put", "{\"key\":" + json(key) + "}", timeout).isPresent() && acknowledged.add(key);
     }
 
     void write(QuoinServer member) {
@@ -129,7 +133,9 @@ final class EngineCluster implements AutoCloseable {
         StringBuilder response = new StringBuilder();
         await(
                 path + " to succeed",
-                () -> post(member.get(), path, body).map(response::append).isPresent());
+                () -> post(member.get(), path, body, TIMEOUT)
+                        .map(response::append)
+                        .isPresent());
         return response.toString();
     }
 
@@ -150,9 +156,9 @@ final class EngineCluster implements AutoCloseable {
         }
     }
 
-    private Optional<String> post(QuoinServer member, String path, String body) {
+    private Optional<String> post(QuoinServer member, String path, String body, Duration timeout) {
         HttpRequest request = HttpRequest.newBuilder(member.clientUrl().resolve("/v3/" + path))
-                .timeout(TIMEOUT)
+                .timeout(timeout)
                 .POST(HttpRequest.BodyPublishers.ofString(body))
                 .build();
         try {

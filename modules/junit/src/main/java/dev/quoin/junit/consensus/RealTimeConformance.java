@@ -10,6 +10,7 @@ import dev.quoin.embedded.QuoinServer;
 import dev.quoin.testkit.node.NodeLauncher;
 import dev.quoin.testkit.rule.Rule;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -24,6 +25,7 @@ import org.junit.jupiter.api.Test;
  */
 public abstract class RealTimeConformance {
     private static final int RANDOM_FAULTS = 6;
+    private static final Duration STALLED_LEADER_TIMEOUT = Duration.ofSeconds(10);
 
     /** Constructor for subclasses. */
     protected RealTimeConformance() {}
@@ -49,16 +51,13 @@ public abstract class RealTimeConformance {
     public void laggingMemberServesNoStaleRead() {
         try (EngineCluster cluster = start(3)) {
             for (QuoinServer reader : cluster.founders().members()) {
-                QuoinServer writer = cluster.others(reader).getFirst();
-                // A stalled leader may stop all writes.
-                if (reader != cluster.founders().leader()) {
-                    cluster.engine(reader).stall();
-                }
-                cluster.write(writer);
+                boolean leads = reader == cluster.founders().leader();
+                cluster.engine(reader).stall();
+                writeBeside(cluster, reader, leads);
                 CompletableFuture<Boolean> reads = cluster.read(reader);
                 // These round trips give a wrong read the time to complete.
-                cluster.write(writer);
-                cluster.write(writer);
+                writeBeside(cluster, reader, leads);
+                writeBeside(cluster, reader, leads);
                 cluster.engine(reader).resume();
                 cluster.outcome(reads);
             }
@@ -207,6 +206,18 @@ public abstract class RealTimeConformance {
             }
             cluster.assertNothingLost();
         }
+    }
+
+    /** Writes through another member. A stalled leader may stop all writes, and is resumed if it does. */
+    private static void writeBeside(EngineCluster cluster, QuoinServer stalled, boolean leads) {
+        QuoinServer writer = cluster.others(stalled).getFirst();
+        if (leads) {
+            if (cluster.tryWrite(writer, STALLED_LEADER_TIMEOUT)) {
+                return;
+            }
+            cluster.engine(stalled).resume();
+        }
+        cluster.write(writer);
     }
 
     private EngineCluster start(int size) {

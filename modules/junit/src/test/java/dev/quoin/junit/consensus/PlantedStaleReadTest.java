@@ -9,6 +9,8 @@ import dev.quoin.api.consensus.ConsensusProvider;
 import dev.quoin.api.peer.Completion;
 import dev.quoin.server.host.ThreadHost;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -36,12 +38,22 @@ class PlantedStaleReadTest {
     }
 
     @Test
+    void findsLeaderThatDoesNotWaitForItsStateMachine() {
+        assertThatThrownBy(kit(PlantedStaleReadTest::skipApplyOnLeader)::laggingMemberServesNoStaleRead)
+                .hasMessageStartingWith("stale read: readBarrier");
+    }
+
+    @Test
     void findsLeaderThatSkipsBarrierWithoutQuorum() {
         assertThatThrownBy(kit("isReadSafeNow")::partitionedLeaderServesNothing)
                 .hasMessageContaining("isReadSafeNow allowed a read without a quorum");
     }
 
     private static RealTimeConformance kit(String faultyMethod) {
+        return kit(node -> plant(node, faultyMethod));
+    }
+
+    private static RealTimeConformance kit(UnaryOperator<ConsensusNode> fault) {
         return new RaftInRealTimeTest() {
             @Override
             protected ConsensusProvider provider() {
@@ -57,10 +69,24 @@ class PlantedStaleReadTest {
                             given.bootstrap(),
                             given.stateMachine(),
                             given.peers());
-                    return plant((ConsensusNode) call.proceed(), faultyMethod);
+                    return fault.apply((ConsensusNode) call.proceed());
                 });
             }
         };
+    }
+
+    /** Completes a leader's barrier with its read index. The fault stays if the stall makes the leader step down. */
+    @SuppressWarnings("unchecked")
+    private static ConsensusNode skipApplyOnLeader(ConsensusNode node) {
+        AtomicBoolean hasLed = new AtomicBoolean();
+        return Interceptor.wrap(ConsensusNode.class, node, (method, arguments, call) -> {
+            hasLed.compareAndSet(false, node.status().leader());
+            if (!method.equals("readBarrier") || !hasLed.get()) {
+                return call.proceed();
+            }
+            node.readIndex((Completion<Long>) arguments[0]);
+            return true;
+        });
     }
 
     /** Makes one method trust the local state. */
