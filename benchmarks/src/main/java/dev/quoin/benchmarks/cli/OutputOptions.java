@@ -9,8 +9,10 @@ import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
@@ -44,13 +46,14 @@ final class OutputOptions {
         }
     }
 
-    /** Throws if a report would overwrite an input or cannot be written, so that a long run does not start in vain. */
+    /** Throws if a report would overwrite an input or another report, or cannot be written. */
     void checkFiles(List<Path> inputs) throws IOException {
         checkFiles(
                 inputs, Stream.of(json, html, markdown).filter(Objects::nonNull).toList());
     }
 
     static void checkFiles(List<Path> inputs, List<Path> reports) throws IOException {
+        Set<Path> written = new HashSet<>();
         for (Path file : reports) {
             Path target = Files.exists(file) ? file : file.toAbsolutePath().normalize();
             for (Path input : inputs) {
@@ -61,7 +64,19 @@ final class OutputOptions {
             if (!isWritable(target)) {
                 throw new IOException("cannot write the report " + file + ": choose a file in a writable directory");
             }
+            // Reports may share a device or a pipe.
+            if ((!Files.exists(target) || Files.isRegularFile(target)) && !written.add(realPath(target))) {
+                throw new IllegalArgumentException("two reports would be written to " + file);
+            }
         }
+    }
+
+    /** Resolves the links in the part of a path that exists. */
+    private static Path realPath(Path file) throws IOException {
+        Path parent = file.getParent();
+        return parent == null || Files.exists(file)
+                ? file.toRealPath()
+                : realPath(parent).resolve(file.getFileName());
     }
 
     private static boolean isWritable(Path file) {

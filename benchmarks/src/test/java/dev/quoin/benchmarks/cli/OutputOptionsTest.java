@@ -1,6 +1,7 @@
 package dev.quoin.benchmarks.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -52,6 +53,17 @@ class OutputOptionsTest {
     void refusesUnwritableReportBeforeReadingSnapshot() throws IOException {
         assertThat(errorOf("--json=" + directory)).contains("cannot write the report");
         assertThat(errorOf("--json=" + directory.resolve("backup.db/a.json"))).contains("cannot write the report");
+    }
+
+    @Test
+    void refusesTwoReportsInOneFile() throws IOException {
+        Files.createSymbolicLink(directory.resolve("link"), directory);
+        for (String name : List.of("report", "new/../report", "link/report")) {
+            List<Path> reports = List.of(directory.resolve("report"), directory.resolve(name));
+            assertThatThrownBy(() -> OutputOptions.checkFiles(List.of(), reports))
+                    .hasMessageContaining("two reports");
+        }
+        OutputOptions.checkFiles(List.of(), List.of(Path.of("/dev/null"), Path.of("/dev/null")));
     }
 
     @Test
