@@ -154,10 +154,11 @@ public final class Bench implements Callable<Integer> {
         machine = Machine.facts(plan.folder());
         machine.putAll(conditions.describe());
         List<ServerInfo> servers = new ArrayList<>();
+        Map<String, String> settings = LoadDescription.of(plan);
         String baseline;
         try (GrpcConnector connector = new GrpcConnector(threads)) {
             baseline = which.endpoint == null
-                    ? compare(plan, which.specs(conditions), connector, findings, servers)
+                    ? compare(plan, data.adapt(which.specs(conditions), settings), connector, findings, servers)
                     : single(which.endpoint, plan, connector, findings, servers);
         }
         Report report = new Report(
@@ -168,7 +169,7 @@ public final class Bench implements Callable<Integer> {
                 CommandText.of(command.getParseResult().originalArgs()),
                 baseline,
                 machine,
-                LoadDescription.of(plan),
+                settings,
                 servers,
                 findings.phases(),
                 findings.states(),
@@ -180,7 +181,7 @@ public final class Bench implements Callable<Integer> {
         out.flush();
         output.write(report);
         boolean failed = findings.phases().stream().mapToLong(PhaseRow::errors).sum() > 0
-                || findings.failures().stream().anyMatch(failure -> failure.stage() == Failure.Stage.RESTART);
+                || findings.failures().stream().anyMatch(failure -> failure.stage() != Failure.Stage.WARM_UP);
         return failed ? FAILED : output.checkLosses(report, command.getErr());
     }
 

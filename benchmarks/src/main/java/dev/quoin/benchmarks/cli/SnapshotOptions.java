@@ -1,11 +1,15 @@
 package dev.quoin.benchmarks.cli;
 
+import dev.quoin.benchmarks.report.Report;
 import dev.quoin.benchmarks.sample.DataSample;
 import dev.quoin.benchmarks.sample.RecordingSampler;
 import dev.quoin.benchmarks.sample.SnapshotSampler;
+import dev.quoin.benchmarks.server.ServerSpec;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -46,6 +50,20 @@ final class SnapshotOptions {
 
     List<Path> files() {
         return Stream.of(snapshot, recording).filter(Objects::nonNull).toList();
+    }
+
+    /** Keeps a snapshot's data out of a shared log, and adds that assumption to the report's settings. */
+    List<ServerSpec> adapt(List<ServerSpec> servers, Map<String, String> settings) throws IOException {
+        List<ServerSpec> adapted = new ArrayList<>();
+        for (ServerSpec server : servers) {
+            adapted.add(snapshot == null ? server : server.withLocalLog());
+        }
+        if (!adapted.equals(servers)) {
+            settings.put(
+                    Report.ASSUMED + "consensus",
+                    "Raft instead of the distribution's shared log; omit --consensus=raft when you select a backend");
+        }
+        return adapted;
     }
 
     /** Verifies and samples the files. Returns null without {@code --snapshot}. */

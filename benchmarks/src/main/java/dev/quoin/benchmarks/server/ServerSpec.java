@@ -1,5 +1,6 @@
 package dev.quoin.benchmarks.server;
 
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -31,6 +32,24 @@ public record ServerSpec(String label, Path executable, List<String> flags, bool
 
     public ServerSpec withTls() {
         return new ServerSpec(label, executable, flags, true, conditions);
+    }
+
+    /** Selects Raft if the server's distribution defaults to a shared log, and no flag selects an engine. */
+    public ServerSpec withLocalLog() throws IOException {
+        Path home = executable.toRealPath().resolveSibling("..").normalize();
+        Path defaults = home.resolve("lib/defaults");
+        if (flags.stream().anyMatch(flag -> flag.matches("--?consensus(=.*)?"))
+                || !Files.isRegularFile(defaults)
+                || !Files.readAllLines(defaults).contains("consensus=shared-log")) {
+            return this;
+        }
+        if (!Files.exists(home.resolve("plugins/raft"))) {
+            throw new IllegalArgumentException(
+                    "--snapshot needs Raft, which " + home + " lacks: use the full server archive");
+        }
+        List<String> all =
+                Stream.concat(flags.stream(), Stream.of("--consensus=raft")).toList();
+        return new ServerSpec(label, executable, all, tls, conditions);
     }
 
     /** Returns the first of the named programs that is in the server's directory. */

@@ -25,8 +25,9 @@ public record SnapshotFile(Path path) {
     private static final Duration POLL = Duration.ofMillis(20);
 
     /** The flags of a member that decide what a restore writes. */
-    private static final Pattern RESTORE_FLAGS = Pattern.compile(
-            "--(name|data-dir|initial-cluster|initial-advertise-peer-urls|backend|plugin-dir|encryption-key-[a-z]+)=");
+    private static final Pattern RESTORE_FLAGS =
+            Pattern.compile("--(name|data-dir|initial-cluster|initial-advertise-peer-urls|backend|consensus"
+                    + "|plugin-dir|encryption-key-[a-z]+)=");
 
     /** Returns the program that restores a snapshot for a server. */
     public static Path restorer(ServerSpec server) {
@@ -48,7 +49,7 @@ public record SnapshotFile(Path path) {
      */
     public void restore(ServerHome target, int member, LongConsumer started, Runnable poll)
             throws IOException, InterruptedException {
-        List<String> command = target.command(member);
+        List<String> command = joinValues(target.command(member));
         String backend = command.reversed().stream()
                 .filter(flag -> flag.startsWith("--backend="))
                 .map(flag -> flag.split("=", 2)[1])
@@ -57,7 +58,20 @@ public record SnapshotFile(Path path) {
         List<String> flags = command.stream()
                 .filter(flag -> RESTORE_FLAGS.matcher(flag).lookingAt() || flag.startsWith("--" + backend + "-"))
                 .toList();
-        run(restorer(target.spec()), "restore", flags, target, started, poll);
+        run(restorer(target.spec()).toAbsolutePath(), "restore", flags, target, started, poll);
+    }
+
+    /** Rewrites {@code -flag} to {@code --flag}, and {@code --flag value} to {@code --flag=value}. */
+    private static List<String> joinValues(List<String> words) {
+        List<String> flags = new ArrayList<>();
+        for (String word : words) {
+            if (word.matches("--?[a-z].*")) {
+                flags.add(word.startsWith("--") ? word : "-" + word);
+            } else if (!flags.isEmpty() && !flags.getLast().contains("=")) {
+                flags.add(flags.removeLast() + "=" + word);
+            }
+        }
+        return flags;
     }
 
     /** Checks the SHA-256 at the end of the file. */
@@ -94,7 +108,9 @@ public record SnapshotFile(Path path) {
                 program.toString(), "snapshot", verb, path.toAbsolutePath().toString()));
         command.addAll(flags);
         Path log = home.directory().resolve(verb + ".log");
+        // A relative path in a flag must name the same file for the restore as for the server.
         Process process = ServerEnvironment.isolate(new ProcessBuilder(command))
+                .directory(verb.equals("restore") ? home.directory().toFile() : null)
                 .redirectErrorStream(true)
                 .redirectOutput(log.toFile())
                 .start();
