@@ -39,6 +39,7 @@ class StartCacheIT {
             assertThat(Outcome.of(loggingClasses(put, ofClient)).output()).isEqualTo("OK\n");
         }
         assertThat(fromJars(ofNode)).hasSizeLessThanOrEqualTo(MAX_FROM_JARS);
+        assertThat(Files.readAllLines(ofNode)).noneMatch(line -> line.contains("org.bouncycastle.jcajce.provider."));
         assertThat(fromJars(ofClient)).hasSizeLessThanOrEqualTo(MAX_FROM_JARS);
     }
 
