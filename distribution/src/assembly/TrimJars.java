@@ -37,8 +37,8 @@ final class TrimJars {
     }
 
     /**
-     * Stops Bouncy Castle from declaring security providers. The JDK would construct them while it searches for its own,
-     * which loads about 500 classes. Code can still register them by class.
+     * Stops Bouncy Castle from declaring security providers. The JDK would construct them while it searches for its
+     * own, which loads about 500 classes. Code can still register them by class.
      */
     private static void removeProviders(Path folder) throws IOException {
         Files.deleteIfExists(folder.resolve("services/" + PROVIDER));
