@@ -98,6 +98,9 @@ final class LoadDescription {
         facts.put(
                 Report.ASSUMED + "deletions",
                 "each removes one key that the load has created, or creates an empty one while too few exist");
+        facts.put(
+                Report.ASSUMED + "updates",
+                "the first update of a key that the snapshot no longer has creates it, and that key is never deleted");
         facts.put(Report.ASSUMED + "leases", "restored leases are renewed, so no key expires");
         facts.put(Report.ASSUMED + "disk use", "a store with over 10% of free pages is defragmented after the restore");
     }

@@ -20,15 +20,34 @@ public final class Comparison {
         this.servers = List.copyOf(servers);
     }
 
-    /** Runs all rounds. */
+    /** Runs all rounds, and drops servers that fail. Throws if all of them fail before the first measurement. */
     public void run(GrpcConnector connector, Measurements measurements) throws IOException {
         DataSample sample = plan.sample();
         if (sample != null) {
             new SnapshotSetup(plan, sample).check(servers);
         } else if (plan.mode() != Plan.Mode.WARM_ONLY) {
-            measurements.progress(0, servers.getFirst().label(), "warming up the load generator, not measured");
-            new ServerGroup(plan.generatorWarmUp(), 0, connector, Measurements.silent()).run(servers.subList(0, 1));
+            warmUpGenerator(connector, measurements);
         }
+        runRounds(connector, measurements);
+        if (measurements.phases().isEmpty() && !measurements.dropped().isEmpty()) {
+            throw new IOException(measurements.dropped().values().iterator().next());
+        }
+    }
+
+    /** Uses the first server that does not fail. */
+    private void warmUpGenerator(GrpcConnector connector, Measurements measurements) throws IOException {
+        for (ServerSpec server : servers) {
+            measurements.progress(0, server.label(), "warming up the load generator, not measured");
+            Measurements warmUp = Measurements.silent();
+            new ServerGroup(plan.generatorWarmUp(), 0, connector, warmUp).run(List.of(server));
+            if (warmUp.dropped().isEmpty()) {
+                return;
+            }
+            warmUp.dropped().forEach(measurements::drop);
+        }
+    }
+
+    private void runRounds(GrpcConnector connector, Measurements measurements) throws IOException {
         if (plan.mode() != Plan.Mode.FRESH) {
             new ServerGroup(plan, 1, connector, measurements).run(servers);
             return;

@@ -8,10 +8,13 @@ import dev.quoin.benchmarks.report.ServerRow;
 import java.io.PrintWriter;
 import java.io.Writer;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 
@@ -22,6 +25,7 @@ public final class Measurements {
     private final List<CpuProfile> profiles = new ArrayList<>();
     private final List<DiskRow> disk = new ArrayList<>();
     private final Set<Failure> failures = new LinkedHashSet<>();
+    private final Map<String, String> dropped = new LinkedHashMap<>();
     private final PrintWriter watcher;
 
     /** Creates a collector that prints one line per measurement to the writer. */
@@ -71,6 +75,19 @@ public final class Measurements {
 
     void add(Failure failure) {
         failures.add(failure);
+    }
+
+    /** Excludes a server from the rest of the run. The reason can contain a key, so it must stay out of reports. */
+    void drop(String server, String reason) {
+        dropped.put(server, reason);
+        failures.add(new Failure(server, Failure.Stage.RUN));
+        watcher.println("bench: dropping " + server + " from the run: " + reason);
+        watcher.flush();
+    }
+
+    /** Returns the reason for each dropped server, by label. */
+    Map<String, String> dropped() {
+        return Collections.unmodifiableMap(dropped);
     }
 
     void add(CpuProfile profile) {

@@ -15,6 +15,7 @@ import dev.quoin.benchmarks.server.ServerMetrics;
 import dev.quoin.benchmarks.server.ServerProcess;
 import dev.quoin.benchmarks.server.ServerSpec;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
@@ -32,6 +33,7 @@ final class RunningServer implements AutoCloseable {
     private final Plan plan;
     private final ServerSpec spec;
     private final GrpcConnector connector;
+    private final Measurements measurements;
     private final ServerHome home;
     private final DiskMeter disk = new DiskMeter();
     private final Thread atExit = new Thread(this::deleteAtExit);
@@ -42,8 +44,16 @@ final class RunningServer implements AutoCloseable {
     private String token = "";
     private long fillRevisions;
     private @Nullable LoadShape filled;
+    private boolean closed;
 
-    RunningServer(Plan plan, ServerSpec spec, GrpcConnector connector) throws IOException {
+    /** Work on one server. */
+    @FunctionalInterface
+    interface Step {
+        void run() throws IOException;
+    }
+
+    RunningServer(Plan plan, ServerSpec spec, GrpcConnector connector, Measurements measurements) throws IOException {
+        this.measurements = measurements;
         this.plan = plan;
         this.spec = spec;
         this.connector = connector;
@@ -52,6 +62,32 @@ final class RunningServer implements AutoCloseable {
                 ? new ServerHome(spec, plan.folder(), plan.members())
                 : ServerHome.likeKubeadm(spec, plan.folder(), plan.members(), List.of());
         Runtime.getRuntime().addShutdownHook(atExit);
+    }
+
+    /** Runs a step, unless the server was dropped. If the step fails, drops the server and deletes its data. */
+    void attempt(Step step) throws IOException {
+        if (isDropped()) {
+            return;
+        }
+        try {
+            step.run();
+        } catch (IOException | UncheckedIOException e) {
+            if (Thread.currentThread().isInterrupted()) {
+                throw e;
+            }
+            String reason = Objects.requireNonNullElse(e.getMessage(), e.toString());
+            if (process != null) {
+                reason = process.explain(reason);
+                process.kill();
+            }
+            // This throws while the JVM shuts down, so that the run does not continue after a signal.
+            close();
+            measurements.drop(label(), reason);
+        }
+    }
+
+    boolean isDropped() {
+        return measurements.dropped().containsKey(label());
     }
 
     /** Starts the server, with the snapshot's data or with authentication if the plan requires it. */
@@ -128,6 +164,7 @@ final class RunningServer implements AutoCloseable {
         stopRenewals();
         disk.restarted();
         process().close();
+        process = null;
         launch();
     }
 
@@ -138,7 +175,7 @@ final class RunningServer implements AutoCloseable {
     }
 
     /** Writes the keys that a workload needs, unless they exist. Returns true if it wrote them. */
-    boolean fill(Workload workload, int round, Measurements measurements) throws IOException {
+    boolean fill(Workload workload, int round) throws IOException {
         LoadShape shape = workload.shape(plan.shape());
         if (!workload.needsData() || filled != null && filled.hasSameData(shape)) {
             return false;
@@ -191,6 +228,10 @@ final class RunningServer implements AutoCloseable {
 
     @Override
     public void close() throws IOException {
+        if (closed) {
+            return;
+        }
+        closed = true;
         stopRenewals();
         try (home) {
             if (process != null) {

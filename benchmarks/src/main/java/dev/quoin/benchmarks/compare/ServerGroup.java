@@ -13,6 +13,8 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /** Servers that run at the same time. They run every workload, and are then measured at rest. */
 final class ServerGroup {
@@ -24,6 +26,7 @@ final class ServerGroup {
     private final GrpcConnector connector;
     private final Measurements measurements;
     private final List<RunningServer> servers = new ArrayList<>();
+    private final Map<RunningServer, Double> starts = new LinkedHashMap<>();
 
     /** Creates a group whose first round has the given number. */
     ServerGroup(Plan plan, int round, GrpcConnector connector, Measurements measurements) {
@@ -40,52 +43,61 @@ final class ServerGroup {
             return;
         }
         if (!servers.isEmpty()) {
-            IdleCpu.awaitQuiet(servers.getLast().process().account());
+            RunningServer last = servers.getLast();
+            last.attempt(() -> IdleCpu.awaitQuiet(last.process().account()));
         }
-        try (RunningServer server = new RunningServer(plan, specs.getFirst(), connector)) {
-            server.start(step -> measurements.progress(round, server.label(), step));
+        try (RunningServer server = new RunningServer(plan, specs.getFirst(), connector, measurements)) {
+            server.attempt(() -> {
+                server.start(step -> measurements.progress(round, server.label(), step));
+                starts.put(server, startMillis(server));
+            });
             servers.add(server);
             run(specs.subList(1, specs.size()));
         }
     }
 
     private void measure() throws IOException {
-        List<Double> starts = servers.stream().map(ServerGroup::startMillis).toList();
-        Workload previous = null;
-        for (Workload workload : plan.workloads()) {
+        for (int i = 0; i < plan.workloads().size(); i++) {
+            Workload workload = plan.workloads().get(i);
+            Workload previous = i == 0 ? null : plan.workloads().get(i - 1);
             for (RunningServer server : servers) {
-                if (previous != null) {
-                    measurements.add(server.disk(round, previous));
-                }
-                boolean filled = server.fill(workload, round, measurements);
-                if (plan.coldRequests() > 0 && (filled || previous != null)) {
-                    server.restart();
-                }
+                server.attempt(() -> prepare(server, workload, previous));
             }
             if (workload.measuresMaintenance()) {
-                maintain(servers.getFirst(), workload);
+                servers.getFirst().attempt(() -> maintain(servers.getFirst(), workload));
             } else {
                 new Turns(plan, workload, round, measurements).run(servers);
             }
-            previous = workload;
         }
-        List<ServerRow> states = plan.mode() == Plan.Mode.WARM_ONLY ? List.of() : atRest(starts);
+        Map<RunningServer, ServerRow> states = plan.mode() == Plan.Mode.WARM_ONLY ? Map.of() : atRest();
         // Serving the metrics takes memory, which must not count.
         for (RunningServer server : servers) {
-            measurements.add(server.disk(round, plan.workloads().getLast()));
+            server.attempt(
+                    () -> measurements.add(server.disk(round, plan.workloads().getLast())));
         }
-        for (int i = 0; i < states.size(); i++) {
-            RunningServer server = servers.get(i);
-            ServerRow state = states.get(i);
-            if (plan.restart() && !plan.hasUsers(server.label())) {
-                try {
-                    state = state.restarted(restartMillis(server));
-                } catch (IOException e) {
-                    measurements.progress(round, server.label(), "the restart failed: " + e.getMessage());
-                    measurements.add(new Failure(server.label(), Failure.Stage.RESTART));
-                }
-            }
-            measurements.add(state);
+        states.forEach((server, state) -> measurements.add(withRestart(server, state)));
+    }
+
+    private void prepare(RunningServer server, Workload workload, @Nullable Workload previous) throws IOException {
+        if (previous != null) {
+            measurements.add(server.disk(round, previous));
+        }
+        boolean filled = server.fill(workload, round);
+        if (plan.coldRequests() > 0 && (filled || previous != null)) {
+            server.restart();
+        }
+    }
+
+    private ServerRow withRestart(RunningServer server, ServerRow state) {
+        if (!plan.restart() || plan.hasUsers(server.label()) || server.isDropped()) {
+            return state;
+        }
+        try {
+            return state.restarted(restartMillis(server));
+        } catch (IOException e) {
+            measurements.progress(round, server.label(), "the restart failed: " + e.getMessage());
+            measurements.add(new Failure(server.label(), Failure.Stage.RESTART));
+            return state;
         }
     }
 
@@ -116,29 +128,34 @@ final class ServerGroup {
         }
     }
 
-    private List<ServerRow> atRest(List<Double> starts) throws IOException {
+    private Map<RunningServer, ServerRow> atRest() throws IOException {
         Map<String, Double> idlePercent = new LinkedHashMap<>();
         if (!plan.idle().isZero()) {
             IdleCpu.rest(SETTLE);
             for (RunningServer server : servers) {
-                idlePercent.put(server.label(), IdleCpu.percent(server.process().account(), plan.idle()));
+                server.attempt(() -> idlePercent.put(
+                        server.label(), IdleCpu.percent(server.process().account(), plan.idle())));
             }
         }
-        List<ServerRow> states = new ArrayList<>();
+        Map<RunningServer, ServerRow> states = new LinkedHashMap<>();
         for (RunningServer server : servers) {
-            Memory memory = server.process().account().memory();
-            states.add(new ServerRow(
-                    round,
-                    server.label(),
-                    starts.get(states.size()),
-                    null,
-                    idlePercent.get(server.label()),
-                    memory.resident(),
-                    memory.proportional(),
-                    Math.max(measurements.peakBytes(round, server.label()), memory.resident()),
-                    server.home().bytesOnDisk(),
-                    server.restoredBytes()));
+            server.attempt(() -> states.put(server, state(server, idlePercent.get(server.label()))));
         }
         return states;
+    }
+
+    private ServerRow state(RunningServer server, @Nullable Double idlePercent) throws IOException {
+        Memory memory = server.process().account().memory();
+        return new ServerRow(
+                round,
+                server.label(),
+                Objects.requireNonNull(starts.get(server)),
+                null,
+                idlePercent,
+                memory.resident(),
+                memory.proportional(),
+                Math.max(measurements.peakBytes(round, server.label()), memory.resident()),
+                server.home().bytesOnDisk(),
+                server.restoredBytes());
     }
 }

@@ -10,7 +10,10 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Random;
 
 /**
@@ -32,6 +35,11 @@ final class Turns {
 
     private record Target(RunningServer server, LoadGenerator load, PhaseMeter meter) {}
 
+    @FunctionalInterface
+    private interface Step {
+        void run(Target target) throws IOException;
+    }
+
     Turns(Plan plan, Workload workload, int firstRound, Measurements measurements) {
         this.plan = plan;
         this.workload = workload;
@@ -44,11 +52,13 @@ final class Turns {
     void run(List<RunningServer> servers) throws IOException {
         try {
             for (RunningServer server : servers) {
-                server.keepBusy(workload);
-                LoadGenerator load = server.connect(workload.shape(plan.shape()));
-                PhaseMeter meter = new PhaseMeter(server.process().account());
-                targets.add(new Target(server, load, meter));
-                load.prepare(workload);
+                server.attempt(() -> {
+                    server.keepBusy(workload);
+                    LoadGenerator load = server.connect(workload.shape(plan.shape()));
+                    PhaseMeter meter = new PhaseMeter(server.process().account());
+                    targets.add(new Target(server, load, meter));
+                    load.prepare(workload);
+                });
             }
             if (plan.coldRequests() > 0) {
                 measure(PhaseRow.COLD, 1, COLD_LIMIT, plan.coldRequests());
@@ -58,32 +68,39 @@ final class Turns {
             warmUp();
             measure(PhaseRow.WARM, plan.roundsPerStart(), plan.time(), plan.requests());
             if (plan.profile() && firstRound == 1) {
-                profile();
+                forEach(targets, this::profile);
             }
         } finally {
             targets.forEach(target -> target.load().close());
         }
     }
 
+    /** Runs a step on each target, and removes those whose server has failed. */
+    private void forEach(List<Target> order, Step step) throws IOException {
+        for (Target target : List.copyOf(order)) {
+            target.server().attempt(() -> step.run(target));
+            if (target.server().isDropped() && targets.remove(target)) {
+                target.load().close();
+            }
+        }
+    }
+
     private void measure(String phase, int rounds, Duration time, long requests) throws IOException {
-        for (Target target : targets) {
-            awaitQuiet(target);
-        }
-        for (Target target : targets) {
-            target.meter().reset();
-        }
+        forEach(targets, this::awaitQuiet);
+        forEach(targets, target -> target.meter().reset());
         List<Target> order = new ArrayList<>(targets);
-        for (int round = firstRound; round < firstRound + rounds; round++) {
+        for (int i = 0; i < rounds; i++) {
+            int round = firstRound + i;
             Collections.shuffle(order, random);
-            List<PhaseMeter.Turn> turns = new ArrayList<>();
-            for (Target target : order) {
-                turns.add(target.meter().run(() -> target.load().run(workload, time, requests)));
+            Map<Target, PhaseMeter.Turn> turns = new HashMap<>();
+            forEach(order, target -> {
+                turns.put(target, target.meter().run(() -> target.load().run(workload, time, requests)));
                 awaitQuiet(target);
-            }
-            for (Target target : targets) {
-                PhaseMeter.Turn turn = turns.get(order.indexOf(target));
+            });
+            forEach(targets, target -> {
+                PhaseMeter.Turn turn = Objects.requireNonNull(turns.get(target));
                 measurements.add(target.meter().row(round, target.server().label(), workload.text(), phase, turn));
-            }
+            });
         }
     }
 
@@ -101,7 +118,7 @@ final class Turns {
     private void warmUp() throws IOException {
         CompilerActivity compilers = new CompilerActivity();
         Duration spent = Duration.ZERO;
-        for (int step = 0; ; step++) {
+        for (int step = 0; !targets.isEmpty(); step++) {
             boolean required = spent.compareTo(plan.warmUp()) < 0;
             Duration left = (required ? plan.warmUp() : plan.maxWarmUp()).minus(spent);
             if (!left.isPositive() || (!required && spent.isPositive() && compilers.isQuiet())) {
@@ -113,11 +130,11 @@ final class Turns {
                         firstRound, target.server().label(), "warming up for " + workload.text() + done));
             }
             spent = spent.plus(warmUpFor(left.compareTo(WARM_UP_TURN) < 0 ? left : WARM_UP_TURN));
-            for (Target target : targets) {
-                compilers.add(
-                        target.server().label(),
-                        target.server().process().account().cpuNanosByThread());
-            }
+            forEach(
+                    targets,
+                    target -> compilers.add(
+                            target.server().label(),
+                            target.server().process().account().cpuNanosByThread()));
         }
     }
 
@@ -127,29 +144,29 @@ final class Turns {
         long begun = System.nanoTime();
         Duration spent;
         do {
-            for (Target target : targets) {
+            forEach(targets, target -> {
                 PhaseResult result = target.load()
                         .run(workload, counts ? plan.time() : time, counts ? plan.requests() : Long.MAX_VALUE);
                 if (result.errorCount() > 0) {
                     measurements.add(new Failure(target.server().label(), Failure.Stage.WARM_UP));
                 }
-            }
-            spent = counts ? Duration.ofNanos((System.nanoTime() - begun) / targets.size()) : time;
+            });
+            spent = counts && !targets.isEmpty()
+                    ? Duration.ofNanos((System.nanoTime() - begun) / targets.size())
+                    : time;
         } while (spent.compareTo(time) < 0);
         return spent;
     }
 
-    private void profile() throws IOException {
-        for (Target target : targets) {
-            long pid = target.server().process().pid();
-            if (FlightRecorder.isJvm(pid)) {
-                String title = target.server().label() + ", " + workload.text();
-                measurements.add(new FlightRecorder(pid).during(title, () -> {
-                    for (int turn = 0; turn < plan.roundsPerStart(); turn++) {
-                        target.load().run(workload, plan.time(), plan.requests());
-                    }
-                }));
-            }
+    private void profile(Target target) throws IOException {
+        long pid = target.server().process().pid();
+        if (FlightRecorder.isJvm(pid)) {
+            String title = target.server().label() + ", " + workload.text();
+            measurements.add(new FlightRecorder(pid).during(title, () -> {
+                for (int turn = 0; turn < plan.roundsPerStart(); turn++) {
+                    target.load().run(workload, plan.time(), plan.requests());
+                }
+            }));
         }
     }
 }

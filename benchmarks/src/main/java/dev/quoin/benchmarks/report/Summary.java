@@ -100,9 +100,9 @@ final class Summary {
         return ratios.isEmpty() ? Optional.empty() : Optional.of(Median.of(ratios));
     }
 
-    /** Returns the confidence interval of the server's ratio to the baseline. Returns empty if a request failed. */
+    /** Returns the confidence interval of the server's ratio to the baseline. Returns empty after a failure. */
     Optional<Interval> interval(String title, String server, Metric metric) {
-        if (errors(title, server) + errors(title, baseline) > 0) {
+        if (errors(title, server) + errors(title, baseline) > 0 || wasDropped(server) || wasDropped(baseline)) {
             return Optional.empty();
         }
         if (metric != Metric.SERVER_CPU) {
@@ -166,6 +166,10 @@ final class Summary {
             }
         }
         return pairs;
+    }
+
+    private boolean wasDropped(String server) {
+        return report.failures().contains(new Failure(server, Failure.Stage.RUN));
     }
 
     long errors(String title, String server) {

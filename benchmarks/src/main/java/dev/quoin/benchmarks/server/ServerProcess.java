@@ -63,6 +63,17 @@ public final class ServerProcess implements AutoCloseable {
         }
     }
 
+    /** Describes the exit of a member, or else the given symptom. Appends the last log line. */
+    public String explain(String symptom) throws IOException {
+        for (int i = 0; i < members.size(); i++) {
+            if (!members.get(i).isAlive()) {
+                return home.spec().label() + " exited with code "
+                        + members.get(i).exitValue() + lastLine(home.log(i));
+            }
+        }
+        return symptom + lastLine(home.log(0));
+    }
+
     private synchronized void add(int member, List<String> command) throws IOException {
         Conditions conditions = home.spec().conditions();
         List<String> prefixed = new ArrayList<>(conditions.syncPrefix());

@@ -100,7 +100,7 @@ class CompareSnapshotTest {
         assertThat(report.disk().getFirst().puts())
                 .isPositive()
                 .isEqualTo(report.disk().getLast().puts());
-        assertThat(out.toString()).contains("disk after the restore", "assumed rate");
+        assertThat(out.toString()).contains("disk after the restore", "assumed rate", "assumed updates");
         assertThat(out + Files.readString(json)).doesNotContain(SECRET);
         assertThat(work).isEmptyDirectory();
     }
@@ -135,6 +135,40 @@ class CompareSnapshotTest {
     void refusesRunThatDoesNotFitOnDisk() {
         assertThat(run("--rounds 2000000000 --rate 10000000")).isEqualTo(1);
         assertThat(err.toString()).contains("not enough disk space in " + work).doesNotContain("restoring");
+    }
+
+    @Test
+    void continuesAfterFailedStartAndCrash() throws IOException {
+        PrintWriter killer = new PrintWriter(err) {
+            @Override
+            public void flush() {
+                if (err.toString().contains("replay, warm")) {
+                    ProcessHandle.current()
+                            .children()
+                            .filter(child ->
+                                    child.info().commandLine().orElse("").contains(work + "/quoin-bench-a-"))
+                            .filter(ProcessHandle::destroyForcibly)
+                            .forEach(child -> child.onExit().join());
+                }
+            }
+        };
+        Path json = reports.resolve("report.json");
+
+        int code = Bench.commandLine()
+                .setOut(new PrintWriter(out))
+                .setErr(killer)
+                .execute(arguments("--compare c=%s --server-flag c=--unknown --rounds 3 --requests 20 --json %s"
+                        .formatted(program("etcd"), json)));
+
+        assertThat(code).isEqualTo(1);
+        assertThat(err.toString()).contains("dropping c", "a exited with code 137; its last log line");
+        Report report = JsonReport.read(Files.readString(json));
+        assertThat(report.failures())
+                .containsExactly(new Failure("c", Failure.Stage.RUN), new Failure("a", Failure.Stage.RUN));
+        assertThat(report.phases()).extracting(PhaseRow::server).containsExactly("a", "b", "b", "b");
+        assertThat(report.states()).hasSize(1);
+        assertThat(out.toString()).contains("a failed and was dropped");
+        assertThat(work).isEmptyDirectory();
     }
 
     @Test
