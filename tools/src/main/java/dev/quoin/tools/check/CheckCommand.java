@@ -65,8 +65,9 @@ public final class CheckCommand implements Callable<Integer> {
             names = "--tests",
             paramLabel = "PATH",
             split = ":",
-            description = "The class path of your kit subclasses for authentication and transports, with their"
-                    + " libraries (default: the project's test classes beside DIRECTORY).")
+            description =
+                    "The class path of your kit subclasses for authentication, transports and consensus, with their"
+                            + " libraries (default: the project's test classes beside DIRECTORY).")
     List<String> tests = new ArrayList<>();
 
     @Option(
@@ -133,7 +134,7 @@ public final class CheckCommand implements Callable<Integer> {
         }
         if (needsProjectTests(plugin)) {
             String wanted = ProjectKits.of(plugin.kind()).stream()
-                    .map(Class::getSimpleName)
+                    .map(kit -> kit.substring(kit.lastIndexOf('.') + 1))
                     .collect(Collectors.joining(" or "));
             String reason = "no subclass of " + wanted + " ran for this plugin: compile one, and see --tests";
             List<String> classPath = tests.isEmpty() ? installation.projectTests() : tests;
@@ -143,7 +144,8 @@ public final class CheckCommand implements Callable<Integer> {
     }
 
     private boolean needsProjectTests(Plugin plugin) {
-        return plugin.kind().equals("auth") || (plugin.kind().equals("transport") && page.isEmpty());
+        return List.of("auth", "consensus").contains(plugin.kind())
+                || (plugin.kind().equals("transport") && page.isEmpty());
     }
 
     private boolean takesFlags(Plugin plugin) {
@@ -160,7 +162,7 @@ public final class CheckCommand implements Callable<Integer> {
         require(page.isEmpty() || kinds.contains("transport"), "--page needs an HTTP endpoint");
         require(
                 tests.isEmpty() || plugins.stream().anyMatch(this::needsProjectTests),
-                "--tests needs an authentication provider or a transport");
+                "--tests needs an authentication provider, a transport or a consensus engine");
         for (String flag : flags.keySet()) {
             require(
                     plugins.stream().anyMatch(plugin -> plugin.hasFlag(flag) && takesFlags(plugin)),
@@ -184,7 +186,7 @@ public final class CheckCommand implements Callable<Integer> {
                         ? List.of(Kits.Log.class)
                         : none(plugin, "needs an empty log for each test: add --flag with {id} in the log's name");
             case "transport" -> page.isEmpty() ? List.of(Kits.Listening.class) : List.of(Kits.Pages.class);
-            case "auth" -> List.of();
+            case "auth", "consensus" -> List.of();
             default -> none(plugin, ownTests);
         };
     }

@@ -2,6 +2,8 @@ package dev.quoin.tools.kit;
 
 import dev.quoin.api.Provider;
 import dev.quoin.testkit.auth.AuthProviderConformance;
+import dev.quoin.testkit.consensus.ClusterConformance;
+import dev.quoin.testkit.consensus.ConsensusConformance;
 import dev.quoin.testkit.transport.ClientTransportConformance;
 import dev.quoin.testkit.transport.TranslatingTransportConformance;
 import java.lang.reflect.Method;
@@ -9,25 +11,32 @@ import java.lang.reflect.Modifier;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Objects;
 import java.util.stream.Stream;
 import org.junit.platform.commons.support.ReflectionSupport;
 
 /** Runs the author's subclasses of the kits that need fixtures, such as credentials or a client of the protocol. */
 public final class ProjectKits {
+    /** This kit needs an embedded server, which the tools lack, so it comes from the project's class path. */
+    private static final String REAL_TIME_KIT = "dev.quoin.junit.consensus.RealTimeConformance";
+
     private ProjectKits() {}
 
-    /** Returns the kits of which a plugin of this kind must pass one, or nothing if the kind needs no fixtures. */
-    public static List<Class<?>> of(String kind) {
+    /** Returns the class names of the kits of which a plugin of this kind must pass one, if it needs fixtures. */
+    public static List<String> of(String kind) {
         return switch (kind) {
-            case "auth" -> List.of(AuthProviderConformance.class);
-            case "transport" -> List.of(TranslatingTransportConformance.class, ClientTransportConformance.class);
+            case "auth" -> List.of(AuthProviderConformance.class.getName());
+            case "transport" ->
+                List.of(TranslatingTransportConformance.class.getName(), ClientTransportConformance.class.getName());
+            case "consensus" ->
+                List.of(ConsensusConformance.class.getName(), ClusterConformance.class.getName(), REAL_TIME_KIT);
             default -> List.of();
         };
     }
 
     /** Runs the subclasses that test the {@link Subject}. The arguments are its kind and the class path's entries. */
     public static void main(String[] arguments) {
-        List<Class<?>> kits = of(arguments[0]);
+        List<String> kits = of(arguments[0]);
         KitRunner.main(Stream.of(arguments)
                 .skip(1)
                 .map(Path::of)
@@ -38,11 +47,13 @@ public final class ProjectKits {
                 .toArray(String[]::new));
     }
 
-    private static List<Class<?>> subclasses(Path root, List<Class<?>> kits) {
+    private static List<Class<?>> subclasses(Path root, List<String> kits) {
         return ReflectionSupport.findAllClassesInClasspathRoot(
                 root.toUri(),
                 type -> !Modifier.isAbstract(type.getModifiers())
-                        && kits.stream().anyMatch(kit -> kit.isAssignableFrom(type)),
+                        && Stream.<Class<?>>iterate(type, Objects::nonNull, Class::getSuperclass)
+                                .map(Class::getName)
+                                .anyMatch(kits::contains),
                 _ -> true);
     }
 

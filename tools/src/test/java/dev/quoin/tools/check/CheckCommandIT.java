@@ -49,6 +49,28 @@ class CheckCommandIT {
             }
             """;
 
+    private static final String ENGINE = """
+            package example;
+
+            import dev.quoin.api.config.*;
+            import dev.quoin.api.consensus.*;
+
+            public class Engine implements ConsensusProvider {
+                public String name() { return "engine"; }
+                public String description() { return "Does not open."; }
+                public ConfigSpec configSpec() { return ConfigSpec.none(); }
+                public java.util.Set<ConsensusCapability> capabilities() { return java.util.Set.of(); }
+
+                public ConsensusNode open(ConfigValues config, ConsensusContext context) {
+                    throw new IllegalStateException("planted fault");
+                }
+            }
+
+            class EngineTest extends dev.quoin.testkit.consensus.ConsensusConformance {
+                protected ConsensusProvider provider() { return new Engine(); }
+            }
+            """;
+
     @TempDir
     Path directory;
 
@@ -73,6 +95,20 @@ class CheckCommandIT {
         Files.copy(library, plugin.resolve("picocli.jar"));
         assertThat(check(0, "--page=/late")).contains(" 0 failed, 0 not checked");
         assertThat(check(3, "--quick")).contains("add --page");
+    }
+
+    @Test
+    void runsTheKitOfAConsensusEngine() throws IOException {
+        Path classes = directory.resolve("classes");
+        Path source = Files.writeString(directory.resolve("Engine.java"), ENGINE);
+        run("javac", "-proc:none", "-d", classes.toString(), source.toString());
+        Path services = Files.createDirectories(classes.resolve("META-INF/services"));
+        Files.writeString(services.resolve("dev.quoin.api.consensus.ConsensusProvider"), "example.Engine");
+        Path jar = Files.createDirectory(directory.resolve("plugins")).resolve("engine.jar");
+        run("jar", "--create", "--file=" + jar, "-C", classes.toString(), ".");
+
+        assertThat(check(3, "--quick")).contains("or RealTimeConformance ran", "see --tests");
+        assertThat(check(1, "--tests=" + classes)).contains("planted fault");
     }
 
     @Test

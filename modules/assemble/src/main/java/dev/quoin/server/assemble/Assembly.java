@@ -41,7 +41,7 @@ public final class Assembly {
     public static Command command(Path home, PluginCatalog plugins, PrintStream out) {
         return new Command(
                         "assemble",
-                        "(--recipe FILE | --from FOLDER | --with PART,... [--plugin JAR_OR_FOLDER]...)"
+                        "(--recipe FILE | --from FOLDER [--recipe FILE] | --with PART,... [--plugin JAR_OR_FOLDER]...)"
                                 + " [--check] [--java FOLDER] [--without-cache] [--uncompressed] --output FOLDER",
                         "Builds a distribution with selected parts and a bundled Java runtime.")
                 .flags(
@@ -109,13 +109,13 @@ public final class Assembly {
     }
 
     private Recipe recipe() throws IOException {
-        if (predecessor != null) {
-            if (Stream.of("recipe", "with", "plugin").anyMatch(given.read().flags()::isGiven)) {
-                throw new UsageException("--from cannot be combined with --recipe, --with or --plugin");
-            }
-            return predecessor.recipe();
-        }
         Path file = given.path("recipe");
+        if (predecessor != null) {
+            if (Stream.of("with", "plugin").anyMatch(given.read().flags()::isGiven)) {
+                throw new UsageException("--from cannot be combined with --with or --plugin");
+            }
+            return file == null ? predecessor.recipe() : RecipeFile.read(file);
+        }
         if (file == null) {
             given.require("with");
             return Recipe.ofFlags(given.texts("with"), given.texts("plugin"));
@@ -136,6 +136,12 @@ public final class Assembly {
             added.add(load(plugin, recipe, staging));
         }
         PartSet set = PartSet.choose(recipe, parts(home.resolve("plugins"), plugins), added);
+        if (predecessor != null) {
+            predecessor
+                    .pluginsMissingFrom(set)
+                    .forEach(name -> PluginWarnings.add(
+                            "dropped plugins/" + name + " of the old distribution: to keep it, add it to the recipe"));
+        }
         Map<String, String> inherited = predecessor == null ? plugins.defaults() : predecessor.defaults();
         Map<String, String> defaults = set.defaults(inherited, recipe.defaults());
         Jdk jdk = Jdk.running();
@@ -213,7 +219,7 @@ public final class Assembly {
         if (!plugin.maven()) {
             return Path.of(plugin.source());
         }
-        return predecessor == null
+        return predecessor == null || given.path("recipe") != null
                 ? download(plugin, recipe, staging.scratch().resolve(plugin.name()))
                 : predecessor.copyOf(plugin);
     }

@@ -31,6 +31,14 @@ record Predecessor(Path home) {
         return recipe.withPlugins(plugins);
     }
 
+    /** Returns the file names of its third-party plugins that a new distribution lacks. */
+    List<String> pluginsMissingFrom(PartSet set) throws IOException {
+        return recipe().plugins().stream()
+                .map(Recipe.Plugin::name)
+                .filter(name -> set.parts().stream().map(Part::dir).noneMatch(name::equals))
+                .toList();
+    }
+
     /** Throws if a runtime from this Java installation would not start on the machines that run the distribution. */
     void requireSameArchitecture(Path java) throws IOException {
         Optional<CpuArchitecture> installed = CpuArchitecture.ofJava(home.resolve("runtime"));

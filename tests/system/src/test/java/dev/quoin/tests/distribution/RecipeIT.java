@@ -196,6 +196,25 @@ class RecipeIT {
     }
 
     @Test
+    void reassemblyWithNewRecipeDownloadsPluginsAndNamesDroppedOnes() throws Exception {
+        String recipe = RECIPE.replace("  - path: hello.jar\n", "");
+        Path old = outputs.resolve("old");
+        Files.createDirectories(old.resolve("plugins/treemap"));
+        Files.createDirectory(old.resolve("lib"));
+        Files.writeString(old.resolve("lib/shipped-plugins"), "");
+        Files.writeString(old.resolve("lib/defaults"), "backend=treemap\n");
+        Files.writeString(old.resolve("recipe.yaml"), recipe);
+        Files.copy(directory.resolve("hello.jar"), old.resolve("plugins/hello.jar"));
+
+        Path next = outputs.resolve("next");
+        Outcome outcome = assemble(recipe.replace("by default", "anew"), next, "true", "--from=" + old);
+        assertThat(outcome.exitCode()).as(outcome.errors()).isZero();
+        assertThat(outcome.errors()).contains("dropped plugins/hello.jar").doesNotContain("dropped plugins/treemap");
+        assertThat(next.resolve("plugins/treemap")).isNotEmptyDirectory();
+        assertThat(next.resolve("lib/defaults")).content().contains("treemap-motto=anew");
+    }
+
+    @Test
     void postgresDistributionKeepsChart() throws Exception {
         Outcome outcome = assemble("""
                 parts: [consensus-shared-log, log-postgres, transport-grpc, transport-http, auth-tls, backend-lmdb, quoinctl]
@@ -208,10 +227,11 @@ class RecipeIT {
         assertThat(outputs.resolve("deploy/kubernetes/statefulset.yaml")).doesNotExist();
     }
 
-    private static Outcome assemble(String recipe, Path output, String setup) throws Exception {
+    private static Outcome assemble(String recipe, Path output, String setup, String... flags) throws Exception {
         Path file = Files.writeString(directory.resolve("recipe.yaml"), recipe);
         ProcessBuilder command = Tree.built()
                 .command("assemble", "--tools=" + directory.resolve("tools"), "--recipe=" + file, "--output=" + output);
+        command.command().addAll(List.of(flags));
         command.command().addAll(0, List.of("sh", "-c", setup + "; exec \"$0\" \"$@\""));
         return Outcome.of(command, 300);
     }
