@@ -127,6 +127,11 @@ class ChartUpgradeIT {
         shell(UPGRADE + " --reuse-values --set backup.url=s3://bucket/path").expectSuccess();
         assertRefused(UPGRADE + " --set storage.directory=restored", "The backup would stop");
         assertOnlyImageChanges("quoin:4");
+        shell(UPGRADE + " --reuse-values --set 'backup.url=,extraEnv[0].name=QUOIN_BACKUP_URL,"
+                        + "extraEnv[0].valueFrom.secretKeyRef.name=backup,extraEnv[0].valueFrom.secretKeyRef.key=url'")
+                .expectSuccess();
+        assertRefused(UPGRADE + " --set storage.directory=restored", "The backup would stop");
+        assertOnlyImageChanges("quoin:4.1");
     }
 
     private void upgradeWithPostgres() throws IOException {
