@@ -2,11 +2,12 @@ package dev.quoin.tests.scale.soak;
 
 import dev.quoin.tests.harness.ApiClient;
 import dev.quoin.tests.harness.Ports;
+import dev.quoin.tests.harness.Seeds;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Random;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 
@@ -18,6 +19,7 @@ final class Clients implements AutoCloseable {
 
     private final List<CompletableFuture<Void>> threads = new ArrayList<>();
     private final AtomicLong lastExpiry = new AtomicLong();
+    private final Random random = new Random(Seeds.of("quoin.soak.seed"));
     private final List<Ports> members;
     private final Tally tally;
     private final long stepNanos;
@@ -60,8 +62,8 @@ final class Clients implements AutoCloseable {
     }
 
     private Session work(ApiClient client) {
-        Session session = new Session(client, tally, lastExpiry);
-        for (int left = ThreadLocalRandom.current().nextInt(MAX_STEPS_PER_SESSION); left > 0 && !closed; left--) {
+        Session session = new Session(client, tally, lastExpiry, random);
+        for (int left = random.nextInt(MAX_STEPS_PER_SESSION); left > 0 && !closed; left--) {
             long next = System.nanoTime() + stepNanos;
             session.step();
             while (next - System.nanoTime() > 0) {
@@ -72,7 +74,7 @@ final class Clients implements AutoCloseable {
     }
 
     private Ports anyMember() {
-        return members.get(ThreadLocalRandom.current().nextInt(members.size()));
+        return members.get(random.nextInt(members.size()));
     }
 
     /** Throws the exception that ended a client thread, if there is one. */

@@ -1,5 +1,6 @@
 package dev.quoin.tests.scale.soak;
 
+import dev.quoin.tests.harness.Seeds;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
@@ -16,13 +17,14 @@ import dev.quoin.tests.scale.Cluster;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.time.Duration;
-import java.util.concurrent.ThreadLocalRandom;
+import java.util.Random;
 
 /** Compacts, takes backups and causes elections. No member is paused between two rounds. */
 final class Operator {
     private static final int SHA256_BYTES = 32;
     private static final Duration BACKUP_TIMEOUT = Duration.ofMinutes(1);
 
+    private final Random random = new Random(Seeds.of("quoin.soak.seed"));
     private final Cluster cluster;
     private final Tally tally;
     private int round;
@@ -94,7 +96,7 @@ final class Operator {
 
     private void transferLeadership() {
         int leader = cluster.awaitLeader();
-        int target = (leader + ThreadLocalRandom.current().nextInt(1, Cluster.SIZE)) % Cluster.SIZE;
+        int target = (leader + random.nextInt(1, Cluster.SIZE)) % Cluster.SIZE;
         MoveLeaderRequest request = MoveLeaderRequest.newBuilder()
                 .setTargetID(cluster.status(target).getHeader().getMemberId())
                 .build();

@@ -26,7 +26,7 @@ import dev.quoin.protocol.rpc.WatchRequest;
 import dev.quoin.protocol.rpc.WatchResponse;
 import dev.quoin.tests.harness.ApiClient;
 import io.grpc.stub.StreamObserver;
-import java.util.concurrent.ThreadLocalRandom;
+import java.util.Random;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 
@@ -42,7 +42,7 @@ final class Session {
     /** The prefix of keys that only the expiry of their lease deletes. */
     private static final String EXPIRING = "expiring/";
 
-    private final ThreadLocalRandom random = ThreadLocalRandom.current();
+    private final Random random;
     private final ApiClient client;
     private final Tally tally;
     private final AtomicLong lastExpiry;
@@ -51,7 +51,8 @@ final class Session {
     private final StreamObserver<Message> renewals;
 
     /** @param lastExpiry the revision of the latest expiry that any session has seen, so that each one counts once */
-    Session(ApiClient client, Tally tally, AtomicLong lastExpiry) {
+    Session(ApiClient client, Tally tally, AtomicLong lastExpiry, Random random) {
+        this.random = random;
         this.client = client;
         this.tally = tally;
         this.lastExpiry = lastExpiry;
