@@ -33,7 +33,7 @@ jobs:
     # .ci/tools takes etcd 3.5 from Debian. Fault tests mount volumes and create network namespaces.
     container:
       image: buildpack-deps:trixie
-      options: --privileged --init
+      options: --privileged --cgroupns=host --init
     timeout-minutes: 200
     steps:
       - uses: actions/checkout@v4
@@ -68,5 +68,8 @@ jobs:
         with:
           name: data-${{ strategy.job-index }}
           path: |
+            target/examples/*log
+            tests/torture/target/applications
+            /tmp/tmp.*/**/*log
             /tmp/junit*
             !/tmp/junit*/**/*.img

@@ -36,7 +36,7 @@ jobs:
     # .ci/tools takes etcd 3.5 from Debian. Fault tests mount volumes and create network namespaces.
     container:
       image: buildpack-deps:trixie
-      options: --privileged --init
+      options: --privileged --cgroupns=host --init
     timeout-minutes: 360
     steps:
       - uses: actions/checkout@v4
