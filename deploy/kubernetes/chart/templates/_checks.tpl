@@ -25,6 +25,7 @@ read the cluster, so it skips these checks.
   {{- $sameTable := false }}
   {{- range $container := $live.spec.template.spec.containers }}
     {{- range $container.command }}
+      {{- $hasBackup = or $hasBackup (regexMatch "^--?backup-url(=.|$)" .) }}
       {{- $hasPostgres = or $hasPostgres (eq . "--log=postgres") }}
       {{- if hasPrefix "--postgres-url=" . }}
         {{- $liveUrl = . }}
@@ -38,7 +39,7 @@ read the cluster, so it skips these checks.
       {{- end }}
     {{- end }}
     {{- range $container.env }}
-      {{- $hasBackup = or $hasBackup (and (eq .name "QUOIN_BACKUP_URL") (or .value .valueFrom)) }}
+      {{- $hasBackup = or $hasBackup (and (regexMatch "^(QUOIN|ETCD)_BACKUP_URL$" .name) (or .value .valueFrom)) }}
     {{- end }}
   {{- end }}
   {{- /* A change to the default is what a forgotten --reuse-values looks like, even while the members are stopped. */}}
@@ -84,7 +85,7 @@ read the cluster, so it skips these checks.
     {{- fail "The new pods would not join the cluster. Add --set postgres.join=true" }}
   {{- end }}
 
-  {{- if and $hasBackup (not (.Values.backup).url) (not (contains " --backup-url " (include "quoin.extraSettings" .))) }}
+  {{- if and $hasBackup (not (include "quoin.hasBackup" .)) }}
     {{- fail (printf "The backup would stop, because backup.url is empty. Add --reuse-values. %s" $skip) }}
   {{- end }}
 

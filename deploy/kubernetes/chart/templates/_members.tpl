@@ -32,6 +32,31 @@
 {{- end }}
 {{- end }}
 
+{{/* Returns "true" if backup.url, extraEnv or flags has a backup URL. */}}
+{{- define "quoin.hasBackup" -}}
+{{- $inFlags := regexMatch "(^| )--?backup-url[= ][^ ]" (join " " .Values.flags) }}
+{{- if or (.Values.backup).url $inFlags (contains " --backup-url " (include "quoin.extraSettings" .)) }}true{{ end }}
+{{- end }}
+
+{{/* The variables for the backup values. Omits each setting that extraEnv or flags has, to avoid a conflict. */}}
+{{- define "quoin.backupVariables" -}}
+{{- $backup := .Values.backup | default dict }}
+{{- $given := printf " %s %s" (join " " .Values.flags) (include "quoin.extraSettings" .) }}
+{{- $retention := $backup.retention | default "168h" | toString }}
+{{- /* Without backup.url, the chart's default must not shorten a retention that the image or a secret sets. */}}
+{{- range list
+  (list "backup-url" $backup.url)
+  (list "backup-retention" (and (or $backup.url (ne $retention "168h")) $retention))
+  (list "s3-endpoint" ($backup.s3).endpoint)
+  (list "s3-region" ($backup.s3).region)
+  (list "s3-path-style" (and ($backup.s3).pathStyle "true"))
+  (list "backup-key-file" (and $backup.keySecret "/etc/quoin/backup/keys")) }}
+{{- if and (last .) (not (regexMatch (printf " --?%s[= ]" (first .)) $given)) }}
+- { name: QUOIN_{{ first . | upper | replace "-" "_" }}, value: {{ last . | quote }} }
+{{- end }}
+{{- end }}
+{{- end }}
+
 {{/* The command of a member, as a YAML list. */}}
 {{- define "quoin.command" -}}
 {{- $directory := .Values.storage.directory | default "data" }}

@@ -85,22 +85,9 @@ spec:
           env:
             {{- include "quoin.variables" . | nindent 12 }}
             {{- $backup := .Values.backup | default dict }}
-            {{- if $backup.url }}
+            {{- if include "quoin.hasBackup" . }}
             # Variables instead of flags, so that "quoinutl backup" and "quoinctl revert" also see them.
-            - { name: QUOIN_BACKUP_URL, value: {{ $backup.url | quote }} }
-            - { name: QUOIN_BACKUP_RETENTION, value: {{ $backup.retention | default "168h" | quote }} }
-            {{- with ($backup.s3).endpoint }}
-            - { name: QUOIN_S3_ENDPOINT, value: {{ . | quote }} }
-            {{- end }}
-            {{- with ($backup.s3).region }}
-            - { name: QUOIN_S3_REGION, value: {{ . | quote }} }
-            {{- end }}
-            {{- if ($backup.s3).pathStyle }}
-            - { name: QUOIN_S3_PATH_STYLE, value: "true" }
-            {{- end }}
-            {{- if $backup.keySecret }}
-            - { name: QUOIN_BACKUP_KEY_FILE, value: /etc/quoin/backup/keys }
-            {{- end }}
+            {{- include "quoin.backupVariables" . | trim | nindent 12 }}
             {{- end }}
             {{- with .Values.extraEnv }}
             {{- toYaml . | nindent 12 }}

@@ -176,6 +176,29 @@ class ChartIT {
                 .contains("conflicts with the flag --peer-cert-allowed-cn");
     }
 
+    @Test
+    void backupValuesApplyToUrlFromAnySource() {
+        String values = "--set=backup.keySecret=k,backup.retention=2160h,backup.s3.endpoint=http://127.0.0.1:9000";
+        String variable = "--set=extraEnv[0].value=s3://b/p,extraEnv[0].name=";
+        String flag = "--set=flags={--backup-url=s3://b/p}";
+        Stream.of(variable + "QUOIN_BACKUP_URL", variable + "ETCD_BACKUP_URL", flag)
+                .forEach(url -> assertThat(render(values, url))
+                        .contains("QUOIN_BACKUP_KEY_FILE", "2160h", "QUOIN_S3_ENDPOINT"));
+        assertThat(render(values)).doesNotContain("QUOIN_BACKUP", "QUOIN_S3");
+        assertThat(render(flag)).doesNotContain("QUOIN_BACKUP");
+    }
+
+    @Test
+    void flagOrVariableReplacesBackupValue() {
+        Stream.of(
+                        "flags={--backup-retention=720h}",
+                        "flags={-backup-retention,720h}",
+                        "extraEnv[0].name=ETCD_BACKUP_RETENTION,extraEnv[0].value=720h")
+                .forEach(retention -> assertThat(render("--set=backup.url=s3://b/p," + retention))
+                        .contains("QUOIN_BACKUP_URL", "720h")
+                        .doesNotContain("QUOIN_BACKUP_RETENTION"));
+    }
+
     /** A member refuses to start with both an allowed common name and an allowed host name. */
     @Test
     void ownPeerRestrictionReplacesDefault() {

@@ -132,6 +132,14 @@ class ChartUpgradeIT {
                 .expectSuccess();
         assertRefused(UPGRADE + " --set storage.directory=restored", "The backup would stop");
         assertOnlyImageChanges("quoin:4.1");
+        String restored = UPGRADE + " --set storage.directory=restored";
+        shell(UPGRADE + " --reuse-values --set-json 'extraEnv=[]' --set 'flags={--backup-url=s3://bucket/path}'")
+                .expectSuccess();
+        assertRefused(restored, "The backup would stop");
+        shell(UPGRADE + " --reuse-values --set-json 'flags=[]'"
+                        + " --set 'extraEnv[0].name=ETCD_BACKUP_URL,extraEnv[0].value=s3://bucket/path'")
+                .expectSuccess();
+        assertRefused(restored, "The backup would stop");
     }
 
     private void upgradeWithPostgres() throws IOException {
