@@ -73,6 +73,7 @@ final class KitProcess {
             case PASSED -> report.passed(check);
             case FAILED -> report.failed(check, event.reason());
             case NOT_CHECKED -> report.notChecked(check, event.reason());
+            case KIT_NOT_RUN -> report.kitNotRun(check, event.reason());
             case FINISHED -> finished = true;
         }
         tested |= event.type() == KitEvent.Type.PASSED || event.type() == KitEvent.Type.FAILED;

@@ -37,7 +37,7 @@ final class Report {
         omissions.add(entry(check, reason));
     }
 
-    /** Records that no test ran on a plugin. The exit code then cannot be 0. */
+    /** Records that a required kit did not run on a plugin. The exit code then cannot be 0. */
     void kitNotRun(String plugin, String reason) {
         incomplete = true;
         notChecked(plugin + ": the whole kit", reason);

@@ -17,6 +17,8 @@ public record KitEvent(Type type, String test, String reason) {
         PASSED,
         FAILED,
         NOT_CHECKED,
+        /** A required kit cannot run, so the check is incomplete even if all other tests pass. */
+        KIT_NOT_RUN,
         /** All tests have ended. The exit code cannot show this, because a plugin may call {@code System.exit}. */
         FINISHED
     }

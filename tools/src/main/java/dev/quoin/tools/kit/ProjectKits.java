@@ -20,6 +20,8 @@ public final class ProjectKits {
     /** This kit needs an embedded server, which the tools lack, so it comes from the project's class path. */
     private static final String REAL_TIME_KIT = "dev.quoin.junit.consensus.RealTimeConformance";
 
+    private static final List<String> CLUSTER_KITS = List.of(ClusterConformance.class.getName(), REAL_TIME_KIT);
+
     private ProjectKits() {}
 
     /** Returns the class names of the kits of which a plugin of this kind must pass one, if it needs fixtures. */
@@ -37,24 +39,31 @@ public final class ProjectKits {
     /** Runs the subclasses that test the {@link Subject}. The arguments are its kind and the class path's entries. */
     public static void main(String[] arguments) {
         List<String> kits = of(arguments[0]);
-        KitRunner.main(Stream.of(arguments)
+        List<Class<?>> tests = Stream.of(arguments)
                 .skip(1)
                 .map(Path::of)
                 .filter(Files::isDirectory)
                 .flatMap(root -> subclasses(root, kits).stream())
                 .filter(ProjectKits::testsSubject)
-                .map(Class::getName)
-                .toArray(String[]::new));
+                .toList();
+        // JUnit's scanner silently skips a class whose superclass is not on the class path.
+        if (arguments[0].equals("consensus") && tests.stream().noneMatch(test -> extendsAny(test, CLUSTER_KITS))) {
+            String reason =
+                    "needs a subclass of ClusterConformance, or one of RealTimeConformance with quoin-junit in --tests";
+            System.out.println(new KitEvent(KitEvent.Type.KIT_NOT_RUN, "several members", reason).line());
+        }
+        KitRunner.main(tests.stream().map(Class::getName).toArray(String[]::new));
     }
 
     private static List<Class<?>> subclasses(Path root, List<String> kits) {
         return ReflectionSupport.findAllClassesInClasspathRoot(
-                root.toUri(),
-                type -> !Modifier.isAbstract(type.getModifiers())
-                        && Stream.<Class<?>>iterate(type, Objects::nonNull, Class::getSuperclass)
-                                .map(Class::getName)
-                                .anyMatch(kits::contains),
-                _ -> true);
+                root.toUri(), type -> !Modifier.isAbstract(type.getModifiers()) && extendsAny(type, kits), _ -> true);
+    }
+
+    private static boolean extendsAny(Class<?> type, List<String> kits) {
+        return Stream.<Class<?>>iterate(type, Objects::nonNull, Class::getSuperclass)
+                .map(Class::getName)
+                .anyMatch(kits::contains);
     }
 
     /** A directory may hold several plugins, and the test of one must not count for another. */

@@ -108,7 +108,7 @@ class CheckCommandIT {
         run("jar", "--create", "--file=" + jar, "-C", classes.toString(), ".");
 
         assertThat(check(3, "--quick")).contains("or RealTimeConformance ran", "see --tests");
-        assertThat(check(1, "--tests=" + classes)).contains("planted fault");
+        assertThat(check(1, "--tests=" + classes)).contains("planted fault", "engine: several members: the whole kit");
     }
 
     @Test

@@ -83,6 +83,19 @@ class KitProcessTest {
         void works() {}
     }
 
+    @SampleKit
+    static class WithoutRequiredKit {
+        @Test
+        void works() {
+            System.out.println("quoin-kit-event KIT_NOT_RUN cluster missing");
+        }
+    }
+
+    @Test
+    void passedTestDoesNotReplaceRequiredKit() throws IOException {
+        assertThat(run(WithoutRequiredKit.class, Duration.ofMinutes(5))).isEqualTo(3);
+    }
+
     @Test
     void doesNotSucceedIfSlowTestsAreLeftOut() throws IOException {
         assertThat(run(PartlySlow.class, Duration.ofMinutes(5))).isEqualTo(3);
