@@ -177,7 +177,8 @@ public final class Assembly {
                 thirdParty.stream()
                         .map(part -> dir.resolve("plugins").resolve(part.dir()))
                         .toList());
-        Files.writeString(dir.resolve("recipe.yaml"), recipe.yaml());
+        Recipe saved = recipe.withInherited(defaults, set.defaults(plugins.defaults(), recipe.defaults()));
+        Files.writeString(dir.resolve("recipe.yaml"), saved.yaml());
         new Inventory(dir).write(bundled, thirdParty);
         tree.stamp();
         if (recipe.aotCache() && set.engineCapabilities(defaults).contains(ConsensusCapability.LOG_ELSEWHERE)) {

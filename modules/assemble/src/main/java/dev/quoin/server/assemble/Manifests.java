@@ -27,7 +27,7 @@ final class Manifests {
         Map<String, String> unusable = new TreeMap<>();
         StringJoiner needs = new StringJoiner(", ");
         if (!transports.contains("http")) {
-            needs.add("transport-http");
+            needs.add(missingTransport(set, "http"));
         }
         unusable.put("monitoring", needs.toString());
         if ("none".equals(defaults.get("peer-transport"))) {
@@ -42,7 +42,7 @@ final class Manifests {
             needs.add("auth-tls");
         }
         if (!transports.contains("grpc")) {
-            needs.add("transport-grpc");
+            needs.add(missingTransport(set, "grpc"));
         }
         unusable.put("kubernetes/static-pod.yaml", needs.toString());
         if (!set.client()) {
@@ -56,6 +56,12 @@ final class Manifests {
         unusable.put("kubernetes/chart", usesPostgres(defaults) ? postgresChartNeeds : needs.toString());
         unusable.values().removeIf(String::isEmpty);
         return unusable;
+    }
+
+    private static String missingTransport(PartSet set, String name) {
+        return set.provided(Kind.TRANSPORT).contains(name)
+                ? name + " in the default for transport"
+                : "transport-" + name;
     }
 
     /** Makes the chart require a database if members do. Without one, the chart would pass flags that need Raft. */

@@ -80,6 +80,17 @@ record Recipe(
         return new Recipe(place, parts, all, repositories, defaults, aotCache, uncompressed);
     }
 
+    /** Adds each actual default that differs from the one that this recipe yields without {@code --from}. */
+    Recipe withInherited(Map<String, String> actual, Map<String, String> plain) {
+        List<Setting> all = new ArrayList<>(defaults);
+        actual.forEach((name, value) -> {
+            if (!value.equals(plain.get(name))) {
+                all.add(new Setting(place, name, List.of(value)));
+            }
+        });
+        return new Recipe(place, parts, plugins, repositories, all, aotCache, uncompressed);
+    }
+
     /** Applies the switches {@code --without-cache} and {@code --uncompressed}. */
     Recipe withSwitches(boolean withoutCache, boolean uncompress) {
         return new Recipe(

@@ -215,6 +215,30 @@ class RecipeIT {
     }
 
     @Test
+    void reassemblyWithMorePartsSavesInheritedChoices() throws Exception {
+        String recipe = "parts: [consensus-raft, transport-grpc, backend-lmdb]\n";
+        Path old = outputs.resolve("old");
+        Files.createDirectories(old.resolve("plugins"));
+        Files.createDirectory(old.resolve("lib"));
+        Files.writeString(old.resolve("lib/shipped-plugins"), "");
+        Files.writeString(old.resolve("lib/defaults"), "backend=lmdb\nconsensus=raft\ntransport=grpc\n");
+        Files.writeString(old.resolve("recipe.yaml"), recipe);
+
+        Path next = outputs.resolve("next");
+        Outcome outcome = assemble(
+                recipe.replace("]", ", backend-rocksdb, transport-http]"),
+                next,
+                "true",
+                "--from=" + old,
+                "--uncompressed");
+        assertThat(outcome.exitCode()).as(outcome.errors()).isZero();
+        assertThat(outcome.output()).contains("chart, which needs http in the default for transport");
+        assertThat(next.resolve("recipe.yaml"))
+                .content()
+                .containsPattern("defaults:\n  backend: \\W?lmdb\\W?\n  transport: \\W?grpc\\W?\naot-cache");
+    }
+
+    @Test
     void postgresDistributionKeepsChart() throws Exception {
         Outcome outcome = assemble("""
                 parts: [consensus-shared-log, log-postgres, transport-grpc, transport-http, auth-tls, backend-lmdb, quoinctl]
