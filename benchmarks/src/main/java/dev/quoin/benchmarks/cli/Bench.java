@@ -205,7 +205,10 @@ public final class Bench implements Callable<Integer> {
         }
         warnIfBusy();
         new Comparison(plan, specs).run(connector, findings);
-        return baseline;
+        List<ServerSpec> survivors = specs.stream()
+                .filter(server -> !findings.failures().contains(new Failure(server.label(), Failure.Stage.RUN)))
+                .toList();
+        return which.baseline != null || survivors.isEmpty() ? baseline : which.baseline(survivors);
     }
 
     private String single(

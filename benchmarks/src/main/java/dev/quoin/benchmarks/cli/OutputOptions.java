@@ -36,7 +36,8 @@ final class OutputOptions {
     @Option(
             names = "--fail-on-loss",
             paramLabel = "PERCENT",
-            description = "exit with 3 if a figure's whole confidence interval is this much worse than the baseline")
+            description =
+                    "exit with 3 if a server was dropped, or a figure's whole confidence interval is this much worse than the baseline")
     @Nullable
     Integer lossPercent;
 

@@ -56,7 +56,8 @@ final class ServerOptions {
     @Option(
             names = "--baseline",
             paramLabel = "LABEL",
-            description = "the server that ratios refer to (default: the first etcd)")
+            description =
+                    "the server that ratios refer to (default: the first etcd, or else the first server, that finishes)")
     @Nullable
     String baseline;
 

@@ -18,7 +18,8 @@ record EtcdRatios(Collection<String> etcds, Collection<String> quoins) {
         runs.forEach((name, run) -> {
             for (String title : run.titles()) {
                 List<Map<String, Double>> panels = METRICS.stream()
-                        .map(metric -> ratios(server -> run.overall(title, server, metric)))
+                        .map(metric -> ratios(server ->
+                                run.wasDropped(server) ? Optional.empty() : run.overall(title, server, metric)))
                         .toList();
                 rows.add(new RatioPlot.Row(run.titles().size() == 1 ? name : name + ": " + brief(title), panels));
             }

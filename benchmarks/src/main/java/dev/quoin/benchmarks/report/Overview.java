@@ -16,6 +16,7 @@ import org.jspecify.annotations.Nullable;
  * in that row.
  */
 public final class Overview {
+    private static final String FAILED = "failed";
     private static final double MIB = 1 << 20;
     private static final List<Metric> METRICS = List.of(Metric.SERVER_CPU, Metric.P99, Metric.RATE);
 
@@ -75,7 +76,7 @@ public final class Overview {
                                     name + ": " + title,
                                     metric.format(),
                                     metric == Metric.RATE,
-                                    run.rounds(),
+                                    run,
                                     server -> run.overall(title, server, metric))
                             .ifPresent(rows::add);
                 }
@@ -91,7 +92,7 @@ public final class Overview {
 
     private Grid states(String title, String format, Function<ServerRow, @Nullable Double> value) {
         List<List<String>> rows = new ArrayList<>();
-        runs.forEach((name, run) -> row(name, format, false, run.rounds(), server -> run.stateMedian(server, value))
+        runs.forEach((name, run) -> row(name, format, false, run, server -> run.stateMedian(server, value))
                 .ifPresent(rows::add));
         return new Grid(title, header(), rows);
     }
@@ -107,8 +108,9 @@ public final class Overview {
     }
 
     private Optional<List<String>> row(
-            String name, String format, boolean moreIsBetter, long rounds, Function<String, Optional<Median>> figure) {
+            String name, String format, boolean moreIsBetter, Summary run, Function<String, Optional<Median>> figure) {
         List<Double> best = etcds.stream()
+                .filter(server -> !run.wasDropped(server))
                 .map(figure)
                 .flatMap(Optional::stream)
                 .map(Median::value)
@@ -117,13 +119,17 @@ public final class Overview {
         double bar = best.isEmpty() ? 0 : moreIsBetter ? best.getLast() : best.getFirst();
         List<String> cells = new ArrayList<>(List.of(name));
         for (String server : etcds) {
-            cells.add(Grids.number(figure.apply(server), format));
+            cells.add(run.wasDropped(server) ? FAILED : Grids.number(figure.apply(server), format));
         }
         for (String server : others) {
+            if (run.wasDropped(server)) {
+                cells.addAll(List.of(FAILED, ""));
+                continue;
+            }
             Optional<Median> value = figure.apply(server);
             cells.add(Grids.number(value, format));
             String ratio = bar > 0 ? Grids.number(value.map(median -> median.over(bar)), "%.2f") : "";
-            cells.add(Caveats.ratio(ratio, rounds));
+            cells.add(Caveats.ratio(ratio, run.rounds()));
         }
         return cells.stream().skip(1).allMatch(String::isEmpty) ? Optional.empty() : Optional.of(cells);
     }

@@ -168,7 +168,7 @@ final class Summary {
         return pairs;
     }
 
-    private boolean wasDropped(String server) {
+    boolean wasDropped(String server) {
         return report.failures().contains(new Failure(server, Failure.Stage.RUN));
     }
 

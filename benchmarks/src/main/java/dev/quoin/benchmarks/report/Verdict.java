@@ -27,14 +27,20 @@ public final class Verdict {
     }
 
     /**
-     * Describes each figure whose whole confidence interval is more than {@code percent} worse than the baseline.
+     * Describes each dropped server, and each figure whose whole confidence interval is more than {@code percent} worse
+     * than the baseline.
      *
-     * @throws IllegalArgumentException if no figure has an interval, so that no loss could be found
+     * @throws IllegalArgumentException if no server was dropped and no figure has an interval, so that no loss could be
+     *     found
      */
     public List<String> losses(int percent) {
         List<String> losses = new ArrayList<>();
         boolean decided = false;
         for (String server : summary.servers()) {
+            if (summary.wasDropped(server)) {
+                losses.add(new Failure(server, Failure.Stage.RUN).text());
+                decided = true;
+            }
             for (String title : summary.titles()) {
                 for (Metric metric : METRICS) {
                     Interval interval = summary.interval(title, server, metric).orElse(null);

@@ -167,6 +167,7 @@ class CompareSnapshotTest {
                 .containsExactly(new Failure("c", Failure.Stage.RUN), new Failure("a", Failure.Stage.RUN));
         assertThat(report.phases()).extracting(PhaseRow::server).containsExactly("a", "b", "b", "b");
         assertThat(report.states()).hasSize(1);
+        assertThat(report.baseline()).isEqualTo("b");
         assertThat(out.toString()).contains("a failed and was dropped");
         assertThat(work).isEmptyDirectory();
     }

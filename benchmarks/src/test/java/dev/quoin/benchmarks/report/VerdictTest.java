@@ -122,6 +122,37 @@ class VerdictTest {
     }
 
     @Test
+    void droppedServerIsLossAndHasNoRatio() {
+        Report whole =
+                Samples.report(List.of(Samples.row(1, "rocksdb", 2000, 10.0), Samples.row(1, "etcd", 1000, 40.0)));
+        Report alone = Samples.report(List.of(Samples.row(1, "etcd", 1000, 40.0)));
+        for (String server : List.of("rocksdb", "etcd")) {
+            Report report = new Report(
+                    whole.format(),
+                    whole.date(),
+                    whole.command(),
+                    whole.baseline(),
+                    whole.machine(),
+                    whole.settings(),
+                    whole.servers(),
+                    whole.phases(),
+                    whole.states(),
+                    whole.profiles(),
+                    whole.disk(),
+                    List.of(new Failure(server, Failure.Stage.RUN)));
+
+            assertThat(new Verdict(report).losses(99))
+                    .singleElement()
+                    .asString()
+                    .startsWith(server + " failed");
+            assertThat(Overview.markdown(Map.of("puts", report)))
+                    .contains("| failed |")
+                    .doesNotContain("0.25 (one round)");
+            assertThat(Overview.picture(Map.of("puts", report))).isEqualTo(Overview.picture(Map.of("puts", alone)));
+        }
+    }
+
+    @Test
     void stalledRoundCountsByItsRequests() {
         List<PhaseRow> rows = List.of(
                 Samples.row(1, "rocksdb", 1900, 10.0, 1900), Samples.row(1, "etcd", 1000, 19.0),
