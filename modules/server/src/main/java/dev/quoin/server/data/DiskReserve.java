@@ -3,7 +3,6 @@ package dev.quoin.server.data;
 import java.io.File;
 import java.io.IOException;
 import java.io.RandomAccessFile;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
@@ -59,7 +58,7 @@ public final class DiskReserve {
 
     private synchronized void give(Path file) {
         isWhole = false;
-        if (!Files.exists(file)) {
+        if (file.toFile().length() == 0) {
             return;
         }
         try (RandomAccessFile reserve = new RandomAccessFile(file.toFile(), "rw")) {
