@@ -153,13 +153,14 @@ public final class LogTrimmer implements AutoCloseable {
 
     private boolean isDue() {
         long behind = backend.appliedIndex() - backend.durableIndex();
-        if (behind == 0) {
-            return false;
-        }
         long bytes = appliedBytes.getAsLong() - lastBytes;
         long nanos = host.clock().nanoTime() - lastSync;
         if (full) {
+            // Only a successful sync ends this state, even if the backend has made everything durable by itself.
             return nanos >= RETRY_NANOS;
+        }
+        if (behind == 0) {
+            return false;
         }
         long freeBytes = Math.min(backend.room(), consensus.room());
         long maxBytes = Math.min(policy.syncBytes(), Math.max(MIN_BYTES, freeBytes / FREE_SPACE_DIVISOR));

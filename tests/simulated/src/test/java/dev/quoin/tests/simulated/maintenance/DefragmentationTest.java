@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Test;
 class DefragmentationTest {
     private final SimHost host = SimHost.alone(1);
     private final Agent loop = host.startAgent("loop", 16, () -> {});
-    private final StorageBackend backend = new WatchedBackend(open(), () -> {}, () -> reclaims());
+    private final StorageBackend backend = new WatchedBackend(open(), () -> {}, () -> reclaims(), () -> {});
     private final Defragmenter defragmenter = new Defragmenter(host, backend);
     private Runnable during = () -> {};
     private int turns;

@@ -1,5 +1,14 @@
 package dev.quoin.tests.simulated.maintenance;
 
+import dev.quoin.api.transport.StatusCode;
+import dev.quoin.core.audit.AuditHook;
+import dev.quoin.tests.simulated.fixture.WatchedBackend;
+import dev.quoin.testkit.host.SimHost;
+import dev.quoin.api.storage.StorageException;
+import dev.quoin.tests.simulated.fixture.NodeFixture;
+import dev.quoin.api.storage.StorageBackend;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
@@ -21,9 +30,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Tests the limit on the entries between two syncs of the store, in virtual time. */
+/** Tests when the store is synced, in virtual time. */
 class StoreSyncTest {
     private static final int LIMIT = 1000;
+    private static final PutRequest PUT = PutRequest.newBuilder().setKey(ByteString.copyFromUtf8("k")).build();
     private static final FeatureOptions OPTIONS = new FeatureOptions(
             RequestOptions.DEFAULT,
             LeaseOptions.DEFAULT,
@@ -49,11 +59,34 @@ class StoreSyncTest {
         }
     }
 
+    @Test
+    void acceptsWritesAgainAfterFullBackendHasSyncedItself() {
+        AtomicBoolean full = new AtomicBoolean(true);
+        StorageBackend backend = NodeFixture.emptyBackend();
+        Runnable failIfFull = () -> {
+            if (full.get()) {
+                throw new StorageException(StorageException.Kind.FULL, "No space left on device");
+            }
+        };
+        NodeFixture.SimulatedHome home = new NodeFixture.SimulatedHome(
+                SimHost.alone(1), () -> new WatchedBackend(backend, () -> {}, () -> {}, failIfFull), null);
+        try (NodeFixture node = new NodeFixture(OPTIONS, AuditHook.NONE, home)) {
+            node.callSuccessfully(EtcdMethods.KV_PUT, PUT);
+            node.host.simulation().runFor(Duration.ofMinutes(2));
+            assertThat(node.call(EtcdMethods.KV_PUT, PUT).text()).contains("space exceeded");
+
+            // RocksDB does this when a commit has waited for space.
+            full.set(false);
+            backend.sync();
+
+            node.host.simulation().runFor(Duration.ofSeconds(30));
+            assertThat(node.call(EtcdMethods.KV_PUT, PUT).status()).isEqualTo(StatusCode.OK);
+        }
+    }
+
     private static void put(CoreUnderTest node, int count) {
-        PutRequest put =
-                PutRequest.newBuilder().setKey(ByteString.copyFromUtf8("k")).build();
         for (int i = 0; i < count; i++) {
-            assertThat(node.call(EtcdMethods.KV_PUT, put).isOk()).isTrue();
+            assertThat(node.call(EtcdMethods.KV_PUT, PUT).isOk()).isTrue();
         }
     }
 }
