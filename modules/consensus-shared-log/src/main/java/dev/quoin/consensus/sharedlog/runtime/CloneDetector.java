@@ -18,11 +18,14 @@ import dev.quoin.consensus.sharedlog.record.Writer;
 final class CloneDetector {
     private final Writer self;
     private final History history;
+    private final long earlier;
     private volatile long since = Mark.NOT_READ;
     private boolean mustRespond;
     private boolean isClone;
 
-    CloneDetector(Writer self, History history) {
+    /** @param earlier the position of a record of this process that precedes the examined ones, or {@link Mark#NOT_READ} */
+    CloneDetector(Writer self, History history, long earlier) {
+        this.earlier = earlier;
         this.self = self;
         this.history = history;
     }
@@ -49,7 +52,7 @@ final class CloneDetector {
             mustRespond = true;
             if (record.kind() == RecordKind.MARK && record.term() >= since) {
                 Mark mark = Mark.decode(record.body());
-                isClone |= mark.since() < since && mark.sum() != 0 && mark.sum() == history.at(record.term());
+                isClone |= mark.since() < Math.min(earlier, since) && mark.sum() != 0 && mark.sum() == history.at(record.term());
             }
         }
     }

@@ -17,9 +17,10 @@ final class CloneScan {
     private final CloneDetector detector;
     private long position;
 
-    CloneScan(Writer self) {
+    /** @param since the position of this process's first record, which may be trimmed, or {@code Mark.NOT_READ} */
+    CloneScan(Writer self, long since) {
         this.self = self;
-        this.detector = new CloneDetector(self, history);
+        this.detector = new CloneDetector(self, history, since);
     }
 
     /** Returns the last position that was examined. */

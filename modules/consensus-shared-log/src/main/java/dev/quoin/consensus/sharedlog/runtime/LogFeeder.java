@@ -63,7 +63,7 @@ final class LogFeeder implements LogInput.Reader {
         this.self = self;
         this.engine = engine;
         this.checkpoint = checkpoint;
-        clones = new CloneDetector(self, history);
+        clones = new CloneDetector(self, history, Mark.NOT_READ);
         admission = new Admission(self, log, checkpoint);
         binding = new LogBinding(this, engine, checkpoint, admission);
         continuity = new Continuity(this, checkpoint);
@@ -225,9 +225,7 @@ final class LogFeeder implements LogInput.Reader {
         }
         input.pause();
         transfer.begin(progress);
-        if (clones.since() == Mark.NOT_READ) {
-            scanLater(new CloneScan(self));
-        }
+        scanLater(new CloneScan(self, clones.since()));
     }
 
     private void scanLater(CloneScan scan) {

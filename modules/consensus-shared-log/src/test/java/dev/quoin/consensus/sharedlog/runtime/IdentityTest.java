@@ -72,6 +72,32 @@ class IdentityTest {
         cluster.proposeAndAwait(original, "b");
     }
 
+    @Test
+    void laterProcessExitsIfResponseOfOriginalIsTrimmed() throws IOException {
+        original.start();
+        cluster.proposeAndAwait(cluster.awaitLeader(), "a");
+        original.host().pause();
+        ConsensusNode copy = startOther();
+        // The copy's own record completes its waiting read, which would otherwise deliver the response.
+        log.hold(record -> true);
+        copy.propose(new byte[] {'x'}, Priority.NORMAL, reason -> {});
+        simulation.runFor(Duration.ofMillis(100));
+        other.pause();
+        log.release();
+        simulation.runFor(Duration.ofSeconds(1));
+        original.host().resume();
+        simulation.runFor(Duration.ofSeconds(5));
+        cluster.proposeAndAwait(cluster.awaitLeader(), "b");
+        original.node().compact(original.machine().persist());
+        simulation.runFor(Duration.ofSeconds(5));
+
+        other.resume();
+        simulation.runFor(Duration.ofSeconds(10));
+
+        assertThat(other.fatalReason()).contains("another process is already running as member 1");
+        cluster.proposeAndAwait(original, "c");
+    }
+
     private ConsensusNode startOther() throws IOException {
         return startOther(List.of(SimCluster.change(MemberChange.Kind.ADD_VOTER, 1)));
     }
