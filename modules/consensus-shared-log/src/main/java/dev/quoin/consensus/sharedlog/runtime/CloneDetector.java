@@ -23,7 +23,9 @@ final class CloneDetector {
     private boolean mustRespond;
     private boolean isClone;
 
-    /** @param earlier the position of a record of this process that precedes the examined ones, or {@link Mark#NOT_READ} */
+    /**
+     * @param earlier the position of a record of this process that precedes the examined ones, or {@link Mark#NOT_READ}
+     */
     CloneDetector(Writer self, History history, long earlier) {
         this.earlier = earlier;
         this.self = self;
@@ -52,7 +54,9 @@ final class CloneDetector {
             mustRespond = true;
             if (record.kind() == RecordKind.MARK && record.term() >= since) {
                 Mark mark = Mark.decode(record.body());
-                isClone |= mark.since() < Math.min(earlier, since) && mark.sum() != 0 && mark.sum() == history.at(record.term());
+                isClone |= mark.since() < Math.min(earlier, since)
+                        && mark.sum() != 0
+                        && mark.sum() == history.at(record.term());
             }
         }
     }

@@ -1,19 +1,14 @@
 package dev.quoin.tests.simulated.maintenance;
 
-import dev.quoin.api.transport.StatusCode;
-import dev.quoin.core.audit.AuditHook;
-import dev.quoin.tests.simulated.fixture.WatchedBackend;
-import dev.quoin.testkit.host.SimHost;
-import dev.quoin.api.storage.StorageException;
-import dev.quoin.tests.simulated.fixture.NodeFixture;
-import dev.quoin.api.storage.StorageBackend;
-import java.util.concurrent.atomic.AtomicBoolean;
-import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
+import dev.quoin.api.storage.StorageBackend;
+import dev.quoin.api.storage.StorageException;
+import dev.quoin.api.transport.StatusCode;
 import dev.quoin.backend.rocksdb.RocksdbBackendProvider;
 import dev.quoin.control.corruption.CorruptionOptions;
+import dev.quoin.core.audit.AuditHook;
 import dev.quoin.core.lease.LeaseOptions;
 import dev.quoin.core.maintenance.CompactionOptions;
 import dev.quoin.core.maintenance.StoreOptions;
@@ -23,9 +18,14 @@ import dev.quoin.core.watch.WatchOptions;
 import dev.quoin.node.FeatureOptions;
 import dev.quoin.protocol.method.EtcdMethods;
 import dev.quoin.protocol.rpc.PutRequest;
+import dev.quoin.testkit.host.SimHost;
 import dev.quoin.tests.simulated.fixture.CoreUnderTest;
+import dev.quoin.tests.simulated.fixture.NodeFixture;
+import dev.quoin.tests.simulated.fixture.WatchedBackend;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -33,7 +33,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** Tests when the store is synced, in virtual time. */
 class StoreSyncTest {
     private static final int LIMIT = 1000;
-    private static final PutRequest PUT = PutRequest.newBuilder().setKey(ByteString.copyFromUtf8("k")).build();
+    private static final PutRequest PUT =
+            PutRequest.newBuilder().setKey(ByteString.copyFromUtf8("k")).build();
     private static final FeatureOptions OPTIONS = new FeatureOptions(
             RequestOptions.DEFAULT,
             LeaseOptions.DEFAULT,

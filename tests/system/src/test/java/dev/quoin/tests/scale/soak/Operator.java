@@ -1,6 +1,5 @@
 package dev.quoin.tests.scale.soak;
 
-import dev.quoin.tests.harness.Seeds;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
@@ -12,6 +11,7 @@ import dev.quoin.protocol.rpc.SnapshotRequest;
 import dev.quoin.protocol.rpc.SnapshotResponse;
 import dev.quoin.tests.harness.ApiClient;
 import dev.quoin.tests.harness.ApiStream;
+import dev.quoin.tests.harness.Seeds;
 import dev.quoin.tests.harness.StoppedProcess;
 import dev.quoin.tests.scale.Cluster;
 import java.security.MessageDigest;
