@@ -75,8 +75,9 @@ final class PageWriter {
         slice.addListener(done -> {
             memory.touch();
             if (done.isSuccess() && written < body.length) {
-                // A scheduled task runs only after the loop has polled its sockets.
-                slice.channel().eventLoop().schedule(() -> next(body, memory), 0, TimeUnit.NANOSECONDS);
+                // A scheduled task runs only after the loop has polled its sockets. Under HTTP/2, the channel's own
+                // loop is an embedded one, which runs its timers only once per second.
+                exchange.connection().loop().eventLoop().schedule(() -> next(body, memory), 0, TimeUnit.NANOSECONDS);
             } else {
                 memory.close();
                 if (done.isSuccess()) {

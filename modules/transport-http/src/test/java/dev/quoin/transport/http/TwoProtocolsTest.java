@@ -48,6 +48,7 @@ import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManagerFactory;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -56,6 +57,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 final class TwoProtocolsTest {
     private static final RangeResponse ANSWER =
             RangeResponse.newBuilder().setCount(5).build();
+
+    private static final int PAGE_BYTES = 8 << 20;
 
     @TempDir
     private Path directory;
@@ -102,7 +105,7 @@ final class TwoProtocolsTest {
                 api,
                 authenticator,
                 HttpTest.LIMITS,
-                path -> (request, response) -> response.accept(Page.text("page " + path)));
+                path -> (request, response) -> response.accept(Page.text("x".repeat(PAGE_BYTES))));
         List<ConnectionProtocolProvider> chosen = List.of(providers);
         transport = new SharedTransport(
                 NetOptions.defaults(),
@@ -243,6 +246,19 @@ final class TwoProtocolsTest {
         assertThat(range(address, tls).body()).isEqualTo("{\"count\":\"5\"}");
         assertThatThrownBy(() -> call(address, tls)).isInstanceOf(StatusRuntimeException.class);
         assertThat(range(address, tls).body()).isEqualTo("{\"count\":\"5\"}");
+    }
+
+    @Test
+    @Timeout(60)
+    void servesLargePageOverHttp2() throws Exception {
+        InetSocketAddress address = start(true, new GrpcClientTransportProvider(), new HttpTransportProvider());
+        URI url = URI.create("https://127.0.0.1:" + address.getPort() + "/metrics");
+        try (HttpClient client = http(true)) {
+            HttpResponse<byte[]> page =
+                    client.send(HttpRequest.newBuilder(url).build(), HttpResponse.BodyHandlers.ofByteArray());
+            assertThat(page.version()).isEqualTo(HttpClient.Version.HTTP_2);
+            assertThat(page.body().length).isEqualTo(PAGE_BYTES);
+        }
     }
 
     @Test
