@@ -79,6 +79,11 @@ public final class Proposer {
         pending.listen(new Progress());
     }
 
+    /** Returns whether a request of this size exceeds {@code --max-request-bytes}. */
+    public boolean isTooLarge(int requestBytes) {
+        return requestBytes > maxRequestBytes;
+    }
+
     /**
      * Proposes a request.
      *
@@ -86,7 +91,7 @@ public final class Proposer {
      * @param waiter receives the outcome, or the error that prevents one
      */
     public void propose(Proposal proposal, Waiter waiter) {
-        if (proposal.request().remaining() > maxRequestBytes) {
+        if (isTooLarge(proposal.request().remaining())) {
             waiter.done(Outcome.of(EtcdError.REQUEST_TOO_LARGE));
             return;
         }

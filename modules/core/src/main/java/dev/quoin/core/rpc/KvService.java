@@ -170,6 +170,9 @@ public final class KvService {
                 call, caller, received.canonical(), access -> RequestRules.txn(access, txn, keys), (who, checked) -> {
                     if (scans == null && !received.namesRevision()) {
                         proposeTxn(call, who, txn, checked);
+                    } else if (proposer.isTooLarge(txn.getSerializedSize())) {
+                        // As in etcd, this error precedes those that depend on the store.
+                        CallResponses.fail(call, EtcdError.REQUEST_TOO_LARGE);
                     } else {
                         checkAndPropose(charged(call, received), who, received, scans);
                     }

@@ -90,6 +90,15 @@ class TxnRevisionsTest {
     }
 
     @Test
+    void requestSizeDecidesError() {
+        PutRequest large = PUT.toBuilder()
+                .setValue(ByteString.copyFrom(new byte[1_600_000]))
+                .build();
+        assertNotProposed(
+                call(TxnRequest.newBuilder().addSuccess(read(99)).addSuccess(put(large))), EtcdError.REQUEST_TOO_LARGE);
+    }
+
+    @Test
     void laggingMemberAcceptsRevisionThatItHasNotApplied() {
         RecordedCall call =
                 callWhileBehind(readAndPut(4), InternalRaftRequest.newBuilder().setPut(PUT));
