@@ -22,6 +22,7 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
@@ -63,6 +64,10 @@ class InterruptedIT {
                 "--dial-timeout=" + timeout,
                 "--command-timeout=1m"));
         all.addAll(List.of(words));
+        if (OS.LINUX.isCurrentOs()) {
+            // A script's background job ignores SIGINT, and so do all of its descendants.
+            all.addAll(0, List.of("env", "--default-signal=INT"));
+        }
         ProcessBuilder command = new ProcessBuilder(all);
         command.environment().keySet().removeIf(name -> name.startsWith("ETCD") || name.startsWith("QUOIN"));
         command.environment().put("JAVA_HOME", System.getProperty("java.home"));
