@@ -171,7 +171,7 @@ public final class KvService {
                     if (scans == null && !received.namesRevision()) {
                         proposeTxn(call, who, txn, checked);
                     } else if (proposer.isTooLarge(txn.getSerializedSize())) {
-                        // As in etcd, this error precedes those that depend on the store.
+                        // As in etcd, this error precedes those of the revision check.
                         CallResponses.fail(call, EtcdError.REQUEST_TOO_LARGE);
                     } else {
                         checkAndPropose(charged(call, received), who, received, scans);

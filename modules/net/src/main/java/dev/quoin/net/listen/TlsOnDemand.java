@@ -23,6 +23,7 @@ final class TlsOnDemand extends ChannelInboundHandlerAdapter {
     private final Listener.Settings settings;
     private final List<String> applicationProtocols;
     private final boolean clearToo;
+    private final long acceptedNanos = System.nanoTime();
 
     TlsOnDemand(Listener.Settings settings, List<String> applicationProtocols, boolean clearToo) {
         this.settings = settings;
@@ -53,7 +54,9 @@ final class TlsOnDemand extends ChannelInboundHandlerAdapter {
     private void prepare(ChannelHandlerContext context) throws SSLException {
         Channel channel = context.channel();
         SslHandler handler = settings.tls().accepting(channel, applicationProtocols);
-        handler.setHandshakeTimeout(settings.limits().handshakeTimeout().toNanos(), TimeUnit.NANOSECONDS);
+        // Use ProtocolDetector's deadline, so that TlsContexts recognizes its close as a timeout.
+        long left = settings.limits().handshakeTimeout().toNanos() - (System.nanoTime() - acceptedNanos);
+        handler.setHandshakeTimeoutMillis(Math.max(1, TimeUnit.NANOSECONDS.toMillis(left)));
         Turnstile turnstile = Turnstile.forHandshake(settings.loops().queue(channel.eventLoop()));
         ChannelPipeline pipeline = context.pipeline();
         pipeline.addAfter(context.name(), "turnstile", turnstile);

@@ -76,7 +76,7 @@ final class JavaTlsFallback {
         }
     }
 
-    private static boolean isClosed(@Nullable Throwable cause) {
+    static boolean isClosed(@Nullable Throwable cause) {
         return cause instanceof IOException
                 && (!(cause instanceof SSLException)
                         || String.valueOf(cause.getMessage()).contains("closed"));

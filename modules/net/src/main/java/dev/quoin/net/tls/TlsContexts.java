@@ -7,6 +7,7 @@ import dev.quoin.api.transport.UrlAuthority;
 import io.netty.channel.Channel;
 import io.netty.handler.ssl.SslContext;
 import io.netty.handler.ssl.SslHandler;
+import io.netty.handler.ssl.SslHandshakeTimeoutException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
@@ -17,6 +18,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeUnit;
 import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLPeerUnverifiedException;
 
@@ -107,14 +109,27 @@ public final class TlsContexts {
     }
 
     private SslHandler watched(SslHandler handler, Object end, boolean java) {
+        long begin = System.nanoTime();
         handler.handshakeFuture().addListener(done -> {
-            if (!done.isSuccess()) {
+            if (done.isSuccess()) {
+                if (java) {
+                    ends.succeeded(end, showsNativeKey(handler));
+                }
+            } else if (!isTimeout(handler, begin, done.cause())) {
                 ends.failed(end, java, done.cause());
-            } else if (java) {
-                ends.succeeded(end, showsNativeKey(handler));
             }
         });
         return handler;
+    }
+
+    /**
+     * Returns true if a handshake timed out, or was closed after its timeout. That says nothing about the certificate.
+     * It indicates overload, which Java's TLS would increase.
+     */
+    private static boolean isTimeout(SslHandler handler, long beginNanos, Throwable cause) {
+        long timeout = TimeUnit.MILLISECONDS.toNanos(handler.getHandshakeTimeoutMillis());
+        boolean late = timeout > 0 && System.nanoTime() - beginNanos >= timeout;
+        return cause instanceof SslHandshakeTimeoutException || (late && JavaTlsFallback.isClosed(cause));
     }
 
     private static boolean showsNativeKey(SslHandler handler) {
