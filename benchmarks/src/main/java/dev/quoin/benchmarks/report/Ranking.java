@@ -113,7 +113,10 @@ final class Ranking {
         BiPredicate<String, String> losesTo =
                 (server, other) -> figure.apply(server).orElseThrow().min()
                         > margin * figure.apply(other).orElseThrow().max();
-        add(name, "%,.0f", figure, unbeaten(figure, losesTo));
+        // Below 10, whole numbers would hide a difference that exceeds the margin.
+        boolean small =
+                candidates.stream().map(figure).flatMap(Optional::stream).anyMatch(median -> median.value() < 10);
+        add(name, small ? "%,.2f" : "%,.0f", figure, unbeaten(figure, losesTo));
     }
 
     /** Returns the unbeaten servers, best first. Noisy rounds do not let a server pass a better one that was beaten. */

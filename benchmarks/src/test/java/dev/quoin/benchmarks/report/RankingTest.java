@@ -48,6 +48,16 @@ class RankingTest {
     }
 
     @Test
+    void smallSizesShowTheDifferenceThatDecides() throws IOException {
+        String json = JsonReport.of(report)
+                .replace("" + (64 << 20), "" + (1600 << 10))
+                .replace("" + (128 << 20), "" + (2400 << 10));
+
+        assertThat(rows(JsonReport.read(json)))
+                .contains("disk after the load, MiB|rocksdb|1.56|2.34|--backend=rocksdb");
+    }
+
+    @Test
     void stallsInFewRoundsCountTowardsP99() {
         assertThat(rows(withEveryTenthRound(2000))).contains("p99 latency, ms|rocksdb|1.98|5.94|--backend=rocksdb");
         assertThat(rows(withEveryTenthRound(300_000))).contains("p99 latency, ms|etcd|270.00|5.94|the program etcd");
