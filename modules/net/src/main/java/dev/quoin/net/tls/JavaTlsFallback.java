@@ -14,6 +14,10 @@ import org.jspecify.annotations.Nullable;
  * signature algorithm, or that the remote end closes the connection. After any such failure, the next handshake
  * therefore uses Java's TLS. If the remote end then presents a certificate that the native library does not support,
  * Java's TLS stays in use for that remote end. Thread-safe.
+ *
+ * <p>A closed connection must count, although it can have other causes. A Go program closes right after its alert, and
+ * a busy member then sees only the close. A needless fallback costs CPU time, but a missed one locks out the remote
+ * end.
  */
 final class JavaTlsFallback {
     private static final int MAX_ENTRIES = 1024;

@@ -127,8 +127,9 @@ public final class TlsContexts {
      * It indicates overload, which Java's TLS would increase.
      */
     private static boolean isTimeout(SslHandler handler, long beginNanos, Throwable cause) {
-        long timeout = TimeUnit.MILLISECONDS.toNanos(handler.getHandshakeTimeoutMillis());
-        boolean late = timeout > 0 && System.nanoTime() - beginNanos >= timeout;
+        long timeout = handler.getHandshakeTimeoutMillis();
+        // Round up, because a deadline that has already passed becomes a timeout of 1 ms.
+        boolean late = timeout > 0 && TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - beginNanos) + 1 >= timeout;
         return cause instanceof SslHandshakeTimeoutException || (late && JavaTlsFallback.isClosed(cause));
     }
 

@@ -36,7 +36,7 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
-/** Tests that a member that is too busy to finish a handshake does not switch to Java's TLS, which needs more CPU. */
+/** Tests that a member's own handshake timeout does not switch it to Java's TLS, which needs more CPU. */
 class SlowHandshakeTest {
     private static final URI URL = URI.create("https://127.0.0.1:0");
     private static final List<String> PROTOCOLS = List.of("h2");
@@ -75,8 +75,21 @@ class SlowHandshakeTest {
     }
 
     @Test
+    void listenerKeepsNativeTlsIfDeadlineHasAlreadyPassed() throws IOException {
+        // Only the later rounds are fast enough to close within the shortest timeout.
+        for (int round = 0; round < 50; round++) {
+            EmbeddedChannel channel = new EmbeddedChannel();
+            SslHandler handler = tls.accepting(channel, PROTOCOLS);
+            assertThat(isNative(handler)).isTrue();
+            handler.setHandshakeTimeoutMillis(1);
+            channel.pipeline().addLast(handler).fireChannelInactive();
+            channel.finishAndReleaseAll();
+        }
+    }
+
+    @Test
     void diallerKeepsNativeTlsIfPeerClosesAfterTimeout() throws IOException {
-        assertThat(isNative(redialAfterClose(Duration.ofMillis(1)))).isTrue();
+        assertThat(isNative(redialAfterClose(Duration.ofMillis(2)))).isTrue();
     }
 
     @Test
@@ -96,7 +109,7 @@ class SlowHandshakeTest {
                 .isFalse();
     }
 
-    /** Imitates an event loop that is blocked for 1 ms, and then sees a closed connection before it runs its timers. */
+    /** Imitates an event loop that is blocked for 2 ms, and then sees a closed connection before it runs its timers. */
     private SslHandler redialAfterClose(Duration timeout) throws IOException {
         EmbeddedChannel channel = new EmbeddedChannel();
         channel.freezeTime();
@@ -104,7 +117,7 @@ class SlowHandshakeTest {
         handler.setHandshakeTimeoutMillis(timeout.toMillis());
         channel.pipeline().addLast(handler);
         long begin = System.nanoTime();
-        while (System.nanoTime() - begin < 1_000_000) {
+        while (System.nanoTime() - begin < 2_000_000) {
             Thread.onSpinWait();
         }
         channel.pipeline().fireChannelInactive();
