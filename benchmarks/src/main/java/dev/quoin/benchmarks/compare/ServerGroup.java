@@ -156,6 +156,7 @@ final class ServerGroup {
                 memory.proportional(),
                 Math.max(measurements.peakBytes(round, server.label()), memory.resident()),
                 server.home().bytesOnDisk(),
-                server.restoredBytes());
+                server.restoredBytes(),
+                server.process().account().usesAotCache().orElse(null));
     }
 }

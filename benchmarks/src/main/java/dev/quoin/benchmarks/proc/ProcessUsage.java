@@ -1,11 +1,13 @@
 package dev.quoin.benchmarks.proc;
 
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
@@ -88,6 +90,21 @@ public final class ProcessUsage {
                     Files.readAllLines(process.resolve("status"))));
         }
         return sum;
+    }
+
+    /**
+     * Returns whether the first JVM has mapped an AOT cache named {@code *.aot}, or empty if no process is a JVM. The
+     * command line does not show this, because a JVM silently ignores a cache that does not match.
+     */
+    public Optional<Boolean> usesAotCache() throws IOException {
+        for (Path process : processes()) {
+            // File names need not be valid UTF-8.
+            String maps = Files.readString(process.resolve("maps"), StandardCharsets.ISO_8859_1);
+            if (maps.contains("/libjvm.so")) {
+                return Optional.of(maps.contains(".aot\n") || maps.contains(".aot (deleted)\n"));
+            }
+        }
+        return Optional.empty();
     }
 
     /** Returns the sum of the peak resident sizes. Unlike {@link #memory}, it does not walk the page tables. */

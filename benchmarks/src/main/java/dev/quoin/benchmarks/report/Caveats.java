@@ -43,6 +43,7 @@ public final class Caveats {
     static List<String> warnings(Report report) {
         List<String> warnings = new ArrayList<>(busy(report.machine()).stream().toList());
         report.failures().forEach(failure -> warnings.add(failure.text()));
+        missingCaches(report).ifPresent(warnings::add);
         Summary summary = new Summary(report);
         if (summary.rounds() == 1 && summary.servers().size() > 1) {
             warnings.add("a single round cannot tell a difference from noise: raise --rounds");
@@ -83,6 +84,19 @@ public final class Caveats {
             }
         }
         return warnings;
+    }
+
+    /** Returns a warning if a JVM without an AOT cache is compared with a server that has one, or needs none. */
+    static Optional<String> missingCaches(Report report) {
+        List<ServerRow> missing = report.states().stream()
+                .filter(row -> Boolean.FALSE.equals(row.aotCache()))
+                .toList();
+        if (missing.isEmpty() || missing.size() == report.states().size()) {
+            return Optional.empty();
+        }
+        String servers = missing.stream().map(ServerRow::server).distinct().collect(Collectors.joining(" and "));
+        return Optional.of(servers + " ran without an AOT cache, which slows startup and affects memory and warm-up: "
+                + "run the server's bin/make-cache with the same plugin flags, such as --backend");
     }
 
     /** Returns the ratio, with a label if it is based on a single round. */

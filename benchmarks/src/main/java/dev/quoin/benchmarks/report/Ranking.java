@@ -51,13 +51,14 @@ final class Ranking {
         addRounds("p99 latency, ms", Metric.P99);
         addRounds("CPU per request, µs", Metric.SERVER_CPU);
         String remark = hasEqualWrites() ? "" : " (unequal writes)";
-        addState("peak memory, MiB" + remark, SIZE_MARGIN, row -> row.peakBytes() / MIB);
+        String caches = Caveats.missingCaches(report).isPresent() ? " (missing AOT caches)" : "";
+        addState("peak memory, MiB" + remark + caches, SIZE_MARGIN, row -> row.peakBytes() / MIB);
         addState(
                 "disk after the restore, MiB",
                 SIZE_MARGIN,
                 row -> row.restoredBytes() == null ? null : row.restoredBytes() / MIB);
         addState("disk after the load, MiB" + remark, SIZE_MARGIN, row -> row.diskBytes() / MIB);
-        addState("restart time, ms" + remark, RESTART_MARGIN, ServerRow::restartMillis);
+        addState("restart time, ms" + remark + caches, RESTART_MARGIN, ServerRow::restartMillis);
         List<String> header = new ArrayList<>(List.of("figure", "best"));
         header.addAll(summary.servers());
         header.add("select it with");

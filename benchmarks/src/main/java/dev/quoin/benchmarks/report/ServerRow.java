@@ -13,6 +13,7 @@ import org.jspecify.annotations.Nullable;
  * @param peakBytes the peak resident size in any measured phase or while idle
  * @param diskBytes the disk space allocated to the data directory after the load
  * @param restoredBytes that disk space on a restored snapshot before the load; null without a snapshot
+ * @param aotCache whether the JVM used an AOT cache; null for a server without a JVM
  */
 public record ServerRow(
         int round,
@@ -24,7 +25,8 @@ public record ServerRow(
         long proportionalBytes,
         long peakBytes,
         long diskBytes,
-        @Nullable Long restoredBytes) {
+        @Nullable Long restoredBytes,
+        @Nullable Boolean aotCache) {
     /** Returns a copy with the restart time set. */
     public ServerRow restarted(double millis) {
         return new ServerRow(
@@ -37,6 +39,7 @@ public record ServerRow(
                 proportionalBytes,
                 peakBytes,
                 diskBytes,
-                restoredBytes);
+                restoredBytes,
+                aotCache);
     }
 }

@@ -110,6 +110,31 @@ class RankingTest {
     }
 
     @Test
+    void marksRestartsAndNamesServerWithoutAotCache() throws IOException {
+        Report run = withCaches(false, true);
+
+        assertThat(rows(run))
+                .anyMatch(row -> row.startsWith("restart time, ms (missing AOT caches)|"))
+                .anyMatch(row -> row.startsWith("peak memory, MiB (missing AOT caches)|"));
+        assertThat(rows(withCaches(false, null))).isEqualTo(rows(run));
+        assertThat(run.states().getFirst().restarted(1).aotCache()).isFalse();
+        assertThat(List.of(HtmlReport.of(run), MarkdownReport.of(run), TerminalReport.of(run)))
+                .allSatisfy(page -> assertThat(page).contains("rocksdb ran without an AOT cache", "bin/make-cache"));
+    }
+
+    @Test
+    void doesNotMarkEqualCachesOrServersWithoutJvm() throws IOException {
+        assertThat(List.of(withCaches(true, true), withCaches(false, false), withCaches(true, null), report))
+                .allSatisfy(run -> assertThat(TerminalReport.of(run)).doesNotContain("AOT"));
+    }
+
+    private Report withCaches(Boolean first, Boolean second) throws IOException {
+        return with(
+                "(?s)(\"diskBytes.*)(\"diskBytes)",
+                "\"aotCache\": %s, $1\"aotCache\": %s, $2".formatted(first, second));
+    }
+
+    @Test
     void marksSizesAfterUnequalWrites() throws IOException {
         assertThat(rows(with("\"disk\": .", "$0{\"server\": \"etcd\", \"puts\": 500},")))
                 .anyMatch(row -> row.startsWith("disk after the load, MiB (unequal writes)"));

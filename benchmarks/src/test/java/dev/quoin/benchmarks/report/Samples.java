@@ -30,8 +30,10 @@ final class Samples {
                         new ServerInfo("etcd", "3.5", List.of())),
                 phases,
                 List.of(
-                        new ServerRow(1, "rocksdb", 300, 350.0, 0.25, 200 << 20, 190 << 20, 210 << 20, 64 << 20, null),
-                        new ServerRow(1, "etcd", 400, null, 0.5, 100 << 20, 90 << 20, 110 << 20, 128 << 20, null)),
+                        new ServerRow(
+                                1, "rocksdb", 300, 350.0, 0.25, 200 << 20, 190 << 20, 210 << 20, 64 << 20, null, null),
+                        new ServerRow(
+                                1, "etcd", 400, null, 0.5, 100 << 20, 90 << 20, 110 << 20, 128 << 20, null, null)),
                 List.of(new CpuProfile(
                         "rocksdb, put",
                         10,
