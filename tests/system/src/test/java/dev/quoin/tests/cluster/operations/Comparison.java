@@ -108,11 +108,27 @@ final class Comparison {
                 }
                 return "refused safely at " + expected.step;
             }
+            awaitLateJoin(machines, expected);
             awaitLinks(machines, wanted);
             before = wanted;
         }
         serving = before.keys();
         return "served like etcd in " + reference.size() + " steps";
+    }
+
+    /**
+     * Waits for a new member whose etcd counterpart did not serve within {@link #BRIEF}, but did later. Both programs
+     * exit if the membership changes before they have checked their {@code --initial-cluster}.
+     */
+    private void awaitLateJoin(List<Machine> machines, Observation current) {
+        int joiner = current.step.machine();
+        Predicate<Service> serves = service -> service.keys().contains(joiner);
+        List<Observation> remaining = reference.subList(reference.indexOf(current), reference.size());
+        if (current.step.kind() == Kind.JOIN
+                && !serves.test(current.service)
+                && remaining.stream().map(Observation::service).anyMatch(serves)) {
+            await(machines, TIMEOUT, serves.or(_ -> !machines.get(joiner).isRunning()));
+        }
     }
 
     private static boolean canLink(Machine from, Machine to) {
