@@ -79,7 +79,8 @@ final class Comparison {
         awaitLinks(machines, before);
         // Updates keep the established connections, so they need no certificate.
         boolean onlyUpdates = true;
-        for (Observation expected : reference) {
+        for (int i = 0; i < reference.size(); i++) {
+            Observation expected = reference.get(i);
             onlyUpdates &= expected.step.kind() == Kind.UPDATE_SCHEME || expected.step.kind() == Kind.UPDATE_ADDRESS;
             Outcome outcome = cluster.apply(expected.step, before.keys());
             if (outcome == Outcome.UNKNOWN) {
@@ -108,7 +109,7 @@ final class Comparison {
                 }
                 return "refused safely at " + expected.step;
             }
-            awaitLateJoin(machines, expected);
+            awaitLateJoin(machines, reference.subList(i, reference.size()));
             awaitLinks(machines, wanted);
             before = wanted;
         }
@@ -120,10 +121,10 @@ final class Comparison {
      * Waits for a new member whose etcd counterpart did not serve within {@link #BRIEF}, but did later. Both programs
      * exit if the membership changes before they have checked their {@code --initial-cluster}.
      */
-    private void awaitLateJoin(List<Machine> machines, Observation current) {
+    private void awaitLateJoin(List<Machine> machines, List<Observation> remaining) {
+        Observation current = remaining.getFirst();
         int joiner = current.step.machine();
         Predicate<Service> serves = service -> service.keys().contains(joiner);
-        List<Observation> remaining = reference.subList(reference.indexOf(current), reference.size());
         if (current.step.kind() == Kind.JOIN
                 && !serves.test(current.service)
                 && remaining.stream().map(Observation::service).anyMatch(serves)) {
