@@ -86,17 +86,18 @@ public final class Caveats {
         return warnings;
     }
 
-    /** Returns a warning if a JVM without an AOT cache is compared with a server that has one, or needs none. */
+    /** Returns a warning that names each server whose JVM ran without an AOT cache. */
     static Optional<String> missingCaches(Report report) {
-        List<ServerRow> missing = report.states().stream()
+        String servers = report.states().stream()
                 .filter(row -> Boolean.FALSE.equals(row.aotCache()))
-                .toList();
-        if (missing.isEmpty() || missing.size() == report.states().size()) {
+                .map(ServerRow::server)
+                .distinct()
+                .collect(Collectors.joining(" and "));
+        if (servers.isEmpty()) {
             return Optional.empty();
         }
-        String servers = missing.stream().map(ServerRow::server).distinct().collect(Collectors.joining(" and "));
         return Optional.of(servers + " ran without an AOT cache, which slows startup and affects memory and warm-up: "
-                + "run the server's bin/make-cache with the same plugin flags, such as --backend");
+                + "run the server's bin/make-cache once for each set of plugin flags, such as --backend=lmdb");
     }
 
     /** Returns the ratio, with a label if it is based on a single round. */

@@ -123,8 +123,13 @@ class RankingTest {
     }
 
     @Test
-    void doesNotMarkEqualCachesOrServersWithoutJvm() throws IOException {
-        assertThat(List.of(withCaches(true, true), withCaches(false, false), withCaches(true, null), report))
+    void warnsIfEveryServerLacksAotCache() throws IOException {
+        assertThat(TerminalReport.of(withCaches(false, false))).contains("rocksdb and etcd ran without an AOT cache");
+    }
+
+    @Test
+    void doesNotMarkServersWithCacheOrWithoutJvm() throws IOException {
+        assertThat(List.of(withCaches(true, true), withCaches(true, null), report))
                 .allSatisfy(run -> assertThat(TerminalReport.of(run)).doesNotContain("AOT"));
     }
 
