@@ -136,6 +136,11 @@ final class ModelWatch {
         assertThat(missing(Long.MAX_VALUE)).isEmpty();
     }
 
+    /** Returns true if an event that has not arrived yet precedes the compacted revision. */
+    boolean needsCompactedEvent(long compacted) {
+        return created && !missing(compacted - 1).isEmpty();
+    }
+
     private List<Event> missing(long through) {
         List<Event> events = new ArrayList<>();
         if (through >= next) {

@@ -110,6 +110,10 @@ final class TestCall extends MemoryCall {
         return toServer.size();
     }
 
+    synchronized boolean hasIncompleteMessage() {
+        return largeMessage != null;
+    }
+
     synchronized long maxUnread() {
         return maxUnread;
     }

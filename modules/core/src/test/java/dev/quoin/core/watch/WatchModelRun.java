@@ -3,6 +3,7 @@ package dev.quoin.core.watch;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
+import dev.quoin.api.transport.StatusCode;
 import dev.quoin.core.store.Compaction;
 import dev.quoin.core.store.RevisionEvents;
 import dev.quoin.core.store.StoreTxn;
@@ -269,7 +270,19 @@ final class WatchModelRun {
                     forget(client, watch);
                 }
             }
+            if (client.call.status() != null) {
+                checkFailedStream(client);
+            }
         }
+        clients.removeIf(client -> client.call.status() != null);
+    }
+
+    /** A stream may fail only if a compaction removed the rest of a partly sent response. */
+    private void checkFailedStream(Client client) {
+        assertThat(client.call.statusText()).isEqualTo("etcdserver: the revision was compacted while it was sent");
+        assertThat(client.call.status()).isEqualTo(StatusCode.INTERNAL);
+        assertThat(client.call.hasIncompleteMessage()).isTrue();
+        assertThat(client.watches.values()).anyMatch(watch -> watch.needsCompactedEvent(fixture.store.compacted()));
     }
 
     private static void takeStreamProgress(Client client, long revision) {
@@ -290,7 +303,6 @@ final class WatchModelRun {
         fixture.settle();
         check();
         for (Client client : clients) {
-            assertThat(client.call.status()).isNull();
             client.watches.values().forEach(ModelWatch::assertComplete);
             client.call.clientSends(WatchFixture.progressRequest());
         }
