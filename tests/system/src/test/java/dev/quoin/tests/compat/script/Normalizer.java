@@ -38,7 +38,8 @@ final class Normalizer {
         rules.put(Pattern.compile("\"ttl\":[0-9]+"), "\"ttl\":<time>");
         rules.put(Pattern.compile("\"TTL\" : [0-9]+"), "\"TTL\" : <time>");
         rules.put(Pattern.compile("\\b[0-9]+(\\.[0-9]+)?(ns|µs|ms|s)\\b(?!\\))"), "<time>");
-        rules.put(Pattern.compile("/[0-9a-f]{15,16}\\b"), "/<lease>");
+        // lease IDs in the keys of locks and elections, which omit leading zeros
+        rules.put(Pattern.compile("/[0-9a-f]{8,16}\\b"), "/<lease>");
         // sizes
         rules.put(Pattern.compile("\\b[0-9]+(\\.[0-9]+)? [kMG]?B\\b"), "<size>");
         rules.put(Pattern.compile("(?i)(\"dbSize(InUse|Quota)?\" ?: ?)[0-9]+"), "$1<size>");
@@ -51,12 +52,8 @@ final class Normalizer {
         return rules;
     }
 
-    /**
-     * Registers a name for an ID. In later output, the ID is replaced by that name. The ID is parsed as hexadecimal if
-     * it has at most 16 digits, and as decimal otherwise.
-     */
-    void name(String id, String name) {
-        long number = Long.parseUnsignedLong(id, id.length() > 16 ? 10 : 16);
+    /** Registers a name for an ID. In later output, the name replaces the ID in decimal and in hexadecimal form. */
+    void name(long number, String name) {
         names.put(Long.toString(number), "<" + name + ">");
         names.put(Long.toUnsignedString(number), "<" + name + ">");
         names.put(String.format("%016x", number), "<" + name + ">");

@@ -111,7 +111,7 @@ final class ScriptRun {
         }
         captured.put(capture.name(), matcher.group(1));
         if (matcher.group(1).length() > 8) {
-            normalizer.name(matcher.group(1), capture.name());
+            normalizer.name(capture.parseId(matcher.group(1)), capture.name());
         }
     }
 

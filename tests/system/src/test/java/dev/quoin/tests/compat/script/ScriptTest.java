@@ -34,7 +34,7 @@ class ScriptTest {
     @Test
     void masksTimesAndIdsButNotRevisions() {
         Normalizer normalizer = new Normalizer();
-        normalizer.name("694d8b1f2c3d4e5f", "lease");
+        normalizer.name(0x694d8b1f2c3d4e5fL, "lease");
         long decimal = 0x694d8b1f2c3d4e5fL;
         assertThat(normalizer.normalize(
                         "",

@@ -27,5 +27,10 @@ sealed interface Step {
     record End(String title, String name) implements Step {}
 
     /** A value that is extracted from output and used in later commands, such as a server-chosen ID. */
-    record Capture(String name, String pattern) {}
+    record Capture(String name, String pattern) {
+        /** Parses a captured ID. It is hexadecimal if the pattern accepts {@code a-f}, and decimal otherwise. */
+        long parseId(String digits) {
+            return Long.parseUnsignedLong(digits, pattern.contains("a-f") ? 16 : 10);
+        }
+    }
 }
