@@ -68,7 +68,8 @@ final class StorageParts {
         compactor = parts.add(new Compactor(host, store, tuning.compactionRest()));
         WatchLimits limits = WatchLimits.of(
                         options.requests().maxBytes(), options.watch().heapBytes())
-                .withProgressInterval(options.watch().progressInterval());
+                .withProgressInterval(options.watch().progressInterval())
+                .tuned(tuning);
         WatchRules rules = AuditedWatches.of(
                 auth.authentication::watchRefusal, auth.external::shownCaller, environment.audit(), host.clock());
         heap = new HeapLimit(

@@ -86,7 +86,7 @@ public final class RangeRead implements AutoCloseable {
             return true;
         }
         RangeRecords source = records();
-        if (!source.advance(new RangeRecords.Step(keys, bytes, !counting), this::append)) {
+        if (!source.advance(new RangeRecords.Step(slice(keys), bytes, !counting), this::append)) {
             return false;
         }
         count = source.count();
@@ -96,6 +96,10 @@ public final class RangeRead implements AutoCloseable {
             fields.forget();
         }
         return true;
+    }
+
+    private int slice(int keys) {
+        return Math.min(keys, view.tuning().sliceKeys());
     }
 
     private RangeRecords records() {
@@ -183,7 +187,7 @@ public final class RangeRead implements AutoCloseable {
      * @return true if none remain
      */
     public boolean readMeasured(int keys, long bytes, Consumer<ByteBuffer> sink) {
-        return records().advance(new RangeRecords.Step(keys, bytes, false), sink);
+        return records().advance(new RangeRecords.Step(slice(keys), bytes, false), sink);
     }
 
     /** Closes the cursors until the next step. */

@@ -26,9 +26,11 @@ final class Checkpoints {
     private static final int REQUESTS_PER_TICK = 10;
 
     private final LeaseProposals proposals;
+    private final int leasesPerRequest;
     private final Deque<TimedLease> queue = new ArrayDeque<>();
 
-    Checkpoints(LeaseProposals proposals) {
+    Checkpoints(LeaseProposals proposals, int leaseBatch) {
+        this.leasesPerRequest = Math.min(LEASES_PER_REQUEST, leaseBatch);
         this.proposals = proposals;
     }
 
@@ -68,7 +70,7 @@ final class Checkpoints {
     private void propose(long now, Predicate<TimedLease> isLive) {
         LeaseCheckpointRequest.Builder request = LeaseCheckpointRequest.newBuilder();
         List<TimedLease> leases = new ArrayList<>();
-        for (int i = 0; i < LEASES_PER_REQUEST && isDue(now); i++) {
+        for (int i = 0; i < leasesPerRequest && isDue(now); i++) {
             TimedLease lease = queue.removeFirst();
             if (!isLive.test(lease)) {
                 continue;

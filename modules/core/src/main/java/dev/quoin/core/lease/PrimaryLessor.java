@@ -17,14 +17,19 @@ import org.jspecify.annotations.Nullable;
  * queue. Any thread may look up leases.
  */
 final class PrimaryLessor {
-    /**
-     * The number of leases per step. A step takes a few milliseconds, and the agent runs its other tasks between steps.
-     */
-    static final int LEASES_PER_STEP = 5000;
 
     /** The delay before a lost revocation is proposed again. */
     private static final long RETRY = 3 * LeaseTiming.SECOND;
 
+    /** With fewer, even a few clients could grant leases faster than they expire. */
+    private static final int MIN_REVOKES_PER_TICK = 8;
+
+    /**
+     * The number of leases per step. A step takes a few milliseconds, and the agent runs its other tasks between steps.
+     */
+    private final int leasesPerStep;
+
+    private final int revokesPerTick;
     private final LeaseClock clock;
     private final Store store;
     private final LeaseProposals proposals;
@@ -62,7 +67,9 @@ final class PrimaryLessor {
         this.extendNanos = extendNanos;
         this.counts = counts;
         this.leases = new LeaseIndex(clock.now());
-        this.checkpoints = new Checkpoints(proposals);
+        this.leasesPerStep = store.tuning().leaseBatch();
+        this.revokesPerTick = Math.clamp(leasesPerStep, MIN_REVOKES_PER_TICK, LeaseTiming.REVOKES_PER_TICK);
+        this.checkpoints = new Checkpoints(proposals, leasesPerStep);
     }
 
     /** Starts the take-over. Agent only. */
@@ -103,7 +110,7 @@ final class PrimaryLessor {
         byte[] next;
         long revokedBefore = revocations.get();
         try (StoreView view = store.openView()) {
-            next = LeaseTable.forSome(view.backend(), from, LEASES_PER_STEP, row -> takeOver(row, ends, revokedBefore));
+            next = LeaseTable.forSome(view.backend(), from, leasesPerStep, row -> takeOver(row, ends, revokedBefore));
         }
         if (next != null) {
             agent.schedule(0, () -> takeOver(next));
@@ -160,7 +167,7 @@ final class PrimaryLessor {
      * until their TTL ends, and a client that grants and revokes leases with long TTLs would fill the heap.
      */
     private void dropRevoked() {
-        if (queue.size() > leases.size() + leases.size() / 8L + LEASES_PER_STEP) {
+        if (queue.size() > leases.size() + leases.size() / 8L + leasesPerStep) {
             queue.removeIf(lease -> !isLive(lease));
             checkpoints.retain(this::isLive);
         }
@@ -233,9 +240,7 @@ final class PrimaryLessor {
         long now = now();
         List<LeaseProposals.Expired> ended = new ArrayList<>();
         int examined = 0;
-        while (isDue(now)
-                && revokedBefore + ended.size() < LeaseTiming.REVOKES_PER_TICK
-                && examined++ < LEASES_PER_STEP) {
+        while (isDue(now) && revokedBefore + ended.size() < revokesPerTick && examined++ < leasesPerStep) {
             TimedLease lease = queue.remove();
             if (end(lease, now)) {
                 ended.add(new LeaseProposals.Expired(lease.id, () -> isLive(lease) && lease.end(now())));
@@ -246,7 +251,7 @@ final class PrimaryLessor {
             proposals.revoke(ended);
         }
         int revoked = revokedBefore + ended.size();
-        if (isDue(now) && revoked < LeaseTiming.REVOKES_PER_TICK) {
+        if (isDue(now) && revoked < revokesPerTick) {
             agent.schedule(0, () -> expireDue(revoked));
         } else {
             dropRevoked();

@@ -17,8 +17,6 @@ public final class Compactor implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Compactor.class);
     private static final int INBOX = 1024;
     private static final double NANOS_PER_MILLI = 1e6;
-    /** Small enough that a step blocks writes for well under 1 ms. */
-    private static final int ROWS_PER_STEP = 100;
 
     /** The store counts as busy for this many nanoseconds after a commit. */
     private static final long BUSY = 100_000_000L;
@@ -49,7 +47,7 @@ public final class Compactor implements AutoCloseable {
         this.lastCommit = clock.nanoTime() - BUSY;
         this.store = store;
         this.restFactor = restFactor;
-        this.compaction = new Compaction(store, ROWS_PER_STEP, clock);
+        this.compaction = new Compaction(store, store.tuning().stepRows(), clock);
         Meters meters = host.meters();
         pauses = meters.histogram(
                 "etcd_debugging_mvcc_db_compaction_pause_duration_milliseconds",

@@ -27,7 +27,6 @@ final class VersionIndex {
     /** A store with a longer key has no index, because a row has two copies of its key. */
     private static final int MAX_KEY_BYTES = 16 << 10;
 
-    private static final int STEP_ROWS = 100;
     private static final int STEP_BYTES = 256 << 10;
 
     /** The index is built if the records are at least this many times as large as its rows. */
@@ -46,13 +45,15 @@ final class VersionIndex {
     }
 
     private final long aboveBytes;
+    private final int stepRows;
     private final KvRecord fields = new KvRecord();
     private volatile State state = State.ABSENT;
     private volatile long surveyAboveBytes;
     private byte[] position = Keys.EMPTY;
 
     /** Creates an absent index for a store that exceeds {@code aboveBytes}, or for none if that is 0. */
-    VersionIndex(long aboveBytes) {
+    VersionIndex(long aboveBytes, int stepRows) {
+        this.stepRows = stepRows;
         this.aboveBytes = aboveBytes;
     }
 
@@ -230,7 +231,7 @@ final class VersionIndex {
         StoreMeta.INDEXED.delete(txn);
         try (Cursor rows = view.sweep(table, position.length == 0 ? null : position, null)) {
             boolean on = rows.first();
-            for (int seen = 0, bytes = 0; on && seen < STEP_ROWS && bytes < STEP_BYTES; seen++, on = rows.next()) {
+            for (int seen = 0, bytes = 0; on && seen < stepRows && bytes < STEP_BYTES; seen++, on = rows.next()) {
                 byte[] row = Keys.copy(rows.key());
                 ByteBuffer value = rows.value();
                 bytes += row.length + value.remaining();

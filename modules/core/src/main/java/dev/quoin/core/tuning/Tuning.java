@@ -33,6 +33,13 @@ import dev.quoin.api.host.Knobs;
  *     read no values, but each write has one more row
  * @param burstSyncFactor multiplies the entries between store syncs at more than 1,000 entries/s. Small writes then
  *     need fewer merges of files, but a restart after a crash replays more of them
+ * @param stepRows the rows per step of a compaction or of building the version index. A step blocks writes for well
+ *     under 1 ms. Like the other batch sizes below, this is a knob so that small tests cross it, and is at least 1
+ * @param sliceKeys the upper limit for the keys that one step of a range reads
+ * @param leaseBatch the leases per step of a take-over or of the search for expired leases. It also caps the
+ *     revocations per tick and the leases per checkpoint request
+ * @param watchTurn the streams per turn of the watch hub. It also caps the watches and applied batches per turn
+ * @param watchRevisions the upper limit for the revisions that watches keep in memory or read in one catch-up turn
  */
 public record Tuning(
         int knownBlocks,
@@ -47,7 +54,12 @@ public record Tuning(
         int ownLeafBytes,
         int checkAfterStartBytes,
         int indexAboveBytes,
-        int burstSyncFactor) {
+        int burstSyncFactor,
+        int stepRows,
+        int sliceKeys,
+        int leaseBatch,
+        int watchTurn,
+        int watchRevisions) {
     /** The default values, for tools that have no host to read them from. */
     public static final Tuning DEFAULT = of((name, defaultValue) -> defaultValue);
 
@@ -66,6 +78,11 @@ public record Tuning(
                 knobs.number("core.own-leaf-bytes", 6 << 10),
                 knobs.number("core.check-after-start-bytes", 256 << 20),
                 knobs.number("core.index-above-bytes", 32 << 20),
-                knobs.number("core.burst-sync-factor", 5));
+                knobs.number("core.burst-sync-factor", 5),
+                Math.max(1, knobs.number("core.step-rows", 100)),
+                Math.max(1, knobs.number("core.slice-keys", 4096)),
+                Math.max(1, knobs.number("core.lease-batch", 5000)),
+                Math.max(1, knobs.number("core.watch-turn", 1024)),
+                Math.max(1, knobs.number("core.watch-revisions", 8192)));
     }
 }

@@ -31,7 +31,8 @@ final class LiveDispatcher {
     /** Delivers the batches that have arrived in the feed. */
     void turn() {
         List<RevisionEvents> batch;
-        for (int i = 0; i < BATCHES_PER_TURN && (batch = feed.poll()) != null; i++) {
+        int batches = Math.min(BATCHES_PER_TURN, store.tuning().watchTurn());
+        for (int i = 0; i < batches && (batch = feed.poll()) != null; i++) {
             for (RevisionEvents revision : batch) {
                 take(revision);
             }

@@ -33,14 +33,16 @@ import org.jctools.queues.MpscLinkedQueue;
 public final class WatchHub implements AutoCloseable {
     /** A small inbox suffices, because the wake-up is the only task. */
     private static final int INBOX = 4;
-    /** The maximum number of streams served per turn, so that the hub's other work is not starved. */
-    private static final int STREAMS_PER_TURN = 1024;
+
     /** While no watch is behind, the ring keeps 1/16 of its byte limit. */
     private static final int IDLE_SHARE = 16;
 
     private static final String STALE_TOKEN = "auth: the token of this stream is no longer valid; open a new stream";
 
     private final WatchLimits limits;
+    /** The maximum number of streams served per turn, so that the hub's other work is not starved. */
+    private final int streamsPerTurn;
+
     private final StreamTokens tokens;
     private final RequestBudget requestBudget;
     private final Feed feed;
@@ -81,6 +83,7 @@ public final class WatchHub implements AutoCloseable {
             StreamTokens tokens,
             HeapLimit heap) {
         this.limits = limits;
+        this.streamsPerTurn = store.tuning().watchTurn();
         this.tokens = tokens;
         requestBudget = new RequestBudget(heap.parent(), limits.queuedRequestBytes());
         agent = host.startAgent("watch", INBOX, this::afterBatch);
@@ -221,7 +224,7 @@ public final class WatchHub implements AutoCloseable {
 
     private void serveSignals() {
         WatchStream stream;
-        for (int i = 0; i < STREAMS_PER_TURN && (stream = signals.poll()) != null; i++) {
+        for (int i = 0; i < streamsPerTurn && (stream = signals.poll()) != null; i++) {
             stream.takeSignal();
             if (!stream.ended) {
                 serve(stream);

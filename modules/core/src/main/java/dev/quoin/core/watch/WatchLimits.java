@@ -1,5 +1,6 @@
 package dev.quoin.core.watch;
 
+import dev.quoin.core.tuning.Tuning;
 import java.time.Duration;
 
 /**
@@ -125,6 +126,25 @@ public record WatchLimits(
      */
     long queuedRequestBytes() {
         return Math.max(feedBytes / 2, 2L * Math.max(fragmentBytes, FRAGMENT_OVERHEAD));
+    }
+
+    /** Returns a copy whose batch sizes do not exceed those of the tuning. */
+    public WatchLimits tuned(Tuning tuning) {
+        return new WatchLimits(
+                progressInterval,
+                maxStreams,
+                maxWatchesPerStream,
+                maxWatches,
+                fragmentBytes,
+                responseBytes,
+                maxResponseBytes,
+                Math.min(ringRevisions, tuning.watchRevisions()),
+                ringBytes,
+                Math.min(catchUpRevisions, tuning.watchRevisions()),
+                catchUpBytes,
+                Math.min(catchUpWatches, tuning.watchTurn()),
+                Math.min(feedBatches, tuning.watchRevisions()),
+                feedBytes);
     }
 
     private static void positive(long value, String name) {

@@ -7,6 +7,7 @@ import dev.quoin.core.store.Store;
 import dev.quoin.core.store.StoreTxn;
 import dev.quoin.core.store.StoreView;
 import dev.quoin.core.store.Tables;
+import dev.quoin.core.tuning.Tuning;
 import dev.quoin.protocol.error.EtcdError;
 import dev.quoin.protocol.rpc.LeaseCheckpointRequest;
 import dev.quoin.testkit.host.SimHost;
@@ -131,7 +132,7 @@ class LessorTest {
 
     @Test
     void expiresRemainingLeaseAfterManyOthersAreRevoked() {
-        int leases = 2 * PrimaryLessor.LEASES_PER_STEP;
+        int leases = 2 * Tuning.DEFAULT.leaseBatch();
         StoreTxn grants = store.begin();
         for (int id = 1; id <= leases; id++) {
             writes.grant(grants, id, id == 1 ? 5 : 3600);

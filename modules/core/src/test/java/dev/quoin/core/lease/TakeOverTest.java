@@ -7,6 +7,7 @@ import dev.quoin.api.storage.StorageBackendContext;
 import dev.quoin.core.store.Store;
 import dev.quoin.core.store.StoreTxn;
 import dev.quoin.core.store.Tables;
+import dev.quoin.core.tuning.Tuning;
 import dev.quoin.protocol.error.EtcdError;
 import dev.quoin.protocol.rpc.LeaseCheckpointRequest;
 import dev.quoin.testkit.host.SimHost;
@@ -56,13 +57,13 @@ class TakeOverTest {
                         "all taken over",
                         () -> {
                             // This check runs after every task. A task either runs one take-over step or grants one
-                            // lease, so it adds at most LEASES_PER_STEP leases.
-                            assertThat(lessor.count() - before[0]).isBetween(0, PrimaryLessor.LEASES_PER_STEP);
+                            // lease, so it adds at most one batch of leases.
+                            assertThat(lessor.count() - before[0]).isBetween(0, Tuning.DEFAULT.leaseBatch());
                             before[0] = lessor.count();
                             return lessor.count() >= MANY;
                         },
                         Duration.ofSeconds(10));
-        assertThat(writtenAt.stream().distinct()).hasSizeGreaterThan(MANY / PrimaryLessor.LEASES_PER_STEP / 4);
+        assertThat(writtenAt.stream().distinct()).hasSizeGreaterThan(MANY / Tuning.DEFAULT.leaseBatch() / 4);
     }
 
     @Test

@@ -64,8 +64,6 @@ final class RaftThreads {
      */
     private static final long MIN_FORWARDED_BACKLOG_BYTES = 128 << 20;
 
-    private static final long MAX_MESSAGE_BYTES = 512 << 10;
-    private static final int MAX_INFLIGHT_MESSAGES = 512;
     private static final long READ_RETRY_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
     private static final long SNAPSHOT_KEEP_NANOS = TimeUnit.SECONDS.toNanos(30);
 
@@ -377,9 +375,9 @@ final class RaftThreads {
                 .electionTick(options.electionTicks())
                 .heartbeatTick(1)
                 .asyncStorageWrites(true)
-                .maxSizePerMessage(MAX_MESSAGE_BYTES)
+                .maxSizePerMessage(tuning.messageBytes())
                 .maxCommittedSizePerReady(options.windowBytes())
-                .maxInflightMessages(MAX_INFLIGHT_MESSAGES)
+                .maxInflightMessages(tuning.inflightMessages())
                 .maxInflightBytes(options.windowBytes())
                 .stepDownOnRemoval(true)
                 .reduceMessages(tuning.spareMessages())

@@ -17,13 +17,17 @@ import dev.quoin.api.host.Knobs;
  *     timeouts may fire up to one election timeout late
  * @param uncacheSettled evicts entries from the cache once they are applied and fully replicated. Reduces GC copying
  *     and heap size, but a new leader must read a slow follower's missing entries from disk
+ * @param messageBytes the size limit of the entries in one append, which always holds at least one entry
+ * @param inflightMessages the maximum number of unacknowledged appends to one follower; at least 1
  */
 record Tuning(
         int writeWindowBytes,
         boolean spareMessages,
         int commitDelayMicros,
         boolean slowTicksAlone,
-        boolean uncacheSettled) {
+        boolean uncacheSettled,
+        int messageBytes,
+        int inflightMessages) {
     /** Reads the settings from the knobs. */
     static Tuning of(Knobs knobs, RaftOptions options) {
         return new Tuning(
@@ -31,6 +35,8 @@ record Tuning(
                 knobs.isOn("raft.spare-messages"),
                 knobs.number("raft.commit-delay-micros", 2000),
                 knobs.isOn("raft.rest-alone"),
-                knobs.isOn("raft.uncache-settled"));
+                knobs.isOn("raft.uncache-settled"),
+                Math.max(1, knobs.number("raft.message-bytes", 512 << 10)),
+                Math.max(1, knobs.number("raft.inflight-messages", 512)));
     }
 }
