@@ -60,7 +60,7 @@ abstract class Client {
     /** Chooses the member for the next request, usually the previous one. */
     final @Nullable ClusterMember member() {
         ClusterMember before = preferredMember;
-        if (before == null || !before.isReady() || random.nextInt(8) == 0) {
+        if (before == null || !before.isReady() || before == world.lagging || random.nextInt(8) == 0) {
             preferredMember = world.anyReady(random);
         }
         return preferredMember;

@@ -163,6 +163,12 @@ final class ClusterMember {
     void stop() {
         resume();
         RunningMember member = running();
+        // The shutdown takes no virtual time, so its threads cannot wait for a sync.
+        site.host().disk().setMaxSyncNanos(0);
+        site.host().disk().stallSyncsUntil(0);
+        site.host().disk().finishSyncs();
+        site.setMaxStoreSyncNanos(0);
+        site.medium().finishSyncs();
         member.close();
         site.host().disk().finishSyncs();
         site.host().kill();
@@ -172,6 +178,8 @@ final class ClusterMember {
     /** Kills the process. As the storage contract allows, writes that are not yet durable may be lost. */
     void kill() {
         site.host().kill();
+        // The disk keeps what a task wrote after it had waited for a sync, so that sync must complete too.
+        site.medium().finishSyncs();
         site.medium().crash(random);
         onProcessExit();
     }

@@ -152,7 +152,11 @@ public final class ClusterRun {
         } else if (world.scenario == Scenario.FULL_VOLUME && world.has(Feature.FULL_VOLUMES)) {
             new FullVolumeScript(world, roster).run();
         }
-        settle();
+        QuietPeriod quiet = new QuietPeriod(world, roster);
+        quiet.begin();
+        stopClients();
+        quiet.end(this::reachesAgreement);
+        checkSettled();
         if (world.scenario == Scenario.DIVERGED_MEMBER) {
             new DivergenceScript(world, roster).run();
             awaitAgreement();
@@ -234,14 +238,26 @@ public final class ClusterRun {
     }
 
     private void settle() {
+        stopClients();
+        checkSettled();
+    }
+
+    private void stopClients() {
         users.forEach(Client::stop);
         longLeases.forEach(LongLeaseClient::release);
         watchers.forEach(WatchClient::settle);
         // Requests in flight may still change the cluster until they time out.
         world.simulation.runFor(Duration.ofSeconds(3));
+    }
+
+    /** Returns false if wiped disks and operators have gone beyond the failure model. Only safety checks apply then. */
+    private boolean reachesAgreement() {
         awaitAgreement();
-        if (roster.hasLostMajority() || roster.needsUnconfirmedVoter()) {
-            // Together, wiped disks and operators have gone beyond the failure model. Only the safety checks apply.
+        return !roster.hasLostMajority() && !roster.needsUnconfirmedVoter();
+    }
+
+    private void checkSettled() {
+        if (!reachesAgreement()) {
             return;
         }
         for (AlarmMember alarm : world.checks.ledger.store().alarms()) {

@@ -2,15 +2,12 @@ package dev.quoin.testkit.cluster;
 
 import com.google.protobuf.ByteString;
 import dev.quoin.protocol.method.EtcdMethods;
-import dev.quoin.protocol.quota.QuotaListResponse;
-import dev.quoin.protocol.rpc.AuthStatusResponse;
 import dev.quoin.protocol.rpc.HashKVResponse;
-import dev.quoin.protocol.rpc.LeaseLeasesResponse;
-import dev.quoin.protocol.rpc.MemberListResponse;
 import dev.quoin.protocol.rpc.RangeRequest;
 import dev.quoin.protocol.rpc.RangeResponse;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 
 /** Compares the members of a quiet cluster with the log, with each other, and with themselves after a restart. */
 final class FinalComparison {
@@ -40,9 +37,7 @@ final class FinalComparison {
         }
         roster.members().forEach(member -> read(member, true));
         // As in etcd, a learner serves only serializable reads.
-        List<ClusterMember> voters = roster.members().stream()
-                .filter(member -> roster.voters().contains(member.id()))
-                .toList();
+        List<ClusterMember> voters = roster.votingMembers();
         for (ClusterMember member : voters) {
             read(member, false);
             world.checks.states.hash(
@@ -66,42 +61,17 @@ final class FinalComparison {
     /** Checks that a snapshot has left the same state in memory as a start on the same store does. */
     private void compareWithRestart(ClusterMember member) {
         List<Long> voters = List.copyOf(roster.voters());
-        String installed = describe(member);
-        String installedMembers = describeMembers(member);
+        MemoryComparison memory = new MemoryComparison(world);
+        Map<String, String> installed = memory.describe(member);
         member.stop();
         roster.start(member);
         world.simulation.runUntil(member.name() + " is ready again", member::isReady, TIMEOUT);
-        requireEqual(member, installed, describe(member));
-        String restartedMembers = describeMembers(member);
+        Map<String, String> restarted = memory.describe(member);
         // An automatic repair may promote its learner in the meantime.
-        if (voters.equals(roster.voters())) {
-            requireEqual(member, installedMembers, restartedMembers);
+        if (!voters.equals(roster.voters())) {
+            installed.remove(MemoryComparison.MEMBERS);
         }
-    }
-
-    private void requireEqual(ClusterMember member, String installed, String restarted) {
-        world.checks.require(
-                installed.equals(restarted),
-                () -> member.name() + " differs after a snapshot and after a restart: " + installed + "; " + restarted);
-    }
-
-    /** Describes what a member derives from its store. With authentication, each call also needs a working token. */
-    private String describe(ClusterMember member) {
-        return Checks.oneLine(List.of(
-                call(member, EtcdMethods.AUTH_STATUS).as(AuthStatusResponse.parser()).toBuilder()
-                        .clearHeader(),
-                call(member, EtcdMethods.LEASE_LEASES)
-                        .as(LeaseLeasesResponse.parser())
-                        .getLeasesList(),
-                call(member, EtcdMethods.QUOTAS_LIST).as(QuotaListResponse.parser()).getQuotasList().stream()
-                        .map(quota -> List.of(quota.getRule(), quota.getUsedKeys(), quota.getUsedBytes()))
-                        .toList()));
-    }
-
-    private String describeMembers(ClusterMember member) {
-        return Checks.oneLine(call(member, EtcdMethods.MEMBER_LIST)
-                .as(MemberListResponse.parser())
-                .getMembersList());
+        memory.requireEqual(member.name() + " differs after a snapshot and after a restart", installed, restarted);
     }
 
     private Reply call(ClusterMember member, EtcdMethods method) {

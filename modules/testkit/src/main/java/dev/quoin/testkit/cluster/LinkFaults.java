@@ -70,6 +70,13 @@ final class LinkFaults {
         });
     }
 
+    /** Holds back messages for longer than an election timeout, so that they arrive in a later term or round. */
+    void holdMessages() {
+        world.fault("holds back messages");
+        world.network.setStragglers(random.nextDouble(0.1, 0.5), Duration.ofMillis(900));
+        world.later(random, 3000, () -> world.network.setStragglers(0, Duration.ZERO));
+    }
+
     void delay() {
         world.fault("delays messages");
         world.network.setDelay(Duration.ofMillis(1), Duration.ofMillis(10 << random.nextInt(5)));
@@ -83,7 +90,7 @@ final class LinkFaults {
         resetDelay();
     }
 
-    private void healLinks() {
+    void healLinks() {
         // A late timer must not end a permanent fault.
         if (stopped) {
             return;

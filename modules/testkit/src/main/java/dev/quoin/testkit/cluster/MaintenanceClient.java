@@ -54,6 +54,13 @@ final class MaintenanceClient extends Client {
         }
     }
 
+    static AlarmRequest.Builder raise(AlarmType type) {
+        return AlarmRequest.newBuilder()
+                .setAction(AlarmRequest.AlarmAction.ACTIVATE)
+                .setMemberID(ALARM_OWNER)
+                .setAlarm(type);
+    }
+
     static AlarmRequest.Builder disarm(AlarmMember alarm) {
         return AlarmRequest.newBuilder()
                 .setAction(AlarmRequest.AlarmAction.DEACTIVATE)
@@ -64,14 +71,7 @@ final class MaintenanceClient extends Client {
     private void restrict(ClusterMember member) {
         ByteString prefix = ByteString.copyFromUtf8(oneOf("k", "kb", "m"));
         switch (random.nextInt(4)) {
-            case 0 ->
-                send(
-                        member,
-                        EtcdMethods.MAINTENANCE_ALARM,
-                        AlarmRequest.newBuilder()
-                                .setAction(AlarmRequest.AlarmAction.ACTIVATE)
-                                .setMemberID(ALARM_OWNER)
-                                .setAlarm(oneOf(AlarmType.NOSPACE, AlarmType.CORRUPT)));
+            case 0 -> send(member, EtcdMethods.MAINTENANCE_ALARM, raise(oneOf(AlarmType.NOSPACE, AlarmType.CORRUPT)));
             case 1 ->
                 send(
                         member,

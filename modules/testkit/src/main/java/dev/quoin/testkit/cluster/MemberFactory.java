@@ -5,6 +5,7 @@ import dev.quoin.api.host.Host;
 import dev.quoin.api.peer.MemberIdentity;
 import dev.quoin.api.peer.PeerTransport;
 import dev.quoin.api.storage.Table;
+import dev.quoin.testkit.history.Violations;
 import dev.quoin.testkit.host.SimHost;
 import java.util.List;
 import java.util.Optional;
@@ -43,6 +44,16 @@ public interface MemberFactory {
      * @param tap wraps the state machine before it is passed to the consensus engine
      */
     RunningMember open(MemberSite site, UnaryOperator<StateMachine> tap);
+
+    /**
+     * Returns the factory that {@linkplain #open opens} the processes of one cluster. That factory may keep state, to
+     * check the rules of its components. A cluster that is recovered after a disaster counts as a new one.
+     *
+     * @param violations receives the results of those checks
+     */
+    default MemberFactory forCluster(Violations violations) {
+        return this;
+    }
 
     /** Returns true if a member that cannot reach its peers loses its leader. */
     default boolean needsPeers() {

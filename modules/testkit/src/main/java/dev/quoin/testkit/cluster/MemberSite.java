@@ -8,6 +8,7 @@ import dev.quoin.testkit.storage.memory.MemoryMedium;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.random.RandomGenerator;
 
 /** The machine and configuration of a member, which survive process restarts. */
 public final class MemberSite {
@@ -26,6 +27,7 @@ public final class MemberSite {
     private boolean failedCheck;
     private int store = 1;
     private int lastStore = 1;
+    private long maxStoreSyncNanos;
 
     /**
      * Creates a machine that has never been started.
@@ -53,6 +55,21 @@ public final class MemberSite {
             throw new AssertionError(e);
         }
         host.disk().settle();
+        RandomGenerator random = simulation.random(name + " store syncs");
+        medium.timeSyncs(complete -> {
+            host.waitFor(random.nextLong(maxStoreSyncNanos + 1));
+            host.afterWaits(complete);
+        });
+    }
+
+    /** Makes each sync of a store take a random amount of virtual time, up to the given limit. */
+    void setMaxStoreSyncNanos(long nanos) {
+        maxStoreSyncNanos = nanos;
+    }
+
+    /** Returns the applied index that the member's store keeps in every crash. */
+    public long syncedIndex() {
+        return medium.syncedIndex(storeFolder(store));
     }
 
     /** Returns the member's name. */
@@ -138,6 +155,8 @@ public final class MemberSite {
 
     /** Selects the store that processes open from now on. */
     public void setStore(int number) {
+        // The switch takes effect at once, so the syncs that the running task has waited for must be over too.
+        medium.finishSyncs();
         store = number;
     }
 

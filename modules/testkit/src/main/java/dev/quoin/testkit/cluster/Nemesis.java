@@ -17,6 +17,8 @@ import java.util.random.RandomGenerator;
  */
 final class Nemesis {
     private static final long MAX_SYNC_NANOS = 5_000_000;
+    private static final long MAX_STORE_SYNC_NANOS = 50_000_000;
+    private static final int ELECTIONS = 4;
     private static final Duration TRANSFER_TIMEOUT = Duration.ofMillis(500);
     private static final Duration LONGEST_FAULT = Duration.ofMillis(4100);
 
@@ -52,7 +54,11 @@ final class Nemesis {
         LAGGING_SUCCESSOR,
         OVERTAKING_SNAPSHOT,
         INSTALLING_LEADER,
-        FULL_VOLUME;
+        FULL_VOLUME,
+        STRAGGLERS,
+        STALLED_REJOIN,
+        HELD_THREAD,
+        SLOW_STORE;
 
         boolean hindersMessages() {
             return switch (this) {
@@ -65,7 +71,10 @@ final class Nemesis {
                         LAGGING_THREADS,
                         LAGGING_SUCCESSOR,
                         OVERTAKING_SNAPSHOT,
-                        INSTALLING_LEADER -> true;
+                        INSTALLING_LEADER,
+                        STRAGGLERS,
+                        STALLED_REJOIN,
+                        HELD_THREAD -> true;
                 default -> false;
             };
         }
@@ -197,7 +206,42 @@ final class Nemesis {
             case OVERTAKING_SNAPSHOT -> overtakeApply(member);
             case INSTALLING_LEADER -> threads.electInstallingMember(member);
             case FULL_VOLUME -> fillVolume(random.nextBoolean() ? member : world.leaderOr(member));
+            case STRAGGLERS -> electAmongStragglers();
+            case STALLED_REJOIN -> rejoinStalled(world.leaderOr(member));
+            case HELD_THREAD -> {
+                List<ClusterMember> held = random.nextBoolean() ? List.of(world.leaderOr(member)) : roster.members();
+                world.later(random, 4000, threads.holdOne(held));
+            }
+            case SLOW_STORE -> {
+                world.fault("slows the store of " + member.name());
+                member.site().setMaxStoreSyncNanos(100_000_000L << random.nextInt(5));
+                world.later(random, 3000, () -> member.site().setMaxStoreSyncNanos(MAX_STORE_SYNC_NANOS));
+            }
         }
+    }
+
+    /** Causes elections while messages are held back. Members then learn of a term before they get its requests. */
+    private void electAmongStragglers() {
+        links.holdMessages();
+        for (int i = 0; i < ELECTIONS; i++) {
+            world.later(random, 1500, () -> {
+                ClusterMember target = World.any(roster.members(), random);
+                if (!stopped && target != null) {
+                    threads.moveLeader(target);
+                }
+            });
+        }
+    }
+
+    /** Lets a leader collect entries that never commit, and then meet its successor while it cannot replace them. */
+    private void rejoinStalled(ClusterMember leader) {
+        world.isolate(leader);
+        world.simulation.after(Duration.ofMillis(random.nextInt(400, 1000)), () -> {
+            if (!stopped && !world.ended) {
+                stallSyncs(leader);
+                links.healLinks();
+            }
+        });
     }
 
     private void overtakeApply(ClusterMember member) {
@@ -347,5 +391,6 @@ final class Nemesis {
 
     private void resetDiskLatency(ClusterMember member) {
         member.site().host().disk().setMaxSyncNanos(MAX_SYNC_NANOS);
+        member.site().setMaxStoreSyncNanos(MAX_STORE_SYNC_NANOS);
     }
 }

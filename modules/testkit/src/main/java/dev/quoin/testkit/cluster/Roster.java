@@ -79,6 +79,13 @@ final class Roster {
                 .toList();
     }
 
+    /** Returns the machines of the voters. */
+    List<ClusterMember> votingMembers() {
+        return members().stream()
+                .filter(member -> voters().contains(member.id()))
+                .toList();
+    }
+
     /** Returns the voters that have lost their disk. */
     List<Long> lostVoters() {
         return voters().stream()

@@ -3,6 +3,8 @@ package dev.quoin.testkit.cluster;
 import dev.quoin.protocol.method.EtcdMethods;
 import dev.quoin.protocol.rpc.MoveLeaderRequest;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.random.RandomGenerator;
 
 /** Delays individual threads of a member while its other threads keep running. */
@@ -20,6 +22,25 @@ final class ThreadFaults {
     void healAll() {
         stopped = true;
         world.members.forEach(member -> member.site().host().resumeAgents());
+    }
+
+    /** Suspends one random thread of the first member, and the same thread of the others. Returns the resumption. */
+    Runnable holdOne(List<ClusterMember> members) {
+        List<String> agents = members.getFirst().site().host().runningAgents();
+        if (agents.isEmpty()) {
+            return () -> {};
+        }
+        String agent = agents.get(random.nextInt(agents.size()));
+        String role = agent.substring(agent.indexOf('/') + 1);
+        List<Runnable> resumptions = new ArrayList<>();
+        for (ClusterMember member : members) {
+            world.fault("suspends " + role + " of " + member.name());
+            resumptions.add(member.site().host().suspend(role::equals));
+        }
+        return () -> {
+            world.fault("resumes " + role);
+            resumptions.forEach(Runnable::run);
+        };
     }
 
     void lagApply(ClusterMember member, int maxMillis) {
@@ -93,7 +114,7 @@ final class ThreadFaults {
         });
     }
 
-    private void moveLeader(ClusterMember target) {
+    void moveLeader(ClusterMember target) {
         ClusterMember leader = world.leader();
         if (leader != null) {
             world.fault("moves leadership to " + target.name());

@@ -23,10 +23,17 @@ final class World {
     final Trace trace;
     final Checks checks;
     final MemberFactory factory;
+    private final MemberFactory opener;
     final List<ClusterMember> members = new ArrayList<>();
 
     /** Clients begin no operation before this virtual time. */
     long clientsIdleUntil;
+
+    /**
+     * The member that a {@link QuietPeriod} holds back. Clients avoid it, so that it has no requests to catch up on.
+     */
+    @Nullable
+    ClusterMember lagging;
 
     /** Distinguishes the clients of a recovered cluster from those of the original one. */
     final String suffix;
@@ -58,6 +65,7 @@ final class World {
         this.trace = new Trace(simulation, traceLines);
         this.suffix = "";
         this.checks = new Checks(simulation, trace, factory.replicatedTables(), has(Feature.QUOTAS));
+        this.opener = factory.forCluster(checks);
         this.root = new RootSession(this);
         network.requireDialling();
         network.orderByDeparture();
@@ -76,6 +84,7 @@ final class World {
         this.addedPeers = lost.addedPeers;
         this.lastAddress = lost.lastAddress;
         this.checks = new Checks(simulation, trace, factory.replicatedTables(), has(Feature.QUOTAS));
+        this.opener = factory.forCluster(checks);
         this.root = new RootSession(this);
     }
 
@@ -124,7 +133,7 @@ final class World {
         }
         ClusterMember[] self = new ClusterMember[1];
         ClusterMember member =
-                new ClusterMember(site, root, here -> factory.open(here, machine -> observe(self[0], machine)));
+                new ClusterMember(site, root, here -> opener.open(here, machine -> observe(self[0], machine)));
         self[0] = member;
         site.medium().betweenSteps(new InterleavedReader(this, member));
         members.add(member);
@@ -140,7 +149,13 @@ final class World {
     /** Returns a random member that is ready to serve, or null if there is none. */
     @Nullable
     ClusterMember anyReady(RandomGenerator random) {
-        return any(members.stream().filter(ClusterMember::isReady).toList(), random);
+        List<ClusterMember> ready =
+                members.stream().filter(ClusterMember::isReady).toList();
+        return any(
+                ready.size() == 1
+                        ? ready
+                        : ready.stream().filter(member -> member != lagging).toList(),
+                random);
     }
 
     static @Nullable ClusterMember any(List<ClusterMember> members, RandomGenerator random) {

@@ -33,6 +33,12 @@ final class FileContent {
     /** A sync that makes the first {@code changes} unsynced changes durable at {@code endsAt}. */
     private record Sync(int changes, long endsAt) {}
 
+    /** Returns the content that the syncs up to the simulation's time have made durable. */
+    Bytes synced(long now) {
+        settle(now);
+        return durable;
+    }
+
     /** Returns the content that processes see. */
     Bytes seen() {
         return seen;
@@ -75,6 +81,9 @@ final class FileContent {
      * and the next process may start another.
      */
     void settle(long now) {
+        if (syncs.isEmpty()) {
+            return;
+        }
         int changes = 0;
         for (Sync sync : syncs) {
             changes = sync.endsAt <= now ? Math.max(changes, sync.changes) : changes;

@@ -91,6 +91,35 @@ final class FileNames {
                 .toList();
     }
 
+    /** Returns true if a name survives every crash at the given time. */
+    boolean isSynced(Path path, long now) {
+        settle(now);
+        return durable.containsKey(path) && !mayBeRemoved(path, now);
+    }
+
+    @Nullable
+    FileContent syncedFile(Path path, long now) {
+        Node node = isSynced(path, now) ? durable.get(path) : null;
+        return node == null ? null : node.content;
+    }
+
+    List<Path> listSynced(Path folder, long now) {
+        settle(now);
+        List<Path> found = new ArrayList<>();
+        for (Path path : durable.keySet()) {
+            if (path.startsWith(folder)
+                    && path.getNameCount() == folder.getNameCount() + 1
+                    && !mayBeRemoved(path, now)) {
+                found.add(path);
+            }
+        }
+        return found;
+    }
+
+    private boolean mayBeRemoved(Path path, long now) {
+        return unsynced.stream().anyMatch(change -> change.madeAt <= now && path.equals(change.removed));
+    }
+
     void createDirectories(Path folder) throws IOException {
         if (folder.getParent() == null || seen.get(folder) == Node.DIRECTORY) {
             return;
@@ -138,6 +167,9 @@ final class FileNames {
     }
 
     private void settle(long now) {
+        if (unsynced.isEmpty()) {
+            return;
+        }
         unsynced.stream().filter(change -> change.durableAt <= now).forEach(change -> change.applyTo(durable));
         unsynced.removeIf(change -> change.durableAt <= now);
     }

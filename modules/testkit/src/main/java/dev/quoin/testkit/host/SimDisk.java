@@ -186,6 +186,14 @@ public final class SimDisk implements Disk {
         }
     }
 
+    /**
+     * Returns a live, read-only view of what this disk has synced. It omits a file if a crash could lose its name. A
+     * running task that has waited for a sync sees its result only {@linkplain SimHost#afterWaits after that wait}.
+     */
+    public Disk synced() {
+        return new SyncedDisk(names, this::reached);
+    }
+
     /** Returns the content of a file that is visible to processes. */
     public byte[] content(Path file) {
         Bytes seen = existing(file).seen();

@@ -4,6 +4,7 @@ import dev.quoin.api.host.Agent;
 import dev.quoin.api.host.Clock;
 import dev.quoin.api.host.Host;
 import dev.quoin.api.host.Knobs;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -246,6 +247,28 @@ public final class SimHost implements Host {
                 }
             }
         }
+    }
+
+    /** Makes the running task wait for a device other than the {@link #disk}. Has no effect outside a task. */
+    public void waitFor(long nanos) {
+        simulation.takeTime(nanos);
+    }
+
+    /**
+     * Runs an action at the time that the running task sees. If that task has waited for a device, the rest of the
+     * simulation gets there later, and the action is dropped if the process ends first.
+     */
+    public void afterWaits(Runnable action) {
+        if (!simulation.isTaskAhead()) {
+            action.run();
+            return;
+        }
+        int caller = process;
+        simulation.after(Duration.ZERO, () -> {
+            if (process == caller) {
+                action.run();
+            }
+        });
     }
 
     boolean isPaused() {

@@ -41,6 +41,11 @@ public final class MemoryLog {
         return records.size();
     }
 
+    /** Returns the record at a position that the log holds. */
+    public synchronized byte[] record(long position) {
+        return records.get(Math.toIntExact(position - first)).clone();
+    }
+
     /** Drops all records after a position, as a misconfigured service might. */
     public synchronized void loseBehind(long position) {
         int kept = (int) Math.max(0, position - first + 1);

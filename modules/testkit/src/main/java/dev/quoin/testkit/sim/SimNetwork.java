@@ -29,6 +29,8 @@ public final class SimNetwork {
     private boolean ordersByDeparture;
     private double loss;
     private double duplication;
+    private double stragglers;
+    private long longestStraggleNanos;
     private boolean reorders;
     private boolean dialledOnly;
     private final Map<URI, Long> urls = new HashMap<>();
@@ -140,6 +142,15 @@ public final class SimNetwork {
         reorders = on;
     }
 
+    /**
+     * Holds back a fraction of the messages, each for a random time up to a limit, while later messages overtake them.
+     * With a real transport, that can happen between two lanes or two connections.
+     */
+    public void setStragglers(double share, Duration longest) {
+        stragglers = share;
+        longestStraggleNanos = longest.toNanos();
+    }
+
     /** Cuts a link in one direction. */
     public void cut(long from, long to) {
         cut.add(new Link(from, to));
@@ -163,6 +174,7 @@ public final class SimNetwork {
         cut.clear();
         loss = 0;
         duplication = 0;
+        stragglers = 0;
         reorders = false;
     }
 
@@ -198,6 +210,11 @@ public final class SimNetwork {
 
     boolean duplicatesNext() {
         return duplication > 0 && random.nextDouble() < duplication;
+    }
+
+    /** Returns the time for which the next message is held back, which is usually 0. */
+    long nextStraggle() {
+        return stragglers > 0 && random.nextDouble() < stragglers ? random.nextLong(longestStraggleNanos + 1) : 0;
     }
 
     boolean ordersByDeparture() {

@@ -101,7 +101,7 @@ final class SimPeerTransport implements PeerTransport {
             lastArrival.put(new Path(to, lane), arrival);
         }
         PeerHandler connected = receiver(to);
-        network.simulation().after(Duration.ofNanos(arrival - now), () -> {
+        network.simulation().after(Duration.ofNanos(arrival - now + network.nextStraggle()), () -> {
             PeerHandler receiver = receiver(to);
             // A connection does not outlive the process at either end.
             if (receiver == null || receiver != connected) {

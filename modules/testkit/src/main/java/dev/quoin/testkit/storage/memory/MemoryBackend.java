@@ -91,14 +91,14 @@ final class MemoryBackend implements StorageBackend {
     @Override
     public long durableIndex() {
         checkOpen();
-        return store.durable().index();
+        return store.lastSynced().index();
     }
 
     @Override
     public synchronized long sync() {
         checkOpen();
         syncs++;
-        return store.sync().index();
+        return store.sync(medium.syncTiming()).index();
     }
 
     @Override
@@ -111,7 +111,7 @@ final class MemoryBackend implements StorageBackend {
     @Override
     public void checkpoint(Path target) {
         checkOpen();
-        medium.copy(store.durable(), target);
+        medium.copy(store.lastSynced(), target);
     }
 
     @Override
@@ -144,7 +144,7 @@ final class MemoryBackend implements StorageBackend {
         if (!closed) {
             closed = true;
             try {
-                store.sync();
+                store.sync(Runnable::run);
             } finally {
                 store.release(this);
             }

@@ -143,7 +143,7 @@ final class MemoryFiles implements FileTransfer {
             MemoryState received = decode(bytes);
             require(received.index() == appliedIndex, "the received files end at index " + received.index());
             store.committed(received);
-            store.sync();
+            store.sync(Runnable::run);
         }
 
         @Override

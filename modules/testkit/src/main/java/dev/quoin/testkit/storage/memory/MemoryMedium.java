@@ -4,6 +4,7 @@ import dev.quoin.api.storage.StorageException;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 
 /**
@@ -13,6 +14,7 @@ import java.util.random.RandomGenerator;
 public final class MemoryMedium {
     private final Map<Path, MemoryStore> stores = new HashMap<>();
     private volatile Runnable betweenSteps = () -> {};
+    private volatile Consumer<Runnable> syncTiming = Runnable::run;
 
     /** Creates an empty disk. */
     public MemoryMedium() {}
@@ -24,6 +26,30 @@ public final class MemoryMedium {
      */
     public void betweenSteps(Runnable task) {
         betweenSteps = task;
+    }
+
+    /**
+     * Makes syncs take virtual time.
+     *
+     * @param timing is called by the thread that syncs. It makes that thread wait, and runs its argument once the
+     *     simulation has reached the end of the wait. Until then, a crash may lose the commits
+     */
+    public void timeSyncs(Consumer<Runnable> timing) {
+        syncTiming = timing;
+    }
+
+    Consumer<Runnable> syncTiming() {
+        return syncTiming;
+    }
+
+    /** Completes the syncs that have begun. */
+    public synchronized void finishSyncs() {
+        stores.values().forEach(MemoryStore::finishSyncs);
+    }
+
+    /** Returns the applied index that the store in a directory keeps in every crash. */
+    public long syncedIndex(Path directory) {
+        return store(directory).durable().index();
     }
 
     void runBetweenSteps() {
