@@ -1,5 +1,6 @@
 package dev.quoin.tests.simulation;
 
+import dev.quoin.api.config.ConfigValues;
 import dev.quoin.api.consensus.Bootstrap;
 import dev.quoin.api.consensus.ConsensusContext;
 import dev.quoin.api.consensus.ConsensusNode;
@@ -46,10 +47,12 @@ import dev.quoin.testkit.cluster.MemberFactory;
 import dev.quoin.testkit.cluster.MemberSite;
 import dev.quoin.testkit.cluster.RunningMember;
 import dev.quoin.testkit.cluster.Scenario;
+import dev.quoin.testkit.history.Violations;
 import dev.quoin.testkit.host.SimHost;
 import dev.quoin.testkit.host.Simulation;
 import dev.quoin.testkit.log.MemoryLog;
 import dev.quoin.testkit.log.SimulatedLog;
+import dev.quoin.tests.simulation.promise.Promises;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;
@@ -67,10 +70,12 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Assembles members as the server does, but with short timeouts and small limits, so that a short run covers many
@@ -97,10 +102,21 @@ public final class QuoinMembers implements MemberFactory {
 
     private final Engine engine;
     private final boolean repairs;
+    private final @Nullable Promises promises;
 
     /** Creates a factory for members that use Raft. */
     public QuoinMembers() {
         this(Engine.RAFT);
+    }
+
+    /** Returns a factory for members that use Raft. */
+    public static MemberFactory onRaft() {
+        return new QuoinMembers();
+    }
+
+    /** Returns a factory for members that use a shared log. */
+    public static MemberFactory onSharedLog() {
+        return new QuoinMembers(Engine.SHARED_LOG);
     }
 
     QuoinMembers(Engine engine) {
@@ -108,8 +124,25 @@ public final class QuoinMembers implements MemberFactory {
     }
 
     QuoinMembers(Engine engine, boolean repairs) {
+        this(engine, repairs, null);
+    }
+
+    private QuoinMembers(Engine engine, boolean repairs, @Nullable Promises promises) {
+        this.promises = promises;
         this.engine = engine;
         this.repairs = repairs;
+    }
+
+    @Override
+    public MemberFactory forCluster(Violations violations) {
+        return new QuoinMembers(
+                engine,
+                repairs,
+                engine == Engine.RAFT
+                        ? Promises.ofRaft(violations)
+                        : Promises.ofSharedLog(
+                                violations,
+                                site -> Engine.log(site.host().simulation()).content()));
     }
 
     @Override
@@ -318,19 +351,24 @@ public final class QuoinMembers implements MemberFactory {
         boolean isLarge = site.host().random("initial check").nextBoolean();
         site.host().setKnob("core.check-after-start-bytes", isLarge ? 1 : Integer.MAX_VALUE);
         ConsensusProvider consensus = engine.within(site.host().simulation());
+        ConfigValues settings = consensus
+                .configSpec()
+                .read(engine.config(
+                        site.scenario().timeoutFactor(),
+                        retained(site),
+                        site.host().random("engine")));
         AtomicReference<ConsensusNode> member = new AtomicReference<>();
         Node node = new Node(config(site), new NodeEnvironment(site.host(), stores, peers, known(site)), machine -> {
-            ConsensusNode opened = consensus.open(
-                    consensus
-                            .configSpec()
-                            .read(engine.config(
-                                    site.scenario().timeoutFactor(),
-                                    retained(site),
-                                    site.host().random("engine"))),
-                    new ConsensusContext(
-                            site.host(), MemberSite.LOG, site.identity(), bootstrap, tap.apply(machine), peers));
-            member.set(opened);
-            return opened;
+            BiFunction<StateMachine, PeerTransport, ConsensusNode> opener = (state, transport) -> {
+                member.set(consensus.open(
+                        settings,
+                        new ConsensusContext(
+                                site.host(), MemberSite.LOG, site.identity(), bootstrap, state, transport)));
+                return member.get();
+            };
+            return promises == null
+                    ? opener.apply(tap.apply(machine), peers)
+                    : promises.open(site, tap.apply(machine), peers, opener);
         });
         return new QuoinMember(node, Objects.requireNonNull(member.get()), stores, new CompletableFuture<>());
     }

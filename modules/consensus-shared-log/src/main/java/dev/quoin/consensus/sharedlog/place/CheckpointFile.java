@@ -67,7 +67,8 @@ public final class CheckpointFile {
         }
     }
 
-    private @Nullable Checkpoint load() throws IOException {
+    /** Returns the saved checkpoint without changing it, or null if there is none. */
+    public @Nullable Checkpoint load() throws IOException {
         ByteBuffer bytes = file.read();
         if (bytes == null) {
             return null;
