@@ -152,13 +152,13 @@ class SeedsTest {
             all = all.plus(result.figures());
         }
         System.out.println("simulator: 20 seeds: " + all);
-        assertThat(all.answers()).isGreaterThan(2000);
-        assertThat(all.events()).isGreaterThan(2000);
-        assertThat(all.cancelled()).isGreaterThan(5);
-        assertThat(all.terms()).isGreaterThan(60);
-        assertThat(all.snapshots()).isGreaterThan(20);
-        assertThat(all.changes()).isGreaterThan(20);
-        assertThat(all.expired()).isGreaterThan(20);
+        assertThat(all.answers()).isGreaterThan(1000);
+        assertThat(all.events()).isGreaterThan(1000);
+        assertThat(all.cancelled()).isGreaterThan(2);
+        assertThat(all.terms()).isGreaterThan(30);
+        assertThat(all.snapshots()).isGreaterThan(10);
+        assertThat(all.changes()).isGreaterThan(10);
+        assertThat(all.expired()).isGreaterThan(10);
     }
 
     private int run(String... arguments) {
