@@ -94,6 +94,7 @@ final class Plan {
         Map<String, String> flags = new LinkedHashMap<>(defaults);
         flags.putAll(options.memberFlags());
         boolean power = replicated || needs(Fault.Need.POWER_SWITCH, Fault.Need.LOG_POWER);
+        boolean links = needs(Fault.Need.LINKS, Fault.Need.PEER_LINKS, Fault.Need.RAFT_PEER_LINKS);
         return new Setup(
                 directory,
                 options.distribution,
@@ -111,7 +112,7 @@ final class Plan {
                 options.tls,
                 flags,
                 options.javaOptions,
-                power || options.oneWayDialing || needs(Fault.Need.LINKS, Fault.Need.PEER_LINKS),
+                power || options.oneWayDialing || links,
                 power || needs(Fault.Need.VOLUMES) ? options.volumeMegabytes : 0,
                 needs(Fault.Need.CLOCKS),
                 options.skipFsync);
@@ -174,9 +175,23 @@ final class Plan {
             case FENCING ->
                 unless(options.log().isShared() && options.previous == null, "a shared log, without --upgrade-from")
                         .or(() -> noPeers);
+            case RAFT_PEERS -> noPeers.or(this::missingForStaleData);
+            case RAFT_PEER_LINKS -> noPeers.or(this::missingForStaleData).or(() -> noNetwork);
             case LOG_SERVER -> noServer;
             case LOG_POWER -> noServer.or(() -> noVolumes).or(() -> noNetwork);
         };
+    }
+
+    private Optional<String> missingForStaleData() {
+        if (options.log() != Setup.Log.RAFT) {
+            return Optional.of("--log raft");
+        }
+        if (options.etcdValidator) {
+            // Its histories are too short for a copy to fall behind.
+            return Optional.of("a run without --etcd-validator");
+        }
+        // etcd members and earlier releases do not report their durable index.
+        return unless(etcd == null && options.previous == null, "a run without --etcd-members and --upgrade-from");
     }
 
     private static Optional<String> unless(boolean present, String what) {

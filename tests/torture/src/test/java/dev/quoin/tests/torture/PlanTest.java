@@ -14,4 +14,30 @@ class PlanTest {
 
         assertThat(new Plan(options, false).faults()).contains(Fault.RESTART).doesNotContain(Fault.KILL, Fault.PAUSE);
     }
+
+    @Test
+    void rollsBackWithoutNetworkButDoesNotCopy() {
+        Plan plan = plan("--members 3");
+
+        assertThat(plan.faults()).contains(Fault.ROLLBACK);
+        assertThat(plan.omitted().get(Fault.COPY)).contains("/dev/net/tun");
+    }
+
+    @Test
+    void leavesOutCopiesAndRollbacksThatPeersCannotDetect() {
+        assertOmitsStaleData("--members 1", "3 or 5 members");
+        assertOmitsStaleData("--log folder", "--log raft");
+        assertOmitsStaleData("--upgrade-from former", "a run without --etcd-members and --upgrade-from");
+        assertOmitsStaleData("--etcd-validator", "a run without --etcd-validator");
+    }
+
+    private static void assertOmitsStaleData(String arguments, String need) {
+        assertThat(plan(arguments).omitted()).containsEntry(Fault.COPY, need).containsEntry(Fault.ROLLBACK, need);
+    }
+
+    private static Plan plan(String arguments) {
+        Options options = new Options();
+        options.commandLine().parseArgs(arguments.split(" "));
+        return new Plan(options, false);
+    }
 }

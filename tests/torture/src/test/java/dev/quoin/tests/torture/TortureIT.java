@@ -25,7 +25,7 @@ class TortureIT {
     @Tag("gate")
     void threeBackendsSurviveRandomFaults() {
         CommandResult result = torture("--backend rocksdb,lmdb,mapdb --auth --replicas 1 --duration 15s"
-                + " --pause 0s --rate 100 --large-megabytes 4 --leases 200");
+                + " --pause 0s --rate 100 --large-megabytes 4 --leases 200 --without-faults copy,rollback");
 
         assertThat(result.expectSuccess().text())
                 .contains("succeeded KV_PUT", "rounds with", "no violation")
@@ -82,6 +82,23 @@ class TortureIT {
 
         assertThat(result.expectSuccess().text()).contains("fault kill", "no violation");
         assertThat(directory.resolve("m1.log")).content().contains("cannot be dialed");
+    }
+
+    @Test
+    void copyOfMemberExits() {
+        assumeTrue(Sandbox.isSupported() && Network.isSupported(), "requires root");
+
+        CommandResult result = torture("--faults copy --duration 0s --pause 0s --rate 50 --traffic keys,locks");
+
+        assertThat(result.expectSuccess().text())
+                .contains("copies during a partition", "exits of refused copies", "no violation");
+    }
+
+    @Test
+    void rolledBackMemberExits() {
+        CommandResult result = torture("--faults rollback --duration 0s --pause 0s --rate 50 --traffic keys");
+
+        assertThat(result.expectSuccess().text()).contains("rolled-back members that exited", "no violation");
     }
 
     @Test

@@ -8,7 +8,6 @@ import dev.quoin.tests.harness.ProcessCluster;
 import dev.quoin.tests.harness.ServerProgram;
 import dev.quoin.tests.harness.postgres.PostgresServer;
 import dev.quoin.tests.torture.machine.Network;
-import dev.quoin.tests.torture.machine.Shell;
 import dev.quoin.tests.torture.machine.SkippedFsync;
 import dev.quoin.tests.torture.machine.WallClock;
 import dev.quoin.tests.torture.service.LogServer;
@@ -150,17 +149,28 @@ public final class Cluster implements AutoCloseable {
 
     /** Starts a copy of a running member on the spare machine, as from a snapshot of its volume. */
     public Member startClone(Member original) {
-        Member copy = spare();
-        copy.wipe();
-        original.signal("STOP");
-        Shell.run("cp -a \"$1\" \"$2\"", original.dataDirectory(), copy.dataDirectory());
-        original.signal("CONT");
+        Member copy = copyToSpare(original);
         copy.setMayFail(true);
-        copy.flag("--initial-cluster", initialCluster(members));
-        identify(copy, original);
         copy.start();
         identify(copy, copy);
         return copy;
+    }
+
+    /** Gives the spare machine the data and the flags of a running member, and returns it without starting it. */
+    public Member copyToSpare(Member original) {
+        Member copy = spare();
+        copy.wipe();
+        original.copyDataTo(copy.dataDirectory());
+        copy.flag("--initial-cluster", initialCluster(servers()));
+        identify(copy, original);
+        return copy;
+    }
+
+    /** Stops and deletes a copy from {@link #copyToSpare}. */
+    public void deleteCopy(Member copy) {
+        copy.kill();
+        copy.wipe();
+        identify(copy, copy);
     }
 
     private void identify(Member machine, Member identity) {
@@ -251,6 +261,11 @@ public final class Cluster implements AutoCloseable {
                                 status.getLeader() == status.getHeader().getMemberId())
                         .isPresent())
                 .findFirst();
+    }
+
+    /** Returns the current ID of a member, or empty if the member does not respond. */
+    public Optional<Long> memberId(Member member) {
+        return status(member).map(status -> status.getHeader().getMemberId());
     }
 
     /** Returns the members that still run the previous distribution. */

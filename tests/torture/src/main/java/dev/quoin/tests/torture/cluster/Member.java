@@ -33,6 +33,9 @@ import org.jspecify.annotations.Nullable;
 
 /** A machine and the member that runs on it. The name and the URLs stay the same if the member is replaced. */
 public final class Member {
+    /** The text in the error of a process whose log is shorter than its member has reported. */
+    public static final String STALE_DATA_ERROR = "is a copy or was rolled back";
+
     private static final int METRICS_TIMEOUT_MILLIS = 3000;
 
     private final int host;
@@ -49,6 +52,7 @@ public final class Member {
     private final LeaderTrouble leaderTrouble;
     private volatile @Nullable Incarnation process;
     private boolean mayFail;
+    private boolean stale;
     private int starts;
 
     Member(
@@ -152,6 +156,22 @@ public final class Member {
         return process().filter(running -> !running.node().isAlive()).isPresent();
     }
 
+    /** Returns true if the member has exited with code 1 and {@link #STALE_DATA_ERROR}. */
+    public synchronized boolean hasExitedAsStale() {
+        return hasExited() && exitCode() == 1 && log.recent().lines().anyMatch(Member::isOwnStaleDataError);
+    }
+
+    /** A member that refuses a stale peer logs the same text. */
+    private static boolean isOwnStaleDataError(String line) {
+        return line.contains(STALE_DATA_ERROR) && !line.contains("refused a peer");
+    }
+
+    /** Sets whether the data directory is an old copy. Its processes may fail, also with {@link #STALE_DATA_ERROR}. */
+    public synchronized void setStale(boolean isOldCopy) {
+        stale = isOldCopy;
+        setMayFail(isOldCopy);
+    }
+
     /** Sets whether this process and later ones may exit and return arbitrary errors. */
     public synchronized void setMayFail(boolean allowed) {
         mayFail = allowed;
@@ -225,6 +245,22 @@ public final class Member {
         Shell.run("rm -rf \"$1\" && sync \"$(dirname \"$1\")\"", dataDirectory());
     }
 
+    /** Pauses the process, and copies the data directory to a path that does not exist yet. */
+    public void copyDataTo(Path target) {
+        signal("STOP");
+        Shell.run("cp -a \"$1\" \"$2\"", dataDirectory(), target);
+        signal("CONT");
+    }
+
+    /** Replaces the data directory of a stopped member, so that a power loss cannot undo the change. */
+    public void replaceDataWith(Path source) {
+        wipe();
+        Shell.run("mv \"$1\" \"$2\"", source, dataDirectory());
+        if (volume != null) {
+            Shell.run("sync -f \"$1\"", volume.directory());
+        }
+    }
+
     /** Reports an exit that no fault justifies, and any {@code OutOfMemoryError}. */
     synchronized void checkProcess() {
         Incarnation running = process;
@@ -240,7 +276,9 @@ public final class Member {
             }
             journal.require(!line.contains("OutOfMemoryError"), () -> this + " ran out of memory: " + line);
         }
-        if (exited && hasRefusedFlags()) {
+        if (!stale && hasExitedAsStale()) {
+            journal.found(this + " is neither a copy nor rolled back, but " + describeExit());
+        } else if (exited && hasRefusedFlags()) {
             journal.abort("the members do not start with these flags: " + describeExit());
         } else if (exited) {
             journal.found(describeExit());

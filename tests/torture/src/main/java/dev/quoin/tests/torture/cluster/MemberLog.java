@@ -37,8 +37,12 @@ final class MemberLog {
 
     /** Searches the recent output of the latest process. */
     synchronized boolean contains(String text) {
-        long offset = Math.max(processStart, file.toFile().length() - SCAN_BYTES);
-        return read(offset, SCAN_BYTES).contains(text);
+        return recent().contains(text);
+    }
+
+    /** Returns the last MiB of the latest process's output. */
+    synchronized String recent() {
+        return read(Math.max(processStart, file.toFile().length() - SCAN_BYTES), SCAN_BYTES);
     }
 
     /** Returns the complete lines that were added since the previous call. */

@@ -202,6 +202,12 @@ public final class Operator {
         damaged.setMayFail(false);
     }
 
+    /** Waits until a member that has restarted from an old copy of its data directory serves as a voter. */
+    public void awaitRepairOfRollback(Member rolledBack) {
+        superviseUntilVoting(rolledBack);
+        Shell.run("rm -rf \"$1\"/damaged-*", rolledBack.dataDirectory());
+    }
+
     /** Restarts a member after each fatal error, as a service manager does, until it serves as a voter. */
     private void superviseUntilVoting(Member member) {
         retry("wait for the automatic repair of " + member, () -> {

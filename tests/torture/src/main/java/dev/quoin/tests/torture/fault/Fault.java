@@ -35,7 +35,9 @@ public enum Fault {
     FAILOVER(Layer.LOG_SERVICE, Need.STANDBYS, true, PostgresFaults::failOver),
     FORMER_PRIMARY(Layer.LOG_SERVICE, Need.MANUAL_FAILOVER, false, PostgresFaults::bringBackPrimary),
     CLONE(Layer.MEMBERSHIP, Need.FENCING, false, MembershipFaults::cloneMember),
-    WIPE(Layer.MEMBERSHIP, Need.FENCING, false, MembershipFaults::wipe);
+    WIPE(Layer.MEMBERSHIP, Need.FENCING, false, MembershipFaults::wipe),
+    COPY(Layer.MEMBERSHIP, Need.RAFT_PEER_LINKS, false, StaleDataFaults::copy),
+    ROLLBACK(Layer.MEMBERSHIP, Need.RAFT_PEERS, false, StaleDataFaults::rollBack);
 
     /** The part of the system that a fault affects. */
     enum Layer {
@@ -66,6 +68,10 @@ public enum Fault {
         MANUAL_FAILOVER,
         /** Several members of the current version on a shared log. */
         FENCING,
+        /** Several voters, which all run the Raft engine of the distribution under test. */
+        RAFT_PEERS,
+        /** The voters of {@link #RAFT_PEERS}, and a network. */
+        RAFT_PEER_LINKS,
         LOG_SERVER,
         /** A log server with a volume and a network. */
         LOG_POWER
@@ -95,7 +101,7 @@ public enum Fault {
 
     /** Returns true if a second fault can start while this one is active, on the same or on another member. */
     boolean allows(Fault second, boolean sameVictim) {
-        if (this == BLACKOUT || second == UPGRADE) {
+        if (this == BLACKOUT || second == UPGRADE || runsAlone() || second.runsAlone()) {
             return false;
         }
         if (sameVictim || second == BLACKOUT) {
@@ -103,6 +109,11 @@ public enum Fault {
         }
         // The operator runs one procedure at a time, and there is one log service.
         return layer != second.layer || (layer != Layer.MEMBERSHIP && layer != Layer.LOG_SERVICE);
+    }
+
+    /** Returns true if another fault could make this one undetectable, by keeping reports from the victim's peers. */
+    private boolean runsAlone() {
+        return this == COPY || this == ROLLBACK;
     }
 
     /** Returns true if the fault or its repair adds and removes members. */

@@ -56,6 +56,13 @@ final class NetworkFaults {
         return between(round, hosts(members), everyone, 1, 0);
     }
 
+    /** Cuts a group of machines off from the other servers. */
+    static Runnable split(Round round, List<Member> group) {
+        Set<Integer> rest = servers(round);
+        rest.removeAll(hosts(group));
+        return between(round, hosts(group), rest, 1, 0);
+    }
+
     private static Runnable degrade(Round round, Member victim, double loss, long delayMillis) {
         round.impaired.add(victim);
         return between(round, Set.of(victim.host()), servers(round), loss, delayMillis);
