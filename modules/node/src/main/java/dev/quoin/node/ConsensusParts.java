@@ -52,6 +52,7 @@ import dev.quoin.core.peer.LeaderCalls;
 import dev.quoin.core.peer.MembersRpc;
 import dev.quoin.core.peer.PeerDirectory;
 import dev.quoin.core.peer.PeerHub;
+import dev.quoin.core.peer.RollbackGuard;
 import dev.quoin.core.peer.VersionRpc;
 import dev.quoin.core.propose.PendingRequests;
 import dev.quoin.core.propose.Proposer;
@@ -98,6 +99,10 @@ final class ConsensusParts {
     final HistoryGuard history;
     final DivergentMembers divergent;
     final MemberRole role;
+
+    /** The guard against copies and rollbacks, or null if the engine needs none. */
+    final @Nullable RollbackGuard rollbacks;
+
     private final QuotaSize quotaSize;
     private final Leadership leadership;
     private final RepairCoordinator repairs;
@@ -225,6 +230,7 @@ final class ConsensusParts {
         directoryIdGuard =
                 DirectoryIdGuard.of(storage.store, history, config.member().directoryId());
         peers.guard(directoryIdGuard);
+        rollbacks = consensus.logExtent().isEmpty() ? null : parts.add(rollbackGuard(config, environment));
         peers.whenRemoved(removal::happened);
         MembersRpc.respond(peers, storage.store, storage.headers.message(0));
         VersionRpc.respond(peers, storage.store, config.member().apiVersion(), quotaSize::report);
@@ -246,6 +252,20 @@ final class ConsensusParts {
                                         context, peers, config.member().directoryId(), archive.location()),
                                 options.leases().minSeconds(),
                                 housekeeping)));
+    }
+
+    private RollbackGuard rollbackGuard(NodeConfig config, NodeEnvironment environment) {
+        ClusterOptions cluster = config.options().cluster();
+        RollbackGuard guard = new RollbackGuard(
+                environment.host(),
+                config.member(),
+                new RollbackGuard.Options(environment.floorFile(), cluster.electionTimeout(), cluster.repairs()),
+                consensus,
+                peers,
+                directoryIdGuard,
+                maintenance::advanceLog);
+        peers.guard(guard);
+        return guard;
     }
 
     private static Map<String, String> sharedSettings(NodeConfig config, @Nullable BackupOptions archive) {
@@ -275,6 +295,9 @@ final class ConsensusParts {
 
     void start() {
         consensus.start();
+        if (rollbacks != null) {
+            rollbacks.start();
+        }
         trimmer.start();
         maintenance.start();
         versions.start();

@@ -12,6 +12,7 @@ import dev.quoin.control.admission.Verdict;
 import dev.quoin.control.corruption.InitialCheck;
 import dev.quoin.core.cluster.ImportMark;
 import dev.quoin.core.cluster.StoredMembership;
+import dev.quoin.core.peer.RollbackGuard;
 import dev.quoin.core.quota.QuotaMetric;
 import dev.quoin.core.rpc.ApiMeters;
 import dev.quoin.core.store.Store;
@@ -195,6 +196,18 @@ public final class Node implements AutoCloseable {
     public void onDirectoryIdMismatch(Runnable task) {
         cluster.directoryIdGuard.onDirectoryIdMismatch(task);
         cluster.maintenance.onDirectoryIdMismatch(task);
+    }
+
+    /**
+     * Runs a task when this member learns that its data directory is a copy or was rolled back. The caller must then
+     * stop the member.
+     *
+     * @param task must not block
+     */
+    public void whenRefused(Consumer<RollbackGuard.Refusal> task) {
+        if (cluster.rollbacks != null) {
+            cluster.rollbacks.whenRefused(task);
+        }
     }
 
     /**

@@ -8,6 +8,7 @@ import dev.quoin.core.audit.AuditHook;
 import dev.quoin.core.cluster.KnownMember;
 import dev.quoin.core.peer.PeerHub;
 import dev.quoin.core.snapshot.BackendHome;
+import java.nio.file.Path;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -22,6 +23,7 @@ import org.jspecify.annotations.Nullable;
  * @param tracing traces individual requests; null disables tracing
  * @param backup the archive and options of continuous backup; null disables it
  * @param providers checks the passwords and tokens of external users; null if there are no providers
+ * @param floorFile the file for the log floors of the peers; null keeps them only in memory
  */
 public record NodeEnvironment(
         Host host,
@@ -31,7 +33,21 @@ public record NodeEnvironment(
         AuditHook audit,
         @Nullable Tracing tracing,
         @Nullable BackupOptions backup,
-        @Nullable Authenticator providers) {
+        @Nullable Authenticator providers,
+        @Nullable Path floorFile) {
+    /** Creates an environment without a file for log floors. */
+    public NodeEnvironment(
+            Host host,
+            BackendHome home,
+            PeerHub peers,
+            List<KnownMember> known,
+            AuditHook audit,
+            @Nullable Tracing tracing,
+            @Nullable BackupOptions backup,
+            @Nullable Authenticator providers) {
+        this(host, home, peers, known, audit, tracing, backup, providers, null);
+    }
+
     /** Creates an environment without authentication providers. */
     public NodeEnvironment(
             Host host,

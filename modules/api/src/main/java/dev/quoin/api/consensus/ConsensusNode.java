@@ -2,6 +2,7 @@ package dev.quoin.api.consensus;
 
 import dev.quoin.api.peer.ClusterException;
 import dev.quoin.api.peer.Completion;
+import java.util.Optional;
 
 /**
  * One member's interface to an ordered, replicated log of commands.
@@ -122,6 +123,18 @@ public interface ConsensusNode extends AutoCloseable {
      * <p>Blocks: no.
      */
     ConsensusStatus status();
+
+    /**
+     * Returns the extent of this member's own log. Peers remember its durable index, and refuse a later process of this
+     * member whose log is shorter. An engine returns a value either always, also before {@link #start}, or never.
+     *
+     * <p>Blocks: no.
+     *
+     * @return empty if members keep no log of their own, or may safely lose its end
+     */
+    default Optional<LogExtent> logExtent() {
+        return Optional.empty();
+    }
 
     /**
      * Returns true if this member's log holds a membership change beyond its commit index. Other members may have

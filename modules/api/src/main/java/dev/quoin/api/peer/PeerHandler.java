@@ -2,6 +2,7 @@ package dev.quoin.api.peer;
 
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.util.Optional;
 
 /**
  * Receives messages, snapshots and RPCs from other members.
@@ -51,6 +52,40 @@ public interface PeerHandler {
 
     /** Called when a peer reports that this member was removed from the cluster. May be called more than once. */
     void removed();
+
+    /**
+     * Returns the bytes that this member sends in its half of a message stream's handshake, also if {@link #greeted}
+     * has refused the stream. Greetings let members refuse a copy of a member. A transport SHOULD exchange them.
+     *
+     * @param dials true if this member has dialed one of the receiver's URLs for the stream
+     * @return at most 256 bytes
+     */
+    default byte[] greeting(long to, boolean dials) {
+        return new byte[0];
+    }
+
+    /**
+     * Called with the other member's half of a message stream's handshake. The call precedes the stream's first
+     * message. A refused stream MUST be closed, and MUST NOT replace another stream.
+     *
+     * @param greeting empty if the other member has sent none
+     * @return the reason for refusing the stream, which the transport logs with the other member's address
+     */
+    default Optional<String> greeted(long from, Handshake handshake, byte[] greeting) {
+        return Optional.empty();
+    }
+
+    /** The step of a handshake that has brought a greeting. */
+    enum Handshake {
+        /** The other member opens a stream for its messages. */
+        INBOUND,
+
+        /** The other member has accepted a stream for this member's messages. */
+        OUTBOUND,
+
+        /** The other member has refused such a stream. */
+        REFUSED
+    }
 
     /**
      * Called when an incoming snapshot starts.

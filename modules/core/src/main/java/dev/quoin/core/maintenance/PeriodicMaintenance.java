@@ -99,6 +99,15 @@ public final class PeriodicMaintenance {
         }
     }
 
+    /** Appends an entry that changes nothing, by publishing this member's attributes again. Thread-safe. */
+    public void advanceLog() {
+        agent.offer(() -> {
+            if (published && consensus.status().leaderId() != 0) {
+                publish();
+            }
+        });
+    }
+
     private void tick() {
         pending.expire(clock.nanoTime());
         ConsensusStatus status = consensus.status();

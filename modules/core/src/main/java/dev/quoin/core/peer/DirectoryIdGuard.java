@@ -138,6 +138,11 @@ public final class DirectoryIdGuard {
         return admitsUnmarked(sender);
     }
 
+    /** Returns true unless another directory ID is on record for the member. */
+    boolean mayHave(long member, long directoryId) {
+        return isSame(known(member), directoryId);
+    }
+
     private static boolean isSame(long known, long reported) {
         return known == 0 || known == reported;
     }
@@ -152,7 +157,7 @@ public final class DirectoryIdGuard {
     }
 
     /** Returns a member's directory ID, or 0 if it has not published one yet. */
-    private long known(long member) {
+    long known(long member) {
         Long seen = known.get(member);
         if (seen != null || store == null) {
             return seen == null ? 0 : seen;

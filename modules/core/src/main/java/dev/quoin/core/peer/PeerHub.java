@@ -18,6 +18,7 @@ import java.nio.channels.ReadableByteChannel;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
@@ -40,6 +41,7 @@ public final class PeerHub implements PeerTransport {
     private final LegacyMembers early = new LegacyMembers();
     private final FallbackPeerRpcClient rpcClient = new FallbackPeerRpcClient();
     private volatile DirectoryIdGuard directoryIdGuard = DirectoryIdGuard.NONE;
+    private volatile @Nullable RollbackGuard rollbacks;
     private volatile Runnable removed = () -> {};
 
     /** Wraps a transport that has not been started. */
@@ -108,6 +110,20 @@ public final class PeerHub implements PeerTransport {
         directoryIdGuard = known;
     }
 
+    /** Enables the checks for copied and rolled-back members. Must precede {@link #start}. */
+    public void guard(RollbackGuard guard) {
+        rollbacks = guard;
+    }
+
+    void sendReport(long memberId, byte[] report) {
+        transport.send(memberId, Lane.URGENT, List.of(report));
+    }
+
+    private boolean isBehind() {
+        RollbackGuard guard = rollbacks;
+        return guard != null && guard.isBehind();
+    }
+
     /** Sets the task to run when a peer reports that this member was removed from the cluster. */
     public void whenRemoved(Runnable task) {
         removed = task;
@@ -134,6 +150,10 @@ public final class PeerHub implements PeerTransport {
         peerUrls.remove(memberId);
         lastLanguages.remove(memberId);
         transport.removePeer(memberId);
+        RollbackGuard guard = rollbacks;
+        if (guard != null) {
+            guard.forget(memberId);
+        }
     }
 
     @Override
@@ -271,8 +291,26 @@ public final class PeerHub implements PeerTransport {
         }
 
         @Override
+        public byte[] greeting(long to, boolean dials) {
+            RollbackGuard guard = rollbacks;
+            return guard == null ? new byte[0] : guard.greeting(to, dials);
+        }
+
+        @Override
+        public Optional<String> greeted(long from, Handshake handshake, byte[] greeting) {
+            RollbackGuard guard = rollbacks;
+            return guard == null ? Optional.empty() : guard.greeted(from, handshake, greeting);
+        }
+
+        @Override
         public void received(long from, byte[] message) {
-            if (LegacyMembers.isEarly(from, message)) {
+            RollbackGuard guard = rollbacks;
+            if (guard != null && guard.isBehind()) {
+                return;
+            }
+            if (guard != null && LogFloor.isReport(message)) {
+                guard.reported(from, message);
+            } else if (LegacyMembers.isEarly(from, message)) {
                 if (directoryIdGuard.admitsWithoutDirectoryId(from)) {
                     engine.received(from, early.received(from, message));
                 }
@@ -285,7 +323,7 @@ public final class PeerHub implements PeerTransport {
         public void received(long from, PeerLanguage language, byte[] message) {
             if (language == PeerLanguage.OWN) {
                 received(from, message);
-            } else if (directoryIdGuard.admitsUnmarked(from)) {
+            } else if (!isBehind() && directoryIdGuard.admitsUnmarked(from)) {
                 engine.received(from, language, message);
             }
         }

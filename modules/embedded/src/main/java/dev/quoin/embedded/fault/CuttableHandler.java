@@ -4,6 +4,7 @@ import dev.quoin.api.peer.Completion;
 import dev.quoin.api.peer.PeerHandler;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.util.Optional;
 
 /** Drops incoming traffic from members that this member is partitioned from. */
 record CuttableHandler(PeerHandler handler, Cuts cuts) implements PeerHandler {
@@ -12,6 +13,16 @@ record CuttableHandler(PeerHandler handler, Cuts cuts) implements PeerHandler {
         if (!cuts.from(from)) {
             handler.received(from, message);
         }
+    }
+
+    @Override
+    public byte[] greeting(long to, boolean dials) {
+        return handler.greeting(to, dials);
+    }
+
+    @Override
+    public Optional<String> greeted(long from, Handshake handshake, byte[] greeting) {
+        return handler.greeted(from, handshake, greeting);
     }
 
     @Override

@@ -46,6 +46,11 @@ public final class RepairState {
         mark(reason);
     }
 
+    /** Makes the next start in this process repair this member. Another process must prove its address again. */
+    void rolledBack(String reason) {
+        unusable = reason;
+    }
+
     /** Makes the next start ask whether a repair or an operator has removed this member. */
     public void removed() {
         unusable = "this member's ID has been removed from the cluster";

@@ -28,6 +28,7 @@ public final class DataDirectory implements AutoCloseable {
     static final String LOCK = "lock";
     static final String JOINS_RESTORE = "joins-restore";
     static final String LAST_COMMAND = "last-command";
+    static final String FLOORS = "floors";
 
     private final Path path;
     private final Path member;
@@ -234,6 +235,11 @@ public final class DataDirectory implements AutoCloseable {
     /** Returns the subdirectory that holds all of Quoin's files. */
     public Path member() {
         return member;
+    }
+
+    /** Returns the file for the log floors of the peers. */
+    public Path floors() {
+        return member.resolve(FLOORS);
     }
 
     /** Returns the directory of the storage backend, creating it if necessary. */

@@ -31,6 +31,7 @@ final class ForeignFiles {
             DataDirectory.IDENTITY_DRAFT,
             DataDirectory.JOINS_RESTORE,
             DataDirectory.LAST_COMMAND,
+            DataDirectory.FLOORS,
             "forced",
             "quota");
 

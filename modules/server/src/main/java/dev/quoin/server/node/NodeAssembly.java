@@ -304,7 +304,16 @@ final class NodeAssembly implements AutoCloseable {
         return new Node(
                 NodeConfigs.node(
                         options, observing, plan.identity(), home.directoryId(), storeHeapBytes(), quota(home)),
-                new NodeEnvironment(componentHost, store, hub, plan.known(), audit, tracing, backup(), authenticator),
+                new NodeEnvironment(
+                        componentHost,
+                        store,
+                        hub,
+                        plan.known(),
+                        audit,
+                        tracing,
+                        backup(),
+                        authenticator,
+                        home.directory().floors()),
                 machine -> engine(home, hub, machine));
     }
 

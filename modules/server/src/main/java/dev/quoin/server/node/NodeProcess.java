@@ -5,6 +5,7 @@ import dev.quoin.api.config.ConfigValues;
 import dev.quoin.api.peer.ClusterException;
 import dev.quoin.api.storage.StorageException;
 import dev.quoin.api.transport.TransportException;
+import dev.quoin.core.peer.RollbackGuard;
 import dev.quoin.node.start.DataVerdicts;
 import dev.quoin.node.start.NotStartedException;
 import dev.quoin.node.start.RepairState;
@@ -166,17 +167,24 @@ public final class NodeProcess {
         CompletableFuture<Void> ready = new CompletableFuture<>();
         CompletableFuture<Void> removed = new CompletableFuture<>();
         CompletableFuture<String> diverged = new CompletableFuture<>();
+        CompletableFuture<RollbackGuard.Refusal> refused = new CompletableFuture<>();
         node.whenReady(() -> ready.complete(null));
         node.whenRemoved(() -> removed.complete(null));
         node.node().whenDiverged(diverged::complete);
+        node.node().whenRefused(refused::complete);
         node.whenDirectoryIdMismatch(removed::completeExceptionally);
         // Also wait for a signal, so that a node can be stopped while it is still waiting for its cluster.
-        awaitAny(ready, removed, diverged, signal.received());
-        List<InetSocketAddress> addresses = ready.isDone() && !diverged.isDone() ? node.serve() : List.of();
+        awaitAny(ready, removed, diverged, refused, signal.received());
+        List<InetSocketAddress> addresses =
+                ready.isDone() && !diverged.isDone() && !refused.isDone() ? node.serve() : List.of();
         if (!addresses.isEmpty()) {
             ServiceManager.ready();
         }
-        awaitAny(removed, diverged, signal.received());
+        awaitAny(removed, diverged, refused, signal.received());
+        if (refused.isDone()) {
+            DataVerdicts.requireRepair(refused.join(), repair);
+            return Ending.REPAIR;
+        }
         if (diverged.isDone()) {
             DataVerdicts.requireRepair(node.node(), diverged.join(), repair);
             return Ending.REPAIR;

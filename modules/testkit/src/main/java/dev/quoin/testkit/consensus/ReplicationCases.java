@@ -2,7 +2,10 @@ package dev.quoin.testkit.consensus;
 
 import static dev.quoin.testkit.consensus.EngineCases.awaitOtherLeader;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.quoin.api.consensus.ConsensusNode;
+import dev.quoin.api.consensus.LogExtent;
 import dev.quoin.api.peer.ClusterException.Reason;
 import dev.quoin.api.peer.Completion;
 import java.nio.charset.StandardCharsets;
@@ -29,6 +32,35 @@ public interface ReplicationCases extends EngineCases {
                 assertThat(member.node().isReadSafeNow()).isFalse();
             }
         }
+    }
+
+    @Test
+    default void logNeverEndsBeforeItsDurableIndexAfterPowerLoss() {
+        SimCluster cluster = started(1, 3);
+        SimMember slow = cluster.member(3);
+        assumeTrue(slow.node().logExtent().isPresent(), "the engine does not report the extent of its log");
+        long highest = 0;
+        for (int round = 0; round < 10; round++) {
+            cluster.awaitKnownLeader();
+            cluster.proposeAndAwait(cluster.awaitLeader(), "synced " + round);
+            // The other two members commit entries that this one has received, but not synced.
+            slow.host().disk().stallSyncsUntil(cluster.simulation().now() + SimCluster.PATIENCE.toNanos());
+            cluster.propose(cluster.awaitLeader(), "not synced " + round);
+            cluster.simulation().runFor(Duration.ofSeconds(2));
+            LogExtent before = slow.node().logExtent().orElseThrow();
+            highest = Math.max(highest, before.durableIndex());
+
+            slow.crash();
+            slow.host().disk().stallSyncsUntil(0);
+            ConsensusNode restarted = slow.open();
+
+            LogExtent after = restarted.logExtent().orElseThrow();
+            assertThat(after.lastIndex()).as("the last index").isGreaterThanOrEqualTo(highest);
+            assertThat(after.lastTerm()).as("the last term").isGreaterThanOrEqualTo(before.durableTerm());
+            restarted.start();
+            cluster.awaitAgreement();
+        }
+        assertThat(highest).as("the highest durable index").isPositive();
     }
 
     @Test

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.BeforeEach;
  * implemented interfaces, grouped by topic; {@code docs/spi/peer-transport.md} specifies the rules.
  */
 public abstract class PeerTransportConformance
-        implements PeerMessageCases, PeerSnapshotCases, PeerQuestionCases, PeerAgentCases {
+        implements PeerMessageCases, PeerSnapshotCases, PeerQuestionCases, PeerAgentCases, PeerGreetingCases {
     private PeerHarness harness;
 
     /** Constructor for subclasses. */

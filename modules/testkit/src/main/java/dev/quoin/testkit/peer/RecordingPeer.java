@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 
@@ -18,13 +19,33 @@ import java.util.concurrent.LinkedBlockingQueue;
  * fails, and {@code silent} never responds.
  */
 final class RecordingPeer implements PeerHandler {
+    /** The handler refuses a stream with this greeting. */
+    static final String REFUSED_GREETING = "copy";
+
+    /** The contract's limit, less the suffix of a member that dials. */
+    static final int LONGEST_GREETING = 250;
+
     final BlockingQueue<byte[]> messages = new LinkedBlockingQueue<>();
     final BlockingQueue<byte[]> ofEtcds = new LinkedBlockingQueue<>();
     final BlockingQueue<Long> unreachable = new LinkedBlockingQueue<>();
     final BlockingQueue<Long> exits = new LinkedBlockingQueue<>();
     final BlockingQueue<String> removals = new LinkedBlockingQueue<>();
     final BlockingQueue<String> snapshots = new LinkedBlockingQueue<>();
+    final BlockingQueue<String> greetings = new LinkedBlockingQueue<>();
     volatile boolean refusesSnapshots;
+    volatile String greeting = "hello";
+
+    @Override
+    public byte[] greeting(long to, boolean dials) {
+        return PeerCases.bytes(greeting + (dials ? " dials" : ""));
+    }
+
+    @Override
+    public Optional<String> greeted(long from, Handshake handshake, byte[] bytes) {
+        String text = new String(bytes, StandardCharsets.UTF_8);
+        greetings.add(handshake + " from " + from + ": " + text);
+        return text.startsWith(REFUSED_GREETING) ? Optional.of("it is a copy") : Optional.empty();
+    }
 
     @Override
     public void received(long from, byte[] message) {

@@ -10,6 +10,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
@@ -20,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 public final class SimNetwork {
     private final Simulation simulation;
     private final RandomGenerator random;
-    private final Map<Long, SimPeerTransport> members = new HashMap<>();
+    private final Map<Long, SimPeerTransport> members = new TreeMap<>();
     private final Set<Link> cut = new HashSet<>();
     private final Set<Long> etcds = new HashSet<>();
     private long leastDelayNanos = 200_000;
@@ -50,10 +51,23 @@ public final class SimNetwork {
      * if any.
      */
     public PeerTransport connect(long memberId) {
-        disconnect(memberId);
-        SimPeerTransport transport = new SimPeerTransport(this, memberId);
-        members.put(memberId, transport);
+        return connectCopy(memberId, memberId);
+    }
+
+    /**
+     * Returns the transport for a second process of a member, which its peers cannot dial. The other methods of this
+     * class take its address in place of a member ID.
+     */
+    public PeerTransport connectCopy(long memberId, long address) {
+        disconnect(address);
+        SimPeerTransport transport = new SimPeerTransport(this, memberId, address);
+        members.put(address, transport);
         return transport;
+    }
+
+    /** Opens the streams that have become possible, as the dialing of real transports would. */
+    void redial() {
+        members.values().forEach(SimPeerTransport::dial);
     }
 
     /** Disconnects a member whose process has exited. */
@@ -167,11 +181,12 @@ public final class SimNetwork {
     /** Restores all links that were cut. */
     public void mend() {
         cut.clear();
+        redial();
     }
 
     /** Restores all links, and turns off loss, duplication and reordering. */
     public void heal() {
-        cut.clear();
+        mend();
         loss = 0;
         duplication = 0;
         stragglers = 0;

@@ -17,14 +17,20 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /** The simulated peer transport of one member process. */
 final class SimPeerTransport implements PeerTransport {
+    final SimStreams streams;
     private final SimNetwork network;
     private final long ownId;
+
+    /** The process's place in the network. It is the member ID, unless the process is a copy. */
+    private final long address;
+
     private final Map<Path, Long> lastArrival = new HashMap<>();
-    private final Set<Long> dialled = new HashSet<>();
+    private final Set<Long> dialled = new TreeSet<>();
     private final Set<Long> removed = new HashSet<>();
     private @Nullable PeerHandler handler;
     private boolean dead;
@@ -32,20 +38,30 @@ final class SimPeerTransport implements PeerTransport {
 
     private record Path(long to, Lane lane) {}
 
-    SimPeerTransport(SimNetwork network, long ownId) {
+    SimPeerTransport(SimNetwork network, long ownId, long address) {
         this.network = network;
         this.ownId = ownId;
+        this.address = address;
+        this.streams = new SimStreams(network, this);
     }
 
     @Override
     public void start(PeerHandler newHandler) {
         handler = newHandler;
+        network.redial();
+    }
+
+    void dial() {
+        if (handler != null) {
+            dialled.forEach(streams::open);
+        }
     }
 
     @Override
     public void setPeer(long memberId, List<URI> urls) {
         removed.remove(memberId);
         dialled.add(memberId);
+        dial();
     }
 
     @Override
@@ -86,7 +102,7 @@ final class SimPeerTransport implements PeerTransport {
     /** Reports a reachable member as connected since the start of the simulation. */
     @Override
     public long activeNanos(long memberId) {
-        return receiver(memberId) == null ? -1 : Long.MAX_VALUE;
+        return streams.isConnected(memberId) ? Long.MAX_VALUE : -1;
     }
 
     private void deliverLater(long to, Lane lane, PeerLanguage language, byte[] bytes) {
@@ -100,17 +116,18 @@ final class SimPeerTransport implements PeerTransport {
             arrival = Math.max(arrival, lastArrival.getOrDefault(new Path(to, lane), 0L) + 1);
             lastArrival.put(new Path(to, lane), arrival);
         }
-        PeerHandler connected = receiver(to);
+        SimPeerTransport connected = streams.open(to);
         network.simulation().after(Duration.ofNanos(arrival - now + network.nextStraggle()), () -> {
-            PeerHandler receiver = receiver(to);
+            PeerHandler receiver = connected != null && reaches(connected) ? connected.handler : null;
             // A connection does not outlive the process at either end.
-            if (receiver == null || receiver != connected) {
+            if (connected == null || receiver == null) {
                 return;
             }
-            if (hasForgotten(to)) {
+            if (connected.hasRemoved(ownId)) {
                 tellRemoved();
             } else {
-                introduce(to);
+                // A real member advertises its URLs when it dials.
+                connected.dialled.add(ownId);
                 handOver(receiver, language, bytes);
             }
         });
@@ -130,17 +147,26 @@ final class SimPeerTransport implements PeerTransport {
         }
     }
 
-    /** Makes this member's URLs known to the peer. A real member advertises its URLs when it dials. */
-    private void introduce(long to) {
-        SimPeerTransport other = network.member(to);
-        if (other != null) {
-            other.dialled.add(ownId);
-        }
+    long memberId() {
+        return ownId;
     }
 
-    private boolean hasForgotten(long to) {
-        SimPeerTransport other = network.member(to);
-        return other != null && other.removed.contains(ownId);
+    boolean isCopy() {
+        return address != ownId;
+    }
+
+    @Nullable
+    PeerHandler handler() {
+        return handler;
+    }
+
+    boolean hasRemoved(long memberId) {
+        return removed.contains(memberId);
+    }
+
+    /** Returns true if both processes run, and the link to the other one is not cut. */
+    boolean reaches(SimPeerTransport other) {
+        return !dead && other.handler != null && !network.isCut(address, other.address);
     }
 
     void tellExited(long memberId) {
@@ -161,7 +187,7 @@ final class SimPeerTransport implements PeerTransport {
     @Nullable
     PeerHandler receiver(long to) {
         SimPeerTransport other = network.member(to);
-        return dead || other == null || network.isCut(ownId, to) ? null : other.handler;
+        return other != null && reaches(other) ? other.handler : null;
     }
 
     @Override
@@ -210,7 +236,7 @@ final class SimPeerTransport implements PeerTransport {
     }
 
     boolean isReachedFrom(long other) {
-        return !dead && !network.isCut(other, ownId);
+        return !dead && !network.isCut(other, address);
     }
 
     boolean hasProcessEnded() {

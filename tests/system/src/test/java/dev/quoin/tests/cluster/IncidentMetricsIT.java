@@ -38,7 +38,6 @@ import dev.quoin.tests.harness.Peer;
 import dev.quoin.tests.harness.Poll;
 import dev.quoin.tests.harness.Programs;
 import dev.quoin.tests.harness.ServerProgram;
-import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Collections;
@@ -117,7 +116,7 @@ class IncidentMetricsIT {
             }
 
             follower.gate().refuse(port -> true);
-            majority.forEach(member -> member.gate().refuse(port -> !connects(majority, port, member.gate())));
+            majority.forEach(member -> member.gate().admitOnly(majority));
             expectAlone(store + ", partition, minority", List.of(follower), program);
             expect(store + ", partition, majority", majority, with(WRITING, SEND_FAILURES));
             Metrics partitioned = scrape(follower);
@@ -224,18 +223,6 @@ class IncidentMetricsIT {
                         "--inject=fsync,fdatasync:delay_enter=600ms",
                         "--attach=" + member.node().pid()))
                 .background();
-    }
-
-    /** Returns true if one of the members owns the connection from a source port to a gate. */
-    private static boolean connects(List<Member> members, int port, PeerGate gate) {
-        String filter =
-                "sport = :" + port + " and dport = :" + URI.create(gate.url()).getPort();
-        String owners = new Command(List.of("ss", "--tcp", "--numeric", "--processes", filter))
-                .run("", Eventually.TIMEOUT)
-                .expectSuccess()
-                .text();
-        return members.stream()
-                .anyMatch(member -> owners.contains("pid=" + member.node().pid() + ","));
     }
 
     private static void fill(Member member) {

@@ -1,5 +1,6 @@
 package dev.quoin.tests.cluster;
 
+import dev.quoin.tests.harness.Command;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -54,6 +55,22 @@ final class PeerGate implements AutoCloseable {
     synchronized void refuse(IntPredicate sourcePorts) {
         refused = sourcePorts;
         closeAll();
+    }
+
+    /** Closes all connections, and from now on also each new one that is not from the given members. Needs ss. */
+    void admitOnly(List<Member> members) {
+        refuse(port -> !isDialedBy(members, port));
+    }
+
+    /** Returns true if one of the members owns the connection from a source port to this gate. */
+    private boolean isDialedBy(List<Member> members, int port) {
+        String filter = "sport = :" + port + " and dport = :" + listener.getLocalPort();
+        String owners = new Command(List.of("ss", "--tcp", "--numeric", "--processes", filter))
+                .run("", Eventually.TIMEOUT)
+                .expectSuccess()
+                .text();
+        return members.stream()
+                .anyMatch(member -> owners.contains("pid=" + member.node().pid() + ","));
     }
 
     /** Cuts the link after the given number of additional bytes. */

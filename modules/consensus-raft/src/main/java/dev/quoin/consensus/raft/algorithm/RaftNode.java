@@ -299,6 +299,19 @@ public final class RaftNode {
         return raft.log.stableIndex();
     }
 
+    /**
+     * Returns the highest index that is both committed and durable on this member, or 0 while a snapshot is being
+     * written.
+     */
+    public long durableCommit() {
+        return raft.log.hasPendingSnapshot() ? 0 : Math.min(raft.log.stableIndex(), raft.log.committed());
+    }
+
+    /** Returns the term at an index from {@code firstIndex() - 1} to {@code lastIndex()}, and otherwise -1. */
+    public long termAt(long index) {
+        return raft.log.term(index);
+    }
+
     /** Returns the first index that a follower can get without a snapshot. */
     public long firstIndex() {
         return raft.log.firstIndex();

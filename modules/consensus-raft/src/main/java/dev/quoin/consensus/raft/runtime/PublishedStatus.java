@@ -1,6 +1,7 @@
 package dev.quoin.consensus.raft.runtime;
 
 import dev.quoin.api.consensus.ConsensusStatus;
+import dev.quoin.api.consensus.LogExtent;
 import dev.quoin.api.consensus.Membership;
 import dev.quoin.api.consensus.Priority;
 import dev.quoin.consensus.raft.algorithm.RaftNode;
@@ -32,6 +33,7 @@ final class PublishedStatus {
     private boolean alone;
     private MatchIndexes matches = new MatchIndexes(0, new long[0]);
     private volatile ConsensusStatus status;
+    private volatile LogExtent extent;
     private volatile boolean readSafe;
     private volatile boolean isolated;
     private volatile String trouble = "";
@@ -61,6 +63,7 @@ final class PublishedStatus {
                 log.bytes(),
                 membership,
                 Map.of());
+        this.extent = new LogExtent(log.lastIndex(), Math.max(0, log.term(log.lastIndex())), 0, 0);
         LoggedChanges.after(log, status.commitIndex()).forEach(this::appended);
     }
 
@@ -110,6 +113,16 @@ final class PublishedStatus {
         if (status.appliedIndex() >= lastChange) {
             applied = index;
         }
+    }
+
+    LogExtent extent() {
+        return extent;
+    }
+
+    /** Publishes the log's extent. Called on each tick, because peers do not need it for each entry. */
+    void publishExtent(RaftNode node) {
+        long durable = node.durableCommit();
+        extent = new LogExtent(node.lastIndex(), node.lastTerm(), durable, Math.max(0, node.termAt(durable)));
     }
 
     /** Returns the reason why this member is not participating, or an empty string. */

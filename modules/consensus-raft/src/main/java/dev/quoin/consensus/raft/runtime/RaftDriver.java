@@ -152,6 +152,7 @@ final class RaftDriver {
         transfers.tick(now);
         snapshots.tick(now);
         published.logOverloadChange();
+        published.publishExtent(node);
         if (node.committed() != writtenCommit) {
             writtenCommit = node.committed();
             work.writeCommit();

@@ -3,6 +3,7 @@ package dev.quoin.consensus.raft.runtime;
 import dev.quoin.api.consensus.ConsensusContext;
 import dev.quoin.api.consensus.ConsensusNode;
 import dev.quoin.api.consensus.ConsensusStatus;
+import dev.quoin.api.consensus.LogExtent;
 import dev.quoin.api.consensus.MemberChange;
 import dev.quoin.api.consensus.Membership;
 import dev.quoin.api.consensus.Priority;
@@ -22,6 +23,7 @@ import dev.quoin.consensus.raft.runtime.snapshot.SnapshotSpool;
 import dev.quoin.consensus.raft.runtime.snapshot.SnapshotStage;
 import dev.quoin.consensus.raft.wal.LogStore;
 import java.io.IOException;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -189,6 +191,11 @@ final class RaftMember implements ConsensusNode {
     @Override
     public ConsensusStatus status() {
         return published.status();
+    }
+
+    @Override
+    public Optional<LogExtent> logExtent() {
+        return Optional.of(published.extent());
     }
 
     @Override

@@ -1,5 +1,7 @@
 package dev.quoin.transport.grpc.peer.accept;
 
+import dev.quoin.api.peer.PeerHandler;
+import dev.quoin.api.peer.PeerHandler.Handshake;
 import dev.quoin.compress.Chunks;
 import dev.quoin.transport.grpc.peer.stream.Grpc;
 import dev.quoin.transport.grpc.peer.stream.Grpc.Ending;
@@ -13,6 +15,7 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.SocketAddress;
 import java.util.Objects;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,6 +26,9 @@ final class AcceptedStream extends StreamEnd {
     private final Reception reception;
     private final Greeting greeting;
     private @Nullable Purpose purpose;
+
+    /** The handler's greeting, which the response carries even if the handler has refused the stream. */
+    private byte[] ownGreeting = new byte[0];
 
     /** The handler for one kind of stream. */
     interface Purpose {
@@ -65,7 +71,7 @@ final class AcceptedStream extends StreamEnd {
             String path = String.valueOf(headers.path());
             Ending refusal = path.startsWith(Grpc.CALL)
                     ? reception.gate().checkCall(hello, address)
-                    : reception.gate().check(hello, address);
+                    : reception.gate().check(hello, address, () -> exchangeGreetings(hello, path, headers));
             if (refusal == null) {
                 purpose = reception.purpose(path, hello, stream);
                 refusal = purpose == null ? new Ending(Ending.UNIMPLEMENTED, "unknown method " + path, "") : null;
@@ -74,18 +80,28 @@ final class AcceptedStream extends StreamEnd {
                 greeting.accepted();
                 accept(stream, hello, path);
             } else {
-                end(stream, refusal, false);
+                end(stream, refusal);
             }
         } catch (IOException e) {
             reception.gate().notAPeer(host(stream.parent().remoteAddress()), String.valueOf(e.getMessage()));
-            end(stream, new Ending(Ending.FAILED_PRECONDITION, String.valueOf(e.getMessage()), ""), false);
+            end(stream, new Ending(Ending.FAILED_PRECONDITION, String.valueOf(e.getMessage()), ""));
             greeting.missing();
         }
     }
 
+    private Optional<String> exchangeGreetings(Hello hello, String path, Http2Headers request) {
+        if (!path.equals(Grpc.MESSAGES)) {
+            return Optional.empty();
+        }
+        PeerHandler handler = reception.handler();
+        Optional<String> refusal = handler.greeted(hello.from(), Handshake.INBOUND, Hello.greeting(request));
+        ownGreeting = handler.greeting(hello.from(), false);
+        return refusal;
+    }
+
     private void accept(Channel stream, Hello hello, String path) {
         Purpose accepted = purpose;
-        Http2Headers response = Grpc.accepted();
+        Http2Headers response = Hello.withGreeting(Grpc.accepted(), ownGreeting);
         boolean compresses = path.equals(Grpc.MESSAGES) && reception.settings().compresses() && Chunks.isAvailable();
         if (compresses) {
             Grpc.permitCompression(response);
@@ -106,15 +122,18 @@ final class AcceptedStream extends StreamEnd {
         }
     }
 
-    private void end(Channel stream, Ending ending, boolean begun) {
+    private void end(Channel stream, Ending refusal) {
         end();
-        finish(stream, ending, begun);
+        finish(stream, Hello.withGreeting(Grpc.ending(refusal, false), ownGreeting));
     }
 
     /** Ends a stream. May be called on any thread. */
     static void finish(Channel stream, Ending ending, boolean begun) {
-        stream.writeAndFlush(new DefaultHttp2HeadersFrame(Grpc.ending(ending, begun), true))
-                .addListener(written -> stream.close());
+        finish(stream, Grpc.ending(ending, begun));
+    }
+
+    private static void finish(Channel stream, Http2Headers last) {
+        stream.writeAndFlush(new DefaultHttp2HeadersFrame(last, true)).addListener(written -> stream.close());
     }
 
     private static String address(Channel stream) {

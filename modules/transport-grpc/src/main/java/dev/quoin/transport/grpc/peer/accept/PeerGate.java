@@ -5,8 +5,10 @@ import dev.quoin.api.peer.MemberIdentity;
 import dev.quoin.transport.grpc.peer.stream.EtcdLogLines;
 import dev.quoin.transport.grpc.peer.stream.Grpc;
 import dev.quoin.transport.grpc.peer.stream.Hello;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -44,9 +46,16 @@ public final class PeerGate {
         removed.remove(member);
     }
 
-    /** Returns the reason for refusing a message or snapshot stream, or null to accept it. */
-    Grpc.@Nullable Ending check(Hello hello, String address) {
+    /**
+     * Returns the reason for refusing a message or snapshot stream, or null to accept it.
+     *
+     * @param handlersRefusal called only for a member of this cluster
+     */
+    Grpc.@Nullable Ending check(Hello hello, String address, Supplier<Optional<String>> handlersRefusal) {
         Grpc.Ending why = refusal(hello);
+        if (why == null) {
+            why = handlersRefusal.get().map(PeerGate::refused).orElse(null);
+        }
         return logRefusal(hello, address, why);
     }
 

@@ -53,6 +53,10 @@ public final class Reception {
         this.maxMessageBytes = maxMessageBytes;
     }
 
+    PeerHandler handler() {
+        return handler;
+    }
+
     PeerGate gate() {
         return gate;
     }

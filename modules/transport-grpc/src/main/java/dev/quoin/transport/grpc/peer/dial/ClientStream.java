@@ -55,13 +55,22 @@ abstract class ClientStream extends StreamEnd {
                 .addListener(opened -> {
                     if (opened.isSuccess()) {
                         Channel stream = (Channel) opened.getNow();
-                        Http2Headers headers = hello.headers(path, Dialler.authority(url), ListenUrl.isTls(url));
+                        Http2Headers headers = Hello.withGreeting(
+                                hello.headers(path, Dialler.authority(url), ListenUrl.isTls(url)), greeting());
                         stream.writeAndFlush(new DefaultHttp2HeadersFrame(headers));
                     } else {
                         fail(TlsFailure.text(opened.cause()));
                     }
                 });
     }
+
+    /** Returns the handler's greeting for the request. */
+    byte[] greeting() {
+        return new byte[0];
+    }
+
+    /** Called with a response that ends the stream without having accepted it. */
+    void refused(Http2Headers response) {}
 
     private void tooLate(Channel connection) {
         if (!begun) {
@@ -87,6 +96,9 @@ abstract class ClientStream extends StreamEnd {
         Grpc.Ending last = Grpc.endingIn(headers);
         if (last != null) {
             ending = last;
+            if (first) {
+                refused(headers);
+            }
         } else if (first) {
             accepted(context.channel(), headers);
         }

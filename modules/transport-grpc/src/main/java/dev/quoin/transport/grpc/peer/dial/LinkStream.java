@@ -1,11 +1,13 @@
 package dev.quoin.transport.grpc.peer.dial;
 
+import dev.quoin.api.peer.PeerHandler.Handshake;
 import dev.quoin.transport.grpc.peer.stream.Grpc;
 import dev.quoin.transport.grpc.peer.stream.Hello;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.handler.codec.http2.Http2Headers;
 import java.time.Duration;
+import java.util.Optional;
 
 /**
  * The HTTP/2 stream of a link. The link uses the stream until the stream ends or the connection switches to plain
@@ -26,7 +28,24 @@ final class LinkStream extends ClientStream {
     }
 
     @Override
+    byte[] greeting() {
+        return link.greeting(connection);
+    }
+
+    @Override
+    void refused(Http2Headers response) {
+        // The result does not matter, because the stream has ended anyway.
+        link.greeted(Handshake.REFUSED, Hello.greeting(response));
+    }
+
+    @Override
     void accepted(Channel stream, Http2Headers response) {
+        Optional<String> refusal = link.greeted(Handshake.OUTBOUND, Hello.greeting(response));
+        if (refusal.isPresent()) {
+            end();
+            link.failed(connection, refusal.get());
+            return;
+        }
         link.accepted(Grpc.permitsCompression(response));
         if (Grpc.isPlain(response)) {
             // The switch to plain framing ends this stream, which is not a failure.

@@ -1,5 +1,6 @@
 package dev.quoin.transport.grpc.peer.dial;
 
+import dev.quoin.api.peer.PeerHandler.Handshake;
 import dev.quoin.api.peer.PeerTransport.Lane;
 import dev.quoin.net.tls.TlsFailure;
 import dev.quoin.transport.grpc.peer.stream.Hello;
@@ -281,6 +282,15 @@ final class PeerLink {
         if (!closed && offersDialBack(connection)) {
             shared.dialBack().requested(connection, request);
         }
+    }
+
+    byte[] greeting(Connection connection) {
+        return shared.handler().greeting(peer.id(), !connection.isReverse);
+    }
+
+    /** Returns the handler's reason for refusing the process that has responded, if there is one. */
+    Optional<String> greeted(Handshake handshake, byte[] greeting) {
+        return shared.handler().greeted(peer.id(), handshake, greeting);
     }
 
     /** Called when the peer has accepted the handshake of a new connection. */

@@ -32,7 +32,8 @@ public final class RemotePeer {
     private static final long START_NANOS = 30_000_000_000L;
 
     /** Matches the errors that waiting does not resolve. */
-    private static final Pattern MISTAKE = Pattern.compile("certificate|TLS|mismatch|removed|not supported");
+    private static final Pattern MISTAKE =
+            Pattern.compile("certificate|TLS|mismatch|removed|not supported|rolled back");
 
     private final LinkContext shared;
     private final long id;

@@ -46,6 +46,7 @@ public record Hello(
     private static final AsciiString TO = AsciiString.cached("quoin-to");
     private static final AsciiString LANE = AsciiString.cached("quoin-lane");
     private static final AsciiString URLS = AsciiString.cached("quoin-from-urls");
+    private static final AsciiString GREETING = AsciiString.cached("quoin-greeting");
     private static final AsciiString DIAL_BACK = AsciiString.cached("quoin-dial-back");
 
     /** Returns the handshake for a peer RPC or a snapshot. */
@@ -129,6 +130,22 @@ public record Hello(
             }
         }
         return urls;
+    }
+
+    /** Adds a handler's greeting to the headers of a request or a response. */
+    public static Http2Headers withGreeting(Http2Headers headers, byte[] greeting) {
+        return greeting.length == 0
+                ? headers
+                : headers.set(GREETING, HexFormat.of().formatHex(greeting));
+    }
+
+    /** Returns the greeting in the headers of a request or a response, or an empty array if they have no valid one. */
+    public static byte[] greeting(Http2Headers headers) {
+        try {
+            return HexFormat.of().parseHex(headers.get(GREETING, ""));
+        } catch (IllegalArgumentException e) {
+            return new byte[0];
+        }
     }
 
     public static String hex(long id) {

@@ -1,0 +1,123 @@
+package dev.quoin.core.peer;
+
+import dev.quoin.api.host.Disk;
+import dev.quoin.api.host.DiskFile;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.zip.CRC32C;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Stores log floors across restarts; see docs/internals/formats.md. A lost or outdated floor refuses no member wrongly,
+ * so a damaged row is skipped and a failed write is only logged. The file is overwritten in place, and no row spans two
+ * sectors, so a crash leaves each row either old or new. Used by one thread at a time.
+ */
+final class FloorFile {
+    private static final Logger LOG = LoggerFactory.getLogger(FloorFile.class);
+    private static final byte VERSION = 1;
+    private static final int ROW_BYTES = 64;
+    private static final int CRC_AT = ROW_BYTES - Integer.BYTES;
+    private static final int MAX_ROWS = 1024;
+
+    private final Disk disk;
+    private final @Nullable Path path;
+    private final long ownDirectoryId;
+    private boolean hasDurableName;
+    private boolean warned;
+
+    /**
+     * A floor of one member.
+     *
+     * @param witness the member to which the floor was reported
+     */
+    record Row(long memberId, long witness, LogFloor floor) {}
+
+    /**
+     * Creates an instance without accessing the disk.
+     *
+     * @param path the file, or null to store nothing
+     */
+    FloorFile(Disk disk, @Nullable Path path, long ownDirectoryId) {
+        this.disk = disk;
+        this.path = path;
+        this.ownDirectoryId = ownDirectoryId;
+    }
+
+    /** Returns the intact rows that were written in this data directory. */
+    List<Row> read() {
+        List<Row> rows = new ArrayList<>();
+        if (path == null || !disk.exists(path)) {
+            return rows;
+        }
+        int damaged = 0;
+        try (DiskFile file = disk.openForRead(path)) {
+            ByteBuffer row = ByteBuffer.allocate(ROW_BYTES);
+            for (long i = 0; i < MAX_ROWS && file.read(row.clear(), i * ROW_BYTES) == ROW_BYTES; i++) {
+                if (row.getInt(CRC_AT) != crc(row.array()) || row.flip().get() != VERSION) {
+                    damaged++;
+                } else if (row.getLong() == ownDirectoryId) {
+                    rows.add(new Row(row.getLong(), row.getLong(), LogFloor.read(row)));
+                }
+            }
+        } catch (IOException e) {
+            warn("cannot read the log floors", e.toString());
+        }
+        if (damaged > 0) {
+            warn("ignoring log floors that are damaged or have an unknown version", damaged + " rows");
+        }
+        return rows;
+    }
+
+    /** Replaces the rows durably, and returns false if that failed. */
+    boolean write(List<Row> rows) {
+        if (path == null) {
+            return true;
+        }
+        ByteBuffer content = ByteBuffer.allocate(rows.size() * ROW_BYTES);
+        rows.forEach(row -> content.put(encode(row)));
+        try (DiskFile file = disk.open(path)) {
+            file.write(content.flip(), 0);
+            if (file.size() > content.capacity()) {
+                file.setSize(content.capacity());
+            }
+            file.sync();
+            if (!hasDurableName) {
+                disk.syncDirectory(Objects.requireNonNull(path.toAbsolutePath().getParent()));
+                hasDurableName = true;
+            }
+            warned = false;
+            return true;
+        } catch (IOException e) {
+            if (!warned) {
+                warned = true;
+                warn("cannot save the log floors", e.toString());
+            }
+            return false;
+        }
+    }
+
+    private byte[] encode(Row row) {
+        ByteBuffer bytes = ByteBuffer.allocate(ROW_BYTES)
+                .put(VERSION)
+                .putLong(ownDirectoryId)
+                .putLong(row.memberId())
+                .putLong(row.witness());
+        return row.floor().writeTo(bytes).putInt(CRC_AT, crc(bytes.array())).array();
+    }
+
+    private static int crc(byte[] row) {
+        CRC32C crc = new CRC32C();
+        crc.update(row, 0, CRC_AT);
+        return (int) crc.getValue();
+    }
+
+    private void warn(String message, String error) {
+        LOG.atWarn().addKeyValue("path", path).addKeyValue("error", error).log(message);
+    }
+}

@@ -1,0 +1,296 @@
+package dev.quoin.core.peer;
+
+import dev.quoin.api.consensus.ConsensusNode;
+import dev.quoin.api.consensus.ConsensusStatus;
+import dev.quoin.api.consensus.LogExtent;
+import dev.quoin.api.consensus.Membership;
+import dev.quoin.api.host.Agent;
+import dev.quoin.api.host.Host;
+import dev.quoin.api.peer.PeerHandler.Handshake;
+import dev.quoin.api.peer.PeerLanguage;
+import dev.quoin.core.cluster.MemberInfo;
+import dev.quoin.core.peer.FloorFile.Row;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Keeps copied and rolled-back data directories out of the cluster. Such a directory has the right ID, but has
+ * forgotten entries and votes. docs/internals/copies.md has the safety argument. The invariants are:
+ *
+ * <ul>
+ *   <li>A floor is at most what its member has synced, so the floor never refuses a directory that kept its data.
+ *   <li>No message stream opens to or from a process whose log ends before its floor.
+ *   <li>While this member's streams lead to one process, no other process of that member can open a stream.
+ *   <li>Once a process knows that it is behind its floor, it takes no more messages, also after a restart.
+ * </ul>
+ *
+ * <p>The transport's threads check handshakes and record reports. This class's own agent sends reports and writes the
+ * file, so a stalled disk delays no other task.
+ */
+public final class RollbackGuard implements AutoCloseable {
+    private static final String CAUSE = "is a copy or was rolled back";
+    private static final int TICKS_PER_ELECTION = 5;
+    private static final int INBOX = 16;
+
+    /** The time in which a peer redials a member's URL. */
+    private static final Duration REDIAL = Duration.ofSeconds(5);
+
+    private final Host host;
+    private final MemberInfo self;
+    private final Options options;
+    private final ConsensusNode consensus;
+    private final PeerHub peers;
+    private final DirectoryIdGuard directories;
+    private final Runnable advanceLog;
+    private final LogFloors floors;
+    private final long processId;
+    private final long commitAtStart;
+
+    /** For each member, the process that accepted this member's latest stream, if it sent a greeting. */
+    private final Map<Long, Greeting> reached = new ConcurrentHashMap<>();
+
+    private final CompletableFuture<Refusal> refusal = new CompletableFuture<>();
+    private volatile boolean behind;
+    private volatile boolean wasDialed;
+    private volatile boolean sawDuplicate;
+
+    private volatile @Nullable Agent agent;
+    private LogFloor reported = LogFloor.NONE;
+    private long ticks;
+    private @Nullable Long behindSince;
+
+    /**
+     * The settings of a guard.
+     *
+     * @param file the file for the floors, or null to keep them only in memory
+     * @param repairs true if automatic repair is on
+     */
+    public record Options(@Nullable Path file, Duration electionTimeout, boolean repairs) {}
+
+    /**
+     * The verdict that this member's data directory must not be used.
+     *
+     * @param reason one line for the operator
+     * @param isAtOwnAddress true if a peer has dialed this process at the member's URL, so it is not a second process
+     */
+    public record Refusal(String reason, boolean isAtOwnAddress) {}
+
+    /**
+     * Creates a guard, and reads its file. The engine must support {@link ConsensusNode#logExtent}.
+     *
+     * @param advanceLog proposes an entry that changes nothing; must not block
+     */
+    public RollbackGuard(
+            Host host,
+            MemberInfo self,
+            Options options,
+            ConsensusNode consensus,
+            PeerHub peers,
+            DirectoryIdGuard directories,
+            Runnable advanceLog) {
+        this.host = host;
+        this.self = self;
+        this.options = options;
+        this.consensus = consensus;
+        this.peers = peers;
+        this.directories = directories;
+        this.advanceLog = advanceLog;
+        floors =
+                new LogFloors(new FloorFile(host.disk(), options.file(), self.directoryId()), self.id(), host.meters());
+        processId = host.random("process-id").nextLong();
+        commitAtStart = consensus.status().commitIndex();
+        behind = refusesOwnLog(floors.of(self.id()));
+    }
+
+    /** Starts to report and save floors. */
+    public void start() {
+        Agent started = host.startAgent("floors", INBOX, () -> {});
+        agent = started;
+        started.offer(() -> tick(started));
+    }
+
+    /** Runs a task when this member must stop, because its log is behind its floor. The task must not block. */
+    public void whenRefused(Consumer<Refusal> task) {
+        refusal.thenAccept(task);
+    }
+
+    /** Returns true if this member must drop all messages. */
+    boolean isBehind() {
+        return behind;
+    }
+
+    byte[] greeting(long to, boolean dials) {
+        LogExtent log = extent();
+        return new Greeting(dials, self.directoryId(), processId, log.lastIndex(), log.lastTerm(), floors.of(to))
+                .encode();
+    }
+
+    /** Returns the reason to refuse a stream, if there is one. */
+    Optional<String> greeted(long from, Handshake handshake, byte[] bytes) {
+        Greeting peer = Greeting.decode(bytes);
+        if (peer != null) {
+            checkOwnLog(from, peer);
+        }
+        if (behind) {
+            return Optional.of("the data directory of member " + hex(self.id()) + " " + CAUSE);
+        }
+        Greeting current = reached.get(from);
+        LogFloor floor = floors.of(from);
+        if (peer != null && floor.refuses(peer.directoryId(), peer.lastIndex(), peer.lastTerm())) {
+            // Under load, a report can overtake the handshake of the same process, which then simply dials again.
+            boolean reporter = current != null && current.processId() == peer.processId();
+            return Optional.of((reporter
+                            ? "the handshake of member " + hex(from) + " is older than its last report"
+                            : "the data directory of member " + hex(from) + " " + CAUSE)
+                    + ": " + comparison(peer.lastIndex(), peer.lastTerm(), floor));
+        }
+        if (handshake == Handshake.INBOUND && current != null && isOtherProcess(peer, current) && isConnected(from)) {
+            sawDuplicate = true;
+            return Optional.of("another process of this member is connected");
+        }
+        if (handshake == Handshake.OUTBOUND) {
+            reached.compute(from, (_, _) -> peer);
+        }
+        return Optional.empty();
+    }
+
+    /**
+     * Compares this member's log with the floor in a peer's greeting. Only a listed peer counts: the members of a
+     * cluster that was forced from a copy of this directory have floors for that copy.
+     */
+    private void checkOwnLog(long from, Greeting peer) {
+        if (peer.dials()) {
+            wasDialed = true;
+        }
+        if (refusesOwnLog(peer.receiversFloor())
+                && isMember(consensus.status().membership(), from)
+                && directories.mayHave(from, peer.directoryId())) {
+            floors.raise(self.id(), from, peer.receiversFloor());
+            behind = true;
+        }
+    }
+
+    private boolean refusesOwnLog(LogFloor floor) {
+        LogExtent log = extent();
+        return floor.refuses(self.directoryId(), log.lastIndex(), log.lastTerm());
+    }
+
+    private static boolean isOtherProcess(@Nullable Greeting peer, Greeting current) {
+        return peer == null || peer.processId() != current.processId();
+    }
+
+    private boolean isConnected(long member) {
+        return peers.language(member) == PeerLanguage.OWN && peers.activeNanos(member) >= 0;
+    }
+
+    void reported(long from, byte[] report) {
+        LogFloor floor = LogFloor.ofReport(report, directories.known(from));
+        if (floor != null) {
+            floors.raise(from, self.id(), floor);
+        }
+    }
+
+    void forget(long member) {
+        reached.remove(member);
+    }
+
+    private void tick(Agent own) {
+        ConsensusStatus status = consensus.status();
+        Membership members = status.membership();
+        // A forced cluster begins with entries that remove the other members. Its log is no evidence for them.
+        boolean hasReplayed = status.appliedIndex() >= commitAtStart;
+        if (hasReplayed) {
+            floors.retain(id -> isMember(members, id));
+            if (behind) {
+                decide(members);
+            } else {
+                report(members);
+            }
+        }
+        boolean isAlone =
+                hasReplayed && members.voters().size() + members.learners().size() == 1;
+        long election = options.electionTimeout().toNanos();
+        own.schedule(isAlone ? election : election / TICKS_PER_ELECTION, () -> tick(own));
+    }
+
+    /** Reports each change at once. A message may be lost, so the report is also repeated. */
+    private void report(Membership members) {
+        LogExtent log = extent();
+        LogFloor floor = new LogFloor(self.directoryId(), log.durableIndex(), log.durableTerm());
+        boolean isDue = ++ticks % TICKS_PER_ELECTION == 0;
+        if (floor.index() > 0 && (isDue || !floor.equals(reported))) {
+            reported = floor;
+            byte[] report = floor.report();
+            reached.keySet().stream()
+                    .filter(id -> isMember(members, id))
+                    .sorted()
+                    .forEach(id -> peers.sendReport(id, report));
+        }
+        if (sawDuplicate) {
+            // One more entry leaves a second process behind the floor for good, even in an idle cluster.
+            sawDuplicate = false;
+            advanceLog.run();
+        }
+        if (isDue) {
+            floors.save();
+        }
+    }
+
+    /** Saves the verdict and reports it. Before a repair, it waits for proof that peers dial this process. */
+    private void decide(Membership members) {
+        floors.save();
+        Row own = floors.own();
+        if (own == null) {
+            // The operator has forced a new cluster, which does not include the witness.
+            behind = false;
+            return;
+        }
+        long now = host.clock().nanoTime();
+        behindSince = behindSince == null ? now : behindSince;
+        boolean mayBeRepaired = options.repairs() && members.voters().stream().anyMatch(id -> id != self.id());
+        if (!mayBeRepaired || wasDialed || now - behindSince >= REDIAL.toNanos()) {
+            refusal.complete(new Refusal(reason(own), wasDialed));
+        }
+    }
+
+    private String reason(Row own) {
+        LogExtent log = extent();
+        return "the data directory of member " + hex(self.id()) + " " + CAUSE + ": "
+                + comparison(log.lastIndex(), log.lastTerm(), own.floor()) + " to member " + hex(own.witness())
+                + ". Do not start a copy. After a rollback, follow \"Replace a lost disk\" in docs/recovery.md, or"
+                + " \"Recover from quorum loss\" if a majority of the members is refused";
+    }
+
+    private static String comparison(long lastIndex, long lastTerm, LogFloor floor) {
+        return "its log ends at index " + lastIndex + " of term " + lastTerm + ", but it has reported index "
+                + floor.index() + " of term " + floor.term() + " as durable and committed";
+    }
+
+    private LogExtent extent() {
+        return consensus.logExtent().orElseThrow();
+    }
+
+    private static boolean isMember(Membership members, long id) {
+        return members.voters().contains(id) || members.learners().contains(id);
+    }
+
+    private static String hex(long id) {
+        return Long.toHexString(id);
+    }
+
+    /** Stops the agent, and saves the latest reports. */
+    @Override
+    public void close() {
+        Agent started = agent;
+        if (started != null) {
+            started.close();
+            floors.save();
+        }
+    }
+}
