@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.quoin.consensus.raft.algorithm.message.Append;
 import dev.quoin.consensus.raft.algorithm.message.AppendResponse;
 import dev.quoin.consensus.raft.algorithm.message.Entry;
+import dev.quoin.consensus.raft.algorithm.message.HardState;
 import dev.quoin.consensus.raft.algorithm.message.Heartbeat;
 import dev.quoin.consensus.raft.algorithm.message.PeerMessage;
 import dev.quoin.consensus.raft.algorithm.message.StorageAppend;
@@ -84,6 +85,25 @@ class AsyncStorageTest {
                 .satisfies(work -> assertThat(work.mustSync()).isTrue());
         peer.appendOne();
         assertThat(peer.takeSent()).containsExactly(VoteResponse.granted(1, 2, 2, false));
+    }
+
+    @Test
+    void voteInKnownTermWaitsUntilItIsSynced() {
+        Peer peer = peer();
+        // This candidate's log is too short, so the member only adopts its term.
+        peer.node.step(new VoteRequest(3, 1, 2, false, 0, 0, false));
+        peer.work();
+        assertThat(peer.sent(VoteResponse.class)).singleElement().matches(VoteResponse::reject);
+        peer.takeSent();
+
+        peer.node.step(new VoteRequest(2, 1, 2, false, 1, 1, false));
+        peer.takeReady();
+        assertThat(peer.takeSent()).isEmpty();
+        assertThat(peer.appends).singleElement().satisfies(work -> {
+            assertThat(work.hardState()).isEqualTo(new HardState(2, 2, 1));
+            assertThat(work.mustSync()).isTrue();
+            assertThat(work.responses()).containsExactly(VoteResponse.granted(1, 2, 2, false));
+        });
     }
 
     @Test

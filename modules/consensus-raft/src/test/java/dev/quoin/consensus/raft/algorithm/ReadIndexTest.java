@@ -71,6 +71,38 @@ class ReadIndexTest {
     }
 
     @Test
+    void readsOfAnEarlierTermAreNotServedAfterReelection() {
+        Peer leader = leader();
+        leader.node.readIndex(7);
+        leader.work();
+        leadAgain(leader);
+
+        // The dropped read has index 2, which need not cover the writes of the leader in between.
+        leader.node.readIndex(8);
+        leader.receive(new HeartbeatResponse(3, 1, 4, contextOfNextHeartbeat(leader)));
+        assertThat(leader.reads).containsExactly(new ReadState(3, 8));
+    }
+
+    @Test
+    void readsThatWaitedForTheFirstCommitAreDroppedWithTheRole() {
+        Peer leader = Peer.oneOfThree(builder -> {}).lead(2);
+        leader.node.readIndex(7);
+        leader.work();
+        leadAgain(leader);
+
+        leader.node.readIndex(8);
+        leader.receive(new HeartbeatResponse(3, 1, 4, contextOfNextHeartbeat(leader)));
+        assertThat(leader.reads).containsExactly(new ReadState(3, 8));
+    }
+
+    /** Deposes the leader of term 2, elects it for term 4, and commits its first entry at index 3. */
+    private static void leadAgain(Peer leader) {
+        leader.receive(new Heartbeat(2, 1, 3, 0, 0));
+        leader.lead(2).receive(AppendResponse.accepted(2, 1, 4, 3));
+        leader.takeSent();
+    }
+
+    @Test
     void oneRoundServesAllPendingReads() {
         Peer leader = leader();
         for (int id = 1; id <= 5; id++) {
