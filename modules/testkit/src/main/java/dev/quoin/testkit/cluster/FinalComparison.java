@@ -2,6 +2,7 @@ package dev.quoin.testkit.cluster;
 
 import com.google.protobuf.ByteString;
 import dev.quoin.protocol.method.EtcdMethods;
+import dev.quoin.protocol.rpc.AlarmMember;
 import dev.quoin.protocol.rpc.HashKVResponse;
 import dev.quoin.protocol.rpc.RangeRequest;
 import dev.quoin.protocol.rpc.RangeResponse;
@@ -61,6 +62,7 @@ final class FinalComparison {
     /** Checks that a snapshot has left the same state in memory as a start on the same store does. */
     private void compareWithRestart(ClusterMember member) {
         List<Long> voters = List.copyOf(roster.voters());
+        List<AlarmMember> alarms = List.copyOf(world.checks.ledger.store().alarms());
         MemoryComparison memory = new MemoryComparison(world);
         Map<String, String> installed = memory.describe(member);
         member.stop();
@@ -70,6 +72,10 @@ final class FinalComparison {
         // An automatic repair may promote its learner in the meantime.
         if (!voters.equals(roster.voters())) {
             installed.remove(MemoryComparison.MEMBERS);
+        }
+        // A store that exceeds a small quota raises its alarm again.
+        if (!alarms.equals(world.checks.ledger.store().alarms())) {
+            installed.remove(MemoryComparison.ALARMS);
         }
         memory.requireEqual(member.name() + " differs after a snapshot and after a restart", installed, restarted);
     }

@@ -53,6 +53,14 @@ final class LinkFaults {
         world.later(random, 3000, this::healLinks);
     }
 
+    /** Lets a member receive for a while, before it can also respond. */
+    void healInbound(ClusterMember member) {
+        healLinks();
+        world.fault("cuts the links from " + member.name());
+        world.members.forEach(other -> world.network.cut(member.id(), other.id()));
+        world.later(random, 1000, this::healLinks);
+    }
+
     void dropMessages() {
         double share = random.nextDouble() / 3;
         world.fault("drops messages with probability " + share);
@@ -90,7 +98,7 @@ final class LinkFaults {
         resetDelay();
     }
 
-    void healLinks() {
+    private void healLinks() {
         // A late timer must not end a permanent fault.
         if (stopped) {
             return;

@@ -38,6 +38,14 @@ public interface MemberFactory {
     }
 
     /**
+     * Returns true if the agents with this role do work that no write waits for, such as compactions. The simulator
+     * often stops such agents on all members, for longer than the timers beside them.
+     */
+    default boolean isBackgroundThread(String role) {
+        return false;
+    }
+
+    /**
      * Opens the components of a new member process without starting them.
      *
      * @param site the machine; the process must use the machine's host for all threads, time and I/O

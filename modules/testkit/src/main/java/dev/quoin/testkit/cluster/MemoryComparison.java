@@ -24,6 +24,7 @@ import java.util.TreeMap;
 final class MemoryComparison {
 
     static final String MEMBERS = "members";
+    static final String ALARMS = "alarms";
 
     /** The gauges that depend only on the replicated state. */
     private static final List<String> GAUGES = List.of(
@@ -117,7 +118,7 @@ final class MemoryComparison {
         StatusResponse status = call(member, EtcdMethods.MAINTENANCE_STATUS).as(StatusResponse.parser());
         parts.put("revision", status.getHeader().getRevision());
         parts.put(
-                "alarms",
+                ALARMS,
                 status.getErrorsList().stream()
                         .filter(error -> error.contains("alarm:"))
                         .toList());

@@ -58,6 +58,7 @@ final class Nemesis {
         STRAGGLERS,
         STALLED_REJOIN,
         HELD_THREAD,
+        HELD_BACKGROUND,
         SLOW_STORE;
 
         boolean hindersMessages() {
@@ -141,6 +142,16 @@ final class Nemesis {
         };
         world.members.forEach(started);
         roster.onStart(started);
+        // Few other faults reach the states that these do, so they also occur in scenarios that do not select them.
+        for (Fault sequence : List.of(Fault.STRAGGLERS, Fault.STALLED_REJOIN, Fault.HELD_BACKGROUND)) {
+            if (world.scenario.timeoutFactor() == 1 && random.nextBoolean()) {
+                world.simulation.after(Duration.ofMillis(random.nextInt(700, 3000)), () -> {
+                    if (!stopped) {
+                        inflict(sequence);
+                    }
+                });
+            }
+        }
         world.later(random, maxPauseMillis, this::next);
     }
 
@@ -212,6 +223,7 @@ final class Nemesis {
                 List<ClusterMember> held = random.nextBoolean() ? List.of(world.leaderOr(member)) : roster.members();
                 world.later(random, 4000, threads.holdOne(held));
             }
+            case HELD_BACKGROUND -> threads.holdBackground();
             case SLOW_STORE -> {
                 world.fault("slows the store of " + member.name());
                 member.site().setMaxStoreSyncNanos(100_000_000L << random.nextInt(5));
@@ -233,13 +245,13 @@ final class Nemesis {
         }
     }
 
-    /** Lets a leader collect entries that never commit, and then meet its successor while it cannot replace them. */
+    /** Lets a leader collect entries that never commit, and then hear its successor while it cannot replace them. */
     private void rejoinStalled(ClusterMember leader) {
         world.isolate(leader);
         world.simulation.after(Duration.ofMillis(random.nextInt(400, 1000)), () -> {
             if (!stopped && !world.ended) {
                 stallSyncs(leader);
-                links.healLinks();
+                links.healInbound(leader);
             }
         });
     }

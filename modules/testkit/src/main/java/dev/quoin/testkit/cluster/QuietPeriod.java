@@ -60,6 +60,8 @@ final class QuietPeriod {
      */
     void end(BooleanSupplier agreement) {
         raiseAlarm();
+        probes.replaceAll(WatchProbe::resumed);
+        world.simulation.runFor(Duration.ofMillis(20));
         world.fault("restores the links in a quiet period");
         world.network.mend();
         world.simulation.runFor(random.nextInt(16) == 0 ? LONG_HOLD : Duration.ofMillis(random.nextInt(300)));

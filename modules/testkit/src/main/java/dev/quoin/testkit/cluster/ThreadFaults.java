@@ -5,6 +5,8 @@ import dev.quoin.protocol.rpc.MoveLeaderRequest;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.random.RandomGenerator;
 
 /** Delays individual threads of a member while its other threads keep running. */
@@ -41,6 +43,19 @@ final class ThreadFaults {
             world.fault("resumes " + role);
             resumptions.forEach(Runnable::run);
         };
+    }
+
+    /** Suspends a random half of the background threads, the same ones on all members, for 1 to 3 s. */
+    void holdBackground() {
+        Map<String, Boolean> isHeld = new TreeMap<>();
+        for (ClusterMember member : world.members) {
+            Runnable resume = member.site()
+                    .host()
+                    .suspend(role -> world.factory.isBackgroundThread(role)
+                            && isHeld.computeIfAbsent(role, drawn -> random.nextBoolean()));
+            after(1000, 3000, resume);
+        }
+        world.fault("suspends background threads: " + isHeld);
     }
 
     void lagApply(ClusterMember member, int maxMillis) {

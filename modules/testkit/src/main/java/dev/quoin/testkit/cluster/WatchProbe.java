@@ -21,12 +21,19 @@ final class WatchProbe {
     private boolean ended;
 
     WatchProbe(World world, ClusterMember member) {
+        this(world, member, world.checks.ledger.store().revision() + 1);
+    }
+
+    private WatchProbe(World world, ClusterMember member, long from) {
         this.world = world;
         this.member = member;
-        long from = world.checks.ledger.store().revision() + 1;
+
         this.history = new WatchHistory(
                 "the watch on " + member.name(), world.checks.ledger, world.checks, new KeySpan(ALL, ALL), from, false);
-        this.stream = member.stream(EtcdMethods.WATCH, this::received, reply -> ended = true);
+        this.stream = member.stream(EtcdMethods.WATCH, this::received, reply -> {
+            world.trace.add("probe", () -> "the watch on " + member.name() + " ended: " + reply.text());
+            ended = true;
+        });
         if (stream != null) {
             WatchCreateRequest.Builder create = WatchCreateRequest.newBuilder()
                     .setKey(ByteString.copyFromUtf8(ALL))
@@ -39,6 +46,7 @@ final class WatchProbe {
 
     private void received(byte[] message) {
         WatchResponse response = Reply.parse(WatchResponse.parser(), message);
+        world.trace.add("probe", () -> "from " + member.name() + ": " + Checks.oneLine(response));
         if (!response.getCreated() && !RootSession.needsLogin(response.getCancelReason())) {
             history.received(response);
         }
@@ -51,6 +59,11 @@ final class WatchProbe {
                 stream == null || ended || history.next() > revision,
                 () -> "a watch on " + member.name() + " is silent in a quiet period: it waits for revision "
                         + history.next() + ", and the member has applied " + revision);
+    }
+
+    /** Returns this watch, or a new one in its place if the member has ended it, as an isolated member does. */
+    WatchProbe resumed() {
+        return ended ? new WatchProbe(world, member, history.next()) : this;
     }
 
     void close() {
