@@ -91,6 +91,9 @@ public final class QuoinMembers implements MemberFactory {
      */
     private static final Set<String> MEMBER_LOCAL_TABLES = Set.of("history", "log", "meta");
 
+    private static final Set<String> BACKGROUND_THREADS =
+            Set.of("watch-log", "compactor", "store-sync", "lease", "hash", "quota-scan", "backend-retirement");
+
     /** With repair, the limits leave room for the operator's learners and for repeated wipes. */
     private static final int REPAIR_LIMIT = 100;
 
@@ -328,6 +331,11 @@ public final class QuoinMembers implements MemberFactory {
         return Node.tables().stream()
                 .filter(table -> !MEMBER_LOCAL_TABLES.contains(table.name()))
                 .toList();
+    }
+
+    @Override
+    public boolean isBackgroundThread(String role) {
+        return BACKGROUND_THREADS.contains(role) || role.startsWith("hasher-");
     }
 
     @Override

@@ -22,7 +22,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Tests {@code quoin sim} with seeds that find no violation. */
 @Tag("gate")
 class SeedsTest {
-    private static final long SEEDS = Long.getLong("quoin.sim.seeds", 100);
+    private static final long SEEDS = Long.getLong("quoin.sim.seeds", 200);
     private static final long FIRST_SEED = Long.getLong("quoin.sim.first-seed", 1);
 
     private final ByteArrayOutputStream bytes = new ByteArrayOutputStream();
@@ -41,7 +41,7 @@ class SeedsTest {
     @Test
     @Tag("full")
     void seedsFindNothingWithAutomaticRepair() {
-        long seeds = Math.ceilDiv(SEEDS, 4);
+        long seeds = Math.ceilDiv(SEEDS, 8);
         int exit = run("--auto-repair", "--seeds", "" + seeds, "--first-seed", "" + FIRST_SEED);
         assertThat(bytes.toString(StandardCharsets.UTF_8)).endsWith("seeds " + seeds + ", violations 0\n");
         assertThat(exit).isZero();
@@ -65,7 +65,7 @@ class SeedsTest {
     @Test
     @Tag("full")
     void seedsFindNothingOnASharedLog() {
-        long seeds = Math.ceilDiv(SEEDS, 4);
+        long seeds = Math.ceilDiv(SEEDS, 8);
         int exit = run("--consensus", "shared-log", "--seeds", "" + seeds, "--first-seed", "" + FIRST_SEED);
         assertThat(bytes.toString(StandardCharsets.UTF_8)).endsWith("seeds " + seeds + ", violations 0\n");
         assertThat(exit).isZero();
@@ -73,7 +73,7 @@ class SeedsTest {
 
     @Test
     void membersKeepOneHistoryOnCopiedAndDelayedLogs() {
-        long seeds = Math.ceilDiv(SEEDS, 4);
+        long seeds = Math.ceilDiv(SEEDS, 8);
         run("--consensus", "shared-log", "--log-mistakes", "--seeds", "" + seeds, "--first-seed", "" + FIRST_SEED);
         assertThat(bytes.toString(StandardCharsets.UTF_8)).endsWith("seeds " + seeds + ", violations 0\n");
     }

@@ -23,11 +23,20 @@ final class BuggyMembers {
 
     /** Returns a factory for members that use the replaced classes. */
     static MemberFactory members(Map<String, byte[]> replaced) {
+        return create(replaced, "onRaft");
+    }
+
+    /** Returns a factory for members that use the replaced classes on a shared log. */
+    static MemberFactory membersOnSharedLog(Map<String, byte[]> replaced) {
+        return create(replaced, "onSharedLog");
+    }
+
+    private static MemberFactory create(Map<String, byte[]> replaced, String method) {
         ClassLoader classes = new ReplacedClasses(BuggyMembers.class.getClassLoader(), replaced, RELOADED_PACKAGES);
         try {
             return (MemberFactory) classes.loadClass("dev.quoin.tests.simulation.QuoinMembers")
-                    .getConstructor()
-                    .newInstance();
+                    .getMethod(method)
+                    .invoke(null);
         } catch (InvocationTargetException failed) {
             throw new IllegalStateException(failed.getCause());
         } catch (ReflectiveOperationException impossible) {

@@ -55,6 +55,10 @@ final class PlantedBug {
         return in("consensus-raft", "dev/quoin/consensus/raft/" + file, fragment, replacement);
     }
 
+    PlantedBug inSharedLog(String file, String fragment, String replacement) {
+        return in("consensus-shared-log", "dev/quoin/consensus/sharedlog/" + file, fragment, replacement);
+    }
+
     private PlantedBug in(String module, String file, String fragment, String replacement) {
         edits.add(new Edit(MODULES + module + "/src/main/java", file, fragment, replacement));
         return this;

@@ -8,10 +8,13 @@ import dev.quoin.testkit.cluster.MemberFactory;
 import dev.quoin.testkit.cluster.Scenario;
 import dev.quoin.testkit.cluster.SeedResult;
 import dev.quoin.tests.simulation.QuoinMembers;
+import java.util.Map;
 import java.util.function.LongPredicate;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * Plants bugs in copies of the real classes. Each bug has a scenario that targets it. The simulator must find a
@@ -316,9 +319,23 @@ class PlantedBugsTest {
                 "responds to the stream");
     }
 
+    @ParameterizedTest
+    @MethodSource("dev.quoin.tests.simulation.planted.GateBugs#all")
+    void gateSeedsFindBug(GateBugs.Case planted) {
+        Map<String, byte[]> classes = compiler.compile(planted.bug());
+        MemberFactory members =
+                planted.usesSharedLog() ? BuggyMembers.membersOnSharedLog(classes) : BuggyMembers.members(classes);
+        // A bug may break several rules, and the case names the check that it tests.
+        assertThat(LongStream.rangeClosed(1, GateBugs.SEEDS)
+                        .mapToObj(seed -> ClusterRun.run(seed, members, 0).violation())
+                        .anyMatch(violation -> violation != null && violation.contains(planted.violation())))
+                .as("one of the first %d seeds reports '%s'", GateBugs.SEEDS, planted.violation())
+                .isTrue();
+    }
+
     @Test
     void nothingIsFoundInCleanCopy() {
-        MemberFactory members = BuggyMembers.members(java.util.Map.of());
+        MemberFactory members = BuggyMembers.members(Map.of());
         for (long seed = 1; seed <= CLEAN_SEEDS; seed++) {
             assertThat(ClusterRun.run(seed, members, 0).violation()).isNull();
         }
