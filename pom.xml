@@ -1033,7 +1033,7 @@
                 <quoin.kit.flips>6</quoin.kit.flips>
                 <quoin.kit.kills>3</quoin.kit.kills>
                 <quoin.seeds>5</quoin.seeds>
-                <quoin.sim.seeds>40</quoin.sim.seeds>
+                <quoin.sim.seeds>200</quoin.sim.seeds>
               </systemPropertyVariables>
             </configuration>
           </plugin>
