@@ -212,7 +212,7 @@ final class ClusterMember {
     private void onProcessExit() {
         spoolsSnapshots &= upgrades.nextBoolean();
         paused = false;
-        site.network().disconnect(id());
+        site.network().disconnect(site.address());
         MemberProcess ended = process;
         process = null;
         if (ended != null) {

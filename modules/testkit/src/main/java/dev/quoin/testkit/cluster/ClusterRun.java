@@ -157,7 +157,10 @@ public final class ClusterRun {
         stopClients();
         quiet.end(this::reachesAgreement);
         checkSettled();
-        if (world.scenario == Scenario.DIVERGED_MEMBER) {
+        if (endsWithCopy()) {
+            new CopyScript(world, roster).run();
+            settle();
+        } else if (world.scenario == Scenario.DIVERGED_MEMBER) {
             new DivergenceScript(world, roster).run();
             awaitAgreement();
         } else if (world.scenario == Scenario.STALE_MEMBER_LISTS && world.has(Feature.REPAIR)) {
@@ -168,6 +171,13 @@ public final class ClusterRun {
             new TornCatchUpScript(world, roster).run();
             settle();
         }
+    }
+
+    private boolean endsWithCopy() {
+        return world.scenario == Scenario.MIXED
+                && world.factory.refusesCopies()
+                && roster.voters().size() >= 3
+                && agree();
     }
 
     private void recover() {

@@ -135,6 +135,14 @@ public interface MemberFactory {
         return false;
     }
 
+    /**
+     * Returns true if members refuse a copy of a member's disk. {@link #open} must then connect a process at its
+     * {@linkplain MemberSite#address address}, and report a refusal through {@link RunningMember#whenDiverged}.
+     */
+    default boolean refusesCopies() {
+        return false;
+    }
+
     /** Returns true if members repair themselves. The simulator then wipes disks, and calls {@link #rejoin}. */
     default boolean repairs() {
         return false;

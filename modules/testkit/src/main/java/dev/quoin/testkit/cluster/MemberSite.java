@@ -22,6 +22,7 @@ public final class MemberSite {
     private final SimNetwork network;
     private final MemoryMedium medium = new MemoryMedium();
     private List<KnownPeer> known;
+    private long address;
     private boolean forcesNewCluster;
     private boolean awaitsRestore;
     private boolean failedCheck;
@@ -46,6 +47,7 @@ public final class MemberSite {
         this.identity = identity;
         this.founders = founders;
         this.known = known;
+        this.address = identity.memberId();
         this.network = network;
         this.host = new SimHost(simulation, name);
 
@@ -70,6 +72,27 @@ public final class MemberSite {
     /** Returns the applied index that the member's store keeps in every crash. */
     public long syncedIndex() {
         return medium.syncedIndex(storeFolder(store));
+    }
+
+    /**
+     * Returns another machine with the disks of this one, which must run no process.
+     *
+     * @param at its address in the network
+     */
+    MemberSite copy(String copyName, long at) {
+        MemberSite copy = new MemberSite(copyName, identity, founders, List.of(), host.simulation(), network);
+        copy.address = at;
+        copy.awaitsRestore = awaitsRestore;
+        copy.store = store;
+        copy.lastStore = lastStore;
+        medium.copyStore(storeFolder(store), copy.medium);
+        copy.host.disk().copyFrom(host.disk());
+        return copy;
+    }
+
+    /** Returns the machine's address in the network. It is the member ID, unless the machine holds a copy. */
+    public long address() {
+        return address;
     }
 
     /** Returns the member's name. */

@@ -28,6 +28,11 @@ public interface RunningMember extends AutoCloseable {
     /** Runs a task, with the reason, once the process must exit because it disagrees with its peers on the data. */
     default void whenDiverged(Consumer<String> task) {}
 
+    /** Returns true if the process has disagreed with its peers, and automatic repair would replace its member. */
+    default boolean wouldAskForRepair() {
+        return false;
+    }
+
     /**
      * Transfers leadership if this member is the leader and a successor is available. Runs {@code done} when finished.
      * The transfer may never finish, in which case {@code done} is not run.

@@ -140,6 +140,13 @@ final class World {
         return member;
     }
 
+    /** Creates a member on a copy of a disk. Clients and faults ignore it, and its promises do not count. */
+    ClusterMember addCopy(MemberSite site) {
+        ClusterMember[] self = new ClusterMember[1];
+        self[0] = new ClusterMember(site, root, here -> factory.open(here, machine -> observe(self[0], machine)));
+        return self[0];
+    }
+
     private StateMachine observe(ClusterMember member, StateMachine machine) {
         member.setMachine(machine);
         trace.add(member.name(), () -> member.spoolsSnapshots() ? "spools snapshots to files" : "stages snapshots");

@@ -65,6 +65,10 @@ final class FileNames {
         return path.getParent() == null || seen.containsKey(path);
     }
 
+    boolean isDirectory(Path path) {
+        return Node.DIRECTORY.equals(seen.get(path));
+    }
+
     Stream<FileContent> files() {
         return seen.values().stream().flatMap(node -> Stream.ofNullable(node.content));
     }

@@ -4,6 +4,8 @@ import dev.quoin.api.host.Disk;
 import dev.quoin.api.host.DiskFile;
 import dev.quoin.api.host.Sealing;
 import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.List;
@@ -200,6 +202,29 @@ public final class SimDisk implements Disk {
         byte[] all = new byte[Math.toIntExact(seen.size())];
         seen.get(0, all);
         return all;
+    }
+
+    /** Durably adds the files of another disk, as a process would read them there. */
+    public void copyFrom(SimDisk source) {
+        try {
+            copyFrom(source, Path.of("/"));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        settle();
+    }
+
+    private void copyFrom(SimDisk source, Path directory) throws IOException {
+        createDirectories(directory);
+        for (Path path : source.list(directory)) {
+            if (source.names.isDirectory(path)) {
+                copyFrom(source, path);
+            } else {
+                try (DiskFile file = open(path)) {
+                    file.write(ByteBuffer.wrap(source.content(path)), 0);
+                }
+            }
+        }
     }
 
     @Override

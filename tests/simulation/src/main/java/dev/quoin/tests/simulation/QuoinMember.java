@@ -8,14 +8,19 @@ import dev.quoin.control.admission.Verdict;
 import dev.quoin.node.Node;
 import dev.quoin.testkit.cluster.RunningMember;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 
 /** Adapts a node to the simulator's interface. */
-record QuoinMember(Node node, ConsensusNode engine, SiteStores stores, CompletableFuture<String> diverged)
+record QuoinMember(Node node, ConsensusNode engine, SiteStores stores, CompletableFuture<String> diverged, AtomicBoolean isRepairable)
         implements RunningMember {
     @Override
     public void start() {
         node.whenDiverged(diverged::complete);
+        node.whenRefused(refusal -> {
+            isRepairable.set(refusal.isAtOwnAddress());
+            diverged.complete(refusal.reason());
+        });
         node.check(verdict -> {
             if (verdict instanceof Verdict.Join) {
                 node.start();
@@ -53,6 +58,11 @@ record QuoinMember(Node node, ConsensusNode engine, SiteStores stores, Completab
     @Override
     public void whenDiverged(Consumer<String> task) {
         diverged.thenAccept(task);
+    }
+
+    @Override
+    public boolean wouldAskForRepair() {
+        return isRepairable.get();
     }
 
     @Override

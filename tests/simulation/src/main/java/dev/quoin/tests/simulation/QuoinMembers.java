@@ -19,6 +19,7 @@ import dev.quoin.control.admission.Applicant;
 import dev.quoin.control.admission.Verdict;
 import dev.quoin.control.corruption.CorruptionOptions;
 import dev.quoin.control.repair.Enrollment;
+import dev.quoin.core.audit.AuditHook;
 import dev.quoin.core.auth.password.PasswordOptions;
 import dev.quoin.core.cluster.InitialMembers;
 import dev.quoin.core.cluster.KnownMember;
@@ -69,6 +70,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
@@ -100,6 +102,7 @@ public final class QuoinMembers implements MemberFactory {
     /** The initial period in which members may start on a wrong log. */
     private static final Duration MISTAKES = Duration.ofSeconds(6);
 
+    private static final Path FLOOR_FILE = Path.of("/member/floors");
     private static final Path KEY_FILE = Path.of("/member/jwt.key");
     private static final Path SNAPSHOT_FILE = Path.of("/member/snapshot.db");
 
@@ -161,6 +164,11 @@ public final class QuoinMembers implements MemberFactory {
 
     @Override
     public boolean needsPeers() {
+        return engine == Engine.RAFT;
+    }
+
+    @Override
+    public boolean refusesCopies() {
         return engine == Engine.RAFT;
     }
 
@@ -353,7 +361,7 @@ public final class QuoinMembers implements MemberFactory {
                         ? InitialMembers.addition(
                                 site.identity().memberId(), List.of("http://" + site.name() + ":2380"))
                         : null);
-        PeerHub peers = new PeerHub(site.network().connect(site.identity().memberId()), site.awaitsRestore());
+        PeerHub peers = new PeerHub(site.network().connectCopy(site.identity().memberId(), site.address()), site.awaitsRestore());
         SiteStores stores = new SiteStores(site);
         // Simulated stores are far below the size from which the initial check runs after the start.
         boolean isLarge = site.host().random("initial check").nextBoolean();
@@ -366,7 +374,9 @@ public final class QuoinMembers implements MemberFactory {
                         retained(site),
                         site.host().random("engine")));
         AtomicReference<ConsensusNode> member = new AtomicReference<>();
-        Node node = new Node(config(site), new NodeEnvironment(site.host(), stores, peers, known(site)), machine -> {
+        NodeEnvironment environment =
+                new NodeEnvironment(site.host(), stores, peers, known(site), AuditHook.NONE, null, null, null, FLOOR_FILE);
+        Node node = new Node(config(site), environment, machine -> {
             BiFunction<StateMachine, PeerTransport, ConsensusNode> opener = (state, transport) -> {
                 member.set(consensus.open(
                         settings,
@@ -378,7 +388,7 @@ public final class QuoinMembers implements MemberFactory {
                     ? opener.apply(tap.apply(machine), peers)
                     : promises.open(site, tap.apply(machine), peers, opener);
         });
-        return new QuoinMember(node, Objects.requireNonNull(member.get()), stores, new CompletableFuture<>());
+        return new QuoinMember(node, Objects.requireNonNull(member.get()), stores, new CompletableFuture<>(), new AtomicBoolean());
     }
 
     private static List<KnownMember> known(MemberSite site) {

@@ -70,6 +70,11 @@ public final class MemoryMedium {
         stores.put(directory, new MemoryStore(directory, state));
     }
 
+    /** Copies the durable state of a store to the same directory of another disk. */
+    public void copyStore(Path directory, MemoryMedium target) {
+        target.copy(store(directory).durable(), directory);
+    }
+
     /** Simulates a machine crash. Every open store fails from now on, and unsynced commits are lost. */
     public synchronized void crash() {
         stores.values().forEach(store -> store.crash(0));
