@@ -80,8 +80,11 @@ public interface PeerHandler {
         /** The other member opens a stream for its messages. */
         INBOUND,
 
-        /** The other member has accepted a stream for this member's messages. */
+        /** The other member has accepted a stream for this member's messages, which was dialed to one of its URLs. */
         OUTBOUND,
+
+        /** The other member has accepted such a stream on a connection that it has dialed itself. */
+        REVERSE,
 
         /** The other member has refused such a stream. */
         REFUSED

@@ -143,6 +143,16 @@ public final class DirectoryIdGuard {
         return isSame(known(member), directoryId);
     }
 
+    /** Returns true if the applied state lists the member as removed. */
+    boolean isRemoved(long member) {
+        if (store == null) {
+            return false;
+        }
+        try (StoreView view = store.openView()) {
+            return ClusterTable.removed(view.backend()).contains(member);
+        }
+    }
+
     private static boolean isSame(long known, long reported) {
         return known == 0 || known == reported;
     }

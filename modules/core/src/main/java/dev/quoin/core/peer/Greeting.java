@@ -7,18 +7,27 @@ import org.jspecify.annotations.Nullable;
  * The description of a process that both ends send in the handshake of a message stream.
  *
  * @param dials true if the sender has dialed a URL of the receiver for this stream
+ * @param isLearner true if the sender has no vote
  * @param processId a random number, which tells two processes with one data directory ID apart
  * @param receiversFloor the floor that the sender has on record for the receiver
  */
 record Greeting(
-        boolean dials, long directoryId, long processId, long lastIndex, long lastTerm, LogFloor receiversFloor) {
+        boolean dials,
+        boolean isLearner,
+        long directoryId,
+        long processId,
+        long lastIndex,
+        long lastTerm,
+        LogFloor receiversFloor) {
     private static final byte VERSION = 1;
+    private static final int DIALS = 1;
+    private static final int LEARNER = 2;
     private static final int BYTES = 2 + 4 * Long.BYTES + LogFloor.BYTES;
 
     byte[] encode() {
         ByteBuffer bytes = ByteBuffer.allocate(BYTES)
                 .put(VERSION)
-                .put((byte) (dials ? 1 : 0))
+                .put((byte) ((dials ? DIALS : 0) | (isLearner ? LEARNER : 0)))
                 .putLong(directoryId)
                 .putLong(processId)
                 .putLong(lastIndex)
@@ -32,8 +41,10 @@ record Greeting(
             return null;
         }
         ByteBuffer fields = ByteBuffer.wrap(bytes, 1, BYTES - 1);
+        byte flags = fields.get();
         return new Greeting(
-                fields.get() == 1,
+                (flags & DIALS) != 0,
+                (flags & LEARNER) != 0,
                 fields.getLong(),
                 fields.getLong(),
                 fields.getLong(),

@@ -49,9 +49,13 @@ final class LogFloors {
                 (known, reported) -> known.floor().raisedTo(floor).equals(known.floor()) ? known : reported);
     }
 
-    /** Drops the floors of former members, and this member's own floor if its witness is a former member. */
+    /** Drops the floors of the peers that are not members. */
     void retain(LongPredicate isMember) {
-        rows.values().removeIf(row -> !isMember.test(row.memberId() == ownId ? row.witness() : row.memberId()));
+        rows.keySet().removeIf(id -> id != ownId && !isMember.test(id));
+    }
+
+    void dropOwn() {
+        rows.remove(ownId);
     }
 
     /** Writes the floors if they have changed. Blocks. */

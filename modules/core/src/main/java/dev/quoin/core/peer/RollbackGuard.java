@@ -53,7 +53,7 @@ public final class RollbackGuard implements AutoCloseable {
     private final long commitAtStart;
 
     /** For each member, the process that accepted this member's latest stream, if it sent a greeting. */
-    private final Map<Long, Greeting> reached = new ConcurrentHashMap<>();
+    private final Map<Long, Reached> reached = new ConcurrentHashMap<>();
 
     private final CompletableFuture<Refusal> refusal = new CompletableFuture<>();
     private volatile boolean behind;
@@ -64,6 +64,8 @@ public final class RollbackGuard implements AutoCloseable {
     private LogFloor reported = LogFloor.NONE;
     private long ticks;
     private @Nullable Long behindSince;
+
+    private record Reached(long processId, boolean wasDialed) {}
 
     /**
      * The settings of a guard.
@@ -127,49 +129,58 @@ public final class RollbackGuard implements AutoCloseable {
 
     byte[] greeting(long to, boolean dials) {
         LogExtent log = extent();
-        return new Greeting(dials, self.directoryId(), processId, log.lastIndex(), log.lastTerm(), floors.of(to))
+        boolean isLearner = consensus.status().learner();
+        return new Greeting(
+                        dials, isLearner, self.directoryId(), processId, log.lastIndex(), log.lastTerm(), floors.of(to))
                 .encode();
     }
 
     /** Returns the reason to refuse a stream, if there is one. */
     Optional<String> greeted(long from, Handshake handshake, byte[] bytes) {
         Greeting peer = Greeting.decode(bytes);
-        if (peer != null) {
+        Reached current = reached.get(from);
+        boolean isReached = current != null && peer != null && peer.processId() == current.processId();
+        boolean isDuplicate = handshake == Handshake.INBOUND && current != null && !isReached && isConnected(from);
+        if (peer != null && !isDuplicate) {
             checkOwnLog(from, peer);
         }
         if (behind) {
             return Optional.of("the data directory of member " + hex(self.id()) + " " + CAUSE);
         }
-        Greeting current = reached.get(from);
         LogFloor floor = floors.of(from);
         if (peer != null && floor.refuses(peer.directoryId(), peer.lastIndex(), peer.lastTerm())) {
             // Under load, a report can overtake the handshake of the same process, which then simply dials again.
-            boolean reporter = current != null && current.processId() == peer.processId();
-            return Optional.of((reporter
+            return Optional.of((isReached
                             ? "the handshake of member " + hex(from) + " is older than its last report"
                             : "the data directory of member " + hex(from) + " " + CAUSE)
                     + ": " + comparison(peer.lastIndex(), peer.lastTerm(), floor));
         }
-        if (handshake == Handshake.INBOUND && current != null && isOtherProcess(peer, current) && isConnected(from)) {
-            sawDuplicate = true;
+        if (isDuplicate) {
+            // On a reverse connection, the reached process may be the copy, and must not get ahead of the original.
+            if (current != null && current.wasDialed()) {
+                sawDuplicate = true;
+            }
             return Optional.of("another process of this member is connected");
         }
-        if (handshake == Handshake.OUTBOUND) {
-            reached.compute(from, (_, _) -> peer);
+        if (handshake == Handshake.OUTBOUND || handshake == Handshake.REVERSE) {
+            reached.compute(
+                    from,
+                    (_, _) -> peer == null ? null : new Reached(peer.processId(), handshake == Handshake.OUTBOUND));
         }
         return Optional.empty();
     }
 
     /**
-     * Compares this member's log with the floor in a peer's greeting. Only a listed peer counts: the members of a
-     * cluster that was forced from a copy of this directory have floors for that copy.
+     * Compares this member's log with the floor in a peer's greeting. The peer need not be listed, because a rollback
+     * may have undone its addition. A learner's floor stops no member: a learner that an operator has left out of a
+     * planned rollback would stop all voters.
      */
     private void checkOwnLog(long from, Greeting peer) {
         if (peer.dials()) {
             wasDialed = true;
         }
-        if (refusesOwnLog(peer.receiversFloor())
-                && isMember(consensus.status().membership(), from)
+        if (!peer.isLearner()
+                && refusesOwnLog(peer.receiversFloor())
                 && directories.mayHave(from, peer.directoryId())) {
             floors.raise(self.id(), from, peer.receiversFloor());
             behind = true;
@@ -179,10 +190,6 @@ public final class RollbackGuard implements AutoCloseable {
     private boolean refusesOwnLog(LogFloor floor) {
         LogExtent log = extent();
         return floor.refuses(self.directoryId(), log.lastIndex(), log.lastTerm());
-    }
-
-    private static boolean isOtherProcess(@Nullable Greeting peer, Greeting current) {
-        return peer == null || peer.processId() != current.processId();
     }
 
     private boolean isConnected(long member) {
@@ -244,13 +251,14 @@ public final class RollbackGuard implements AutoCloseable {
 
     /** Saves the verdict and reports it. Before a repair, it waits for proof that peers dial this process. */
     private void decide(Membership members) {
-        floors.save();
         Row own = floors.own();
-        if (own == null) {
-            // The operator has forced a new cluster, which does not include the witness.
+        if (own == null || directories.isRemoved(own.witness())) {
+            // This process has forced a new cluster, and met the witness before it applied the removals.
+            floors.dropOwn();
             behind = false;
             return;
         }
+        floors.save();
         long now = host.clock().nanoTime();
         behindSince = behindSince == null ? now : behindSince;
         boolean mayBeRepaired = options.repairs() && members.voters().stream().anyMatch(id -> id != self.id());

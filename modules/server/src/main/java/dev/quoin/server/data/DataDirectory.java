@@ -221,10 +221,11 @@ public final class DataDirectory implements AutoCloseable {
         return Files.exists(member.resolve(JOINS_RESTORE));
     }
 
-    /** Durably deletes the record that lets a restarted member continue its backup timeline. */
-    public void forgetLastCommand() {
+    /** Durably deletes the log floors, and the record that lets a restarted member continue its backup timeline. */
+    public void forgetFormerCluster() {
         try {
-            if (Files.deleteIfExists(member.resolve(LAST_COMMAND))) {
+            boolean hadFloors = Files.deleteIfExists(floors());
+            if (Files.deleteIfExists(member.resolve(LAST_COMMAND)) || hadFloors) {
                 Fsync.directory(member);
             }
         } catch (IOException e) {

@@ -123,7 +123,11 @@ public final class EmbeddedNode implements AutoCloseable {
         CompletableFuture<Boolean> ready = new CompletableFuture<>();
         assembly.whenReady(() -> ready.complete(true));
         assembly.whenDirectoryIdMismatch(ready::completeExceptionally);
-        assembly.node().whenRefused(refusal -> ready.completeExceptionally(new ConfigException(refusal.reason())));
+        assembly.node().whenRefused(refusal -> {
+            if (!ready.completeExceptionally(new ConfigException(refusal.reason()))) {
+                assembly.fail(refusal.reason());
+            }
+        });
         assembly.whenRemoved(() -> ready.completeExceptionally(
                 new ConfigException("the member has been permanently removed from the cluster")));
         try {

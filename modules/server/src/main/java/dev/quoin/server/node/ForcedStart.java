@@ -111,6 +111,14 @@ final class ForcedStart {
         CompletableFuture<Void> found = new CompletableFuture<>();
         node.whenReady(() -> found.complete(null));
         node.whenRemoved(() -> found.complete(null));
+        // A refused member hears no leader, but its cluster may be running, and a forced one would evict it.
+        node.node().whenRefused(_ -> {
+            LOG.atWarn()
+                    .addKeyValue("file", marker)
+                    .log("--force-new-cluster has no effect, because it was already used at the last start and a peer"
+                            + " has refused this member; if the quorum is lost again, delete the file and restart");
+            found.complete(null);
+        });
         for (int i = 0; i < WAIT_ELECTION_TIMEOUTS; i++) {
             CompletableFuture.anyOf(found, signal.received())
                     .completeOnTimeout(null, election.toNanos(), TimeUnit.NANOSECONDS)

@@ -62,8 +62,8 @@ record MemberHome(DataDirectory directory, BootstrapPlan plan, Path log, long di
             requireNoFormerLog(options, log);
         }
         if (found.isEmpty() || options.joining().forceNew()) {
-            // The record belongs to a former member, or to the cluster from which this directory may have been copied.
-            directory.forgetLastCommand();
+            // The records belong to a former member, or to the cluster from which this directory may have been copied.
+            directory.forgetFormerCluster();
         }
         if (found.isEmpty()) {
             directory.recordJoinsRestore(plan.joinsRestore());

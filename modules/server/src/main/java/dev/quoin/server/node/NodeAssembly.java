@@ -300,20 +300,15 @@ final class NodeAssembly implements AutoCloseable {
 
     private Node node(MemberHome home, StoreHome store, PeerTransport peers) {
         BootstrapPlan plan = home.plan();
+        // Without syncs, a power loss shortens the logs of all members, and saved floors would keep the cluster down.
+        Path floors =
+                options.durability().unsafeNoFsync() ? null : home.directory().floors();
         PeerHub hub = new PeerHub(embedding.peers(peers), plan.joinsRestore());
         return new Node(
                 NodeConfigs.node(
                         options, observing, plan.identity(), home.directoryId(), storeHeapBytes(), quota(home)),
                 new NodeEnvironment(
-                        componentHost,
-                        store,
-                        hub,
-                        plan.known(),
-                        audit,
-                        tracing,
-                        backup(),
-                        authenticator,
-                        home.directory().floors()),
+                        componentHost, store, hub, plan.known(), audit, tracing, backup(), authenticator, floors),
                 machine -> engine(home, hub, machine));
     }
 
@@ -422,6 +417,11 @@ final class NodeAssembly implements AutoCloseable {
     /** Runs a task once this member has learnt that it was removed from its cluster. */
     void whenRemoved(Runnable task) {
         node.whenRemoved(task);
+    }
+
+    /** Stops the member after a fatal error. */
+    void fail(String reason) {
+        host.fatal(reason, null);
     }
 
     long memberId() {

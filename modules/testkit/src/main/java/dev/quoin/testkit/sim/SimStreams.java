@@ -70,7 +70,8 @@ final class SimStreams {
         }
         boolean accepted = callee.greeted(from, Handshake.INBOUND, caller.greeting(to, dials))
                 .isEmpty();
-        Handshake response = accepted ? Handshake.OUTBOUND : Handshake.REFUSED;
+        Handshake opened = dials ? Handshake.OUTBOUND : Handshake.REVERSE;
+        Handshake response = accepted ? opened : Handshake.REFUSED;
         return caller.greeted(to, response, callee.greeting(from, false)).isEmpty() && accepted;
     }
 }

@@ -12,7 +12,12 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 
 /** Adapts a node to the simulator's interface. */
-record QuoinMember(Node node, ConsensusNode engine, SiteStores stores, CompletableFuture<String> diverged, AtomicBoolean isRepairable)
+record QuoinMember(
+        Node node,
+        ConsensusNode engine,
+        SiteStores stores,
+        CompletableFuture<String> diverged,
+        AtomicBoolean isRepairable)
         implements RunningMember {
     @Override
     public void start() {

@@ -361,7 +361,8 @@ public final class QuoinMembers implements MemberFactory {
                         ? InitialMembers.addition(
                                 site.identity().memberId(), List.of("http://" + site.name() + ":2380"))
                         : null);
-        PeerHub peers = new PeerHub(site.network().connectCopy(site.identity().memberId(), site.address()), site.awaitsRestore());
+        PeerHub peers = new PeerHub(
+                site.network().connectCopy(site.identity().memberId(), site.address()), site.awaitsRestore());
         SiteStores stores = new SiteStores(site);
         // Simulated stores are far below the size from which the initial check runs after the start.
         boolean isLarge = site.host().random("initial check").nextBoolean();
@@ -374,8 +375,8 @@ public final class QuoinMembers implements MemberFactory {
                         retained(site),
                         site.host().random("engine")));
         AtomicReference<ConsensusNode> member = new AtomicReference<>();
-        NodeEnvironment environment =
-                new NodeEnvironment(site.host(), stores, peers, known(site), AuditHook.NONE, null, null, null, FLOOR_FILE);
+        NodeEnvironment environment = new NodeEnvironment(
+                site.host(), stores, peers, known(site), AuditHook.NONE, null, null, null, FLOOR_FILE);
         Node node = new Node(config(site), environment, machine -> {
             BiFunction<StateMachine, PeerTransport, ConsensusNode> opener = (state, transport) -> {
                 member.set(consensus.open(
@@ -388,7 +389,8 @@ public final class QuoinMembers implements MemberFactory {
                     ? opener.apply(tap.apply(machine), peers)
                     : promises.open(site, tap.apply(machine), peers, opener);
         });
-        return new QuoinMember(node, Objects.requireNonNull(member.get()), stores, new CompletableFuture<>(), new AtomicBoolean());
+        return new QuoinMember(
+                node, Objects.requireNonNull(member.get()), stores, new CompletableFuture<>(), new AtomicBoolean());
     }
 
     private static List<KnownMember> known(MemberSite site) {

@@ -109,6 +109,51 @@ class RolledBackMemberIT {
         }
     }
 
+    /** The member must not force a cluster after its usual wait for a leader, because that would evict its peers. */
+    @Test
+    void forgottenForceFlagHasNoEffectAfterRollback() throws IOException {
+        try (Members members = Members.start(directory, 3)) {
+            Member rolledBack = members.get(2);
+            StaleData.copyData(rolledBack, older(rolledBack));
+            writeAndAwaitReports(members, "new");
+            List<Long> ids = voterIds(rolledBack);
+            rollBack(rolledBack);
+            Path data = rolledBack.spec().dataDir();
+            Files.writeString(
+                    data.resolve("member/forced"),
+                    "1 " + data.toRealPath() + " [" + rolledBack.gate().url() + "]");
+            rolledBack.spec().flag("--force-new-cluster", "true");
+
+            rolledBack.launch();
+
+            assertExitsAsStale(rolledBack);
+            assertThat(rolledBack.timesLogged("--force-new-cluster has no effect"))
+                    .isOne();
+            assertThat(voterIds(members.get(0))).isEqualTo(ids);
+            assertThat(read(members.get(0))).isEqualTo("new");
+        }
+    }
+
+    @Test
+    void memberExitsAfterRollbackToWhenItWasAlone() throws IOException {
+        try (Members members = Members.start(directory, 1)) {
+            Member first = members.get(0);
+            write(first, "old");
+            StaleData.copyData(first, older(first));
+            new Membership(members).add(false).start();
+            writeAndAwaitReports(members, "new");
+            rollBack(first);
+
+            first.launch();
+
+            assertExitsAsStale(first);
+            members.get(1).kill();
+            first.spec().flag("--force-new-cluster", "true");
+            first.start();
+            assertThat(read(first)).isEqualTo("old");
+        }
+    }
+
     /** Kills a member, and replaces its data directory with the older copy. Keeps the newer directory. */
     private void rollBack(Member member) throws IOException {
         member.kill();

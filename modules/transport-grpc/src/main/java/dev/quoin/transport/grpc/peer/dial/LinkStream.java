@@ -40,7 +40,8 @@ final class LinkStream extends ClientStream {
 
     @Override
     void accepted(Channel stream, Http2Headers response) {
-        Optional<String> refusal = link.greeted(Handshake.OUTBOUND, Hello.greeting(response));
+        Optional<String> refusal =
+                link.greeted(connection.isReverse() ? Handshake.REVERSE : Handshake.OUTBOUND, Hello.greeting(response));
         if (refusal.isPresent()) {
             end();
             link.failed(connection, refusal.get());
