@@ -162,7 +162,9 @@ public final class Node implements AutoCloseable {
      * @param task runs on an agent; must not block
      */
     public void whenReady(Runnable task) {
-        cluster.maintenance.whenReady(task);
+        if (cluster.rollbacks == null || !cluster.rollbacks.wasRefused()) {
+            cluster.maintenance.whenReady(task);
+        }
     }
 
     /** Runs a task when this member learns that it was removed from the cluster. */

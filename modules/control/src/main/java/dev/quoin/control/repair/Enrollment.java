@@ -4,6 +4,7 @@ import dev.quoin.api.host.Agent;
 import dev.quoin.api.host.Clock;
 import dev.quoin.api.host.Host;
 import dev.quoin.api.peer.ClusterException;
+import dev.quoin.api.peer.MemberIdentity;
 import dev.quoin.api.peer.PeerTransport;
 import dev.quoin.api.transport.TransportException;
 import dev.quoin.control.admission.AdmissionRules;
@@ -137,6 +138,18 @@ public final class Enrollment implements AutoCloseable {
                 heardLeaderAt = clock.nanoTime();
                 contestedAt = contestedAt == null ? heardLeaderAt : contestedAt;
             }
+        }
+        MemberIdentity former = applicant.former();
+        if (former != null && repairs.values().stream().anyMatch(response -> response.kind() == Kind.CONNECTED)) {
+            // The leader's connection may lead to this machine's last process. A response proves that it does not.
+            askAll(applicant.peerUrls().stream().map(URI::create), MembersRpc::query, atOwnUrls -> {
+                if (atOwnUrls.values().stream().anyMatch(list -> list.id() == former.clusterId())) {
+                    standBy("a running member responds at the peer URLs " + applicant.peerUrls());
+                } else {
+                    act(evidence(repairs, null));
+                }
+            });
+            return;
         }
         if (repairs.values().stream().anyMatch(response -> response.kind() != Kind.NO_OPINION)) {
             act(evidence(repairs, null));

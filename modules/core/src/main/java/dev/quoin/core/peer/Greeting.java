@@ -8,12 +8,14 @@ import org.jspecify.annotations.Nullable;
  *
  * @param dials true if the sender has dialed a URL of the receiver for this stream
  * @param isLearner true if the sender has no vote
+ * @param hasRecentReport true if a process of the receiver's member has reported its floor a moment ago
  * @param processId a random number, which tells two processes with one data directory ID apart
  * @param receiversFloor the floor that the sender has on record for the receiver
  */
 record Greeting(
         boolean dials,
         boolean isLearner,
+        boolean hasRecentReport,
         long directoryId,
         long processId,
         long lastIndex,
@@ -22,12 +24,13 @@ record Greeting(
     private static final byte VERSION = 1;
     private static final int DIALS = 1;
     private static final int LEARNER = 2;
+    private static final int RECENT_REPORT = 4;
     private static final int BYTES = 2 + 4 * Long.BYTES + LogFloor.BYTES;
 
     byte[] encode() {
         ByteBuffer bytes = ByteBuffer.allocate(BYTES)
                 .put(VERSION)
-                .put((byte) ((dials ? DIALS : 0) | (isLearner ? LEARNER : 0)))
+                .put((byte) ((dials ? DIALS : 0) | (isLearner ? LEARNER : 0) | (hasRecentReport ? RECENT_REPORT : 0)))
                 .putLong(directoryId)
                 .putLong(processId)
                 .putLong(lastIndex)
@@ -45,6 +48,7 @@ record Greeting(
         return new Greeting(
                 (flags & DIALS) != 0,
                 (flags & LEARNER) != 0,
+                (flags & RECENT_REPORT) != 0,
                 fields.getLong(),
                 fields.getLong(),
                 fields.getLong(),

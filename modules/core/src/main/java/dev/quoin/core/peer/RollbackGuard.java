@@ -36,6 +36,7 @@ import org.jspecify.annotations.Nullable;
 public final class RollbackGuard implements AutoCloseable {
     private static final String CAUSE = "is a copy or was rolled back";
     private static final int TICKS_PER_ELECTION = 5;
+    private static final int RECENT_ELECTIONS = 3;
     private static final int INBOX = 16;
 
     /** The time in which a peer redials a member's URL. */
@@ -51,10 +52,12 @@ public final class RollbackGuard implements AutoCloseable {
     private final LogFloors floors;
     private final long processId;
     private final long commitAtStart;
+    private final boolean wasRefused;
 
     /** For each member, the process that accepted this member's latest stream, if it sent a greeting. */
     private final Map<Long, Reached> reached = new ConcurrentHashMap<>();
 
+    private final Map<Long, Long> reportedAt = new ConcurrentHashMap<>();
     private final CompletableFuture<Refusal> refusal = new CompletableFuture<>();
     private volatile boolean behind;
     private volatile boolean wasDialed;
@@ -107,7 +110,9 @@ public final class RollbackGuard implements AutoCloseable {
                 new LogFloors(new FloorFile(host.disk(), options.file(), self.directoryId()), self.id(), host.meters());
         processId = host.random("process-id").nextLong();
         commitAtStart = consensus.status().commitIndex();
-        behind = refusesOwnLog(floors.of(self.id()));
+        // The log is not compared again, because a member that lists no other voter extends it at each start.
+        wasRefused = floors.own() != null;
+        behind = wasRefused;
     }
 
     /** Starts to report and save floors. */
@@ -122,6 +127,11 @@ public final class RollbackGuard implements AutoCloseable {
         refusal.thenAccept(task);
     }
 
+    /** Returns true if a peer has refused an earlier process on this data directory. This one must then not serve. */
+    public boolean wasRefused() {
+        return wasRefused;
+    }
+
     /** Returns true if this member must drop all messages. */
     boolean isBehind() {
         return behind;
@@ -129,9 +139,20 @@ public final class RollbackGuard implements AutoCloseable {
 
     byte[] greeting(long to, boolean dials) {
         LogExtent log = extent();
-        boolean isLearner = consensus.status().learner();
+        boolean isLearner = !consensus.status().membership().voters().contains(self.id());
+        Long heard = reportedAt.get(to);
+        boolean hasRecentReport = heard != null
+                && host.clock().nanoTime() - heard
+                        < RECENT_ELECTIONS * options.electionTimeout().toNanos();
         return new Greeting(
-                        dials, isLearner, self.directoryId(), processId, log.lastIndex(), log.lastTerm(), floors.of(to))
+                        dials,
+                        isLearner,
+                        hasRecentReport,
+                        self.directoryId(),
+                        processId,
+                        log.lastIndex(),
+                        log.lastTerm(),
+                        floors.of(to))
                 .encode();
     }
 
@@ -170,21 +191,26 @@ public final class RollbackGuard implements AutoCloseable {
         return Optional.empty();
     }
 
-    /**
-     * Compares this member's log with the floor in a peer's greeting. The peer need not be listed, because a rollback
-     * may have undone its addition. A learner's floor stops no member: a learner that an operator has left out of a
-     * planned rollback would stop all voters.
-     */
     private void checkOwnLog(long from, Greeting peer) {
         if (peer.dials()) {
             wasDialed = true;
         }
-        if (!peer.isLearner()
-                && refusesOwnLog(peer.receiversFloor())
-                && directories.mayHave(from, peer.directoryId())) {
+        if (refusesOwnLog(peer.receiversFloor()) && isWitness(from, peer)) {
             floors.raise(self.id(), from, peer.receiversFloor());
             behind = true;
         }
+    }
+
+    /**
+     * Returns true if a peer's floor may stop this member. A learner that was left out of a planned rollback must not
+     * stop all voters. An unlisted voter may have been added after the point to which this member was rolled back. It
+     * may also belong to a cluster that was forced from a copy of this member, and then gets its reports from that
+     * running copy.
+     */
+    private boolean isWitness(long from, Greeting peer) {
+        return !peer.isLearner()
+                && directories.mayHave(from, peer.directoryId())
+                && (isMember(consensus.status().membership(), from) || (peer.dials() && !peer.hasRecentReport()));
     }
 
     private boolean refusesOwnLog(LogFloor floor) {
@@ -200,11 +226,13 @@ public final class RollbackGuard implements AutoCloseable {
         LogFloor floor = LogFloor.ofReport(report, directories.known(from));
         if (floor != null) {
             floors.raise(from, self.id(), floor);
+            reportedAt.put(from, host.clock().nanoTime());
         }
     }
 
     void forget(long member) {
         reached.remove(member);
+        reportedAt.remove(member);
     }
 
     private void tick(Agent own) {
@@ -252,7 +280,7 @@ public final class RollbackGuard implements AutoCloseable {
     /** Saves the verdict and reports it. Before a repair, it waits for proof that peers dial this process. */
     private void decide(Membership members) {
         Row own = floors.own();
-        if (own == null || directories.isRemoved(own.witness())) {
+        if (own == null || (!wasRefused && directories.isRemoved(own.witness()))) {
             // This process has forced a new cluster, and met the witness before it applied the removals.
             floors.dropOwn();
             behind = false;
@@ -268,11 +296,11 @@ public final class RollbackGuard implements AutoCloseable {
     }
 
     private String reason(Row own) {
-        LogExtent log = extent();
-        return "the data directory of member " + hex(self.id()) + " " + CAUSE + ": "
-                + comparison(log.lastIndex(), log.lastTerm(), own.floor()) + " to member " + hex(own.witness())
-                + ". Do not start a copy. After a rollback, follow \"Replace a lost disk\" in docs/recovery.md, or"
-                + " \"Recover from quorum loss\" if a majority of the members is refused";
+        return "the data directory of member " + hex(self.id()) + " " + CAUSE + ": it has lost entry "
+                + own.floor().index()
+                + " of term " + own.floor().term() + ", which it reported to member " + hex(own.witness())
+                + " as durable and committed. Do not start a copy. After a rollback, follow \"Replace a lost disk\" in"
+                + " docs/recovery.md, or \"Recover from quorum loss\" if a majority of the members is refused";
     }
 
     private static String comparison(long lastIndex, long lastTerm, LogFloor floor) {

@@ -43,7 +43,7 @@ class LogFloorTest {
 
     @Test
     void greetingMayGrowButNotShrink() {
-        Greeting greeting = new Greeting(true, true, 1, 2, 3, 4, FLOOR);
+        Greeting greeting = new Greeting(true, false, true, 1, 2, 3, 4, FLOOR);
         byte[] bytes = greeting.encode();
 
         assertThat(Greeting.decode(Arrays.copyOf(bytes, bytes.length + 8))).isEqualTo(greeting);

@@ -95,7 +95,51 @@ class StaleDataTest {
         cluster.run(LONG);
 
         assertThat(first.refusal).contains(STALE);
-        assertThat(first.ready).isFalse();
+        // Each start elects the member, and so extends its log.
+        for (int start = 0; start < 20; start++) {
+            first.refusal = null;
+            first.restart();
+            cluster.runUntil("the member stops or serves", () -> first.refusal != null || first.ready);
+            assertThat(first.ready).as("ready after start %d", start).isFalse();
+        }
+    }
+
+    @Test
+    void voterOfForcedCopyDoesNotStopOriginal() {
+        Machine original = start(1, ClusterOptions.DEFAULT).leader();
+        Data old = copyData(original);
+        Machine added = add(false);
+        write(5);
+        // The roles are swapped: the newer directory runs elsewhere, and its new voter still dials the first address.
+        original.kill();
+        Machine fork = startCopy(original, original.data.copy());
+        fork.awaitReady();
+        cluster.run(Duration.ofSeconds(2));
+
+        rollBack(original, old);
+        cluster.run(LONG);
+
+        assertThat(original.refusal).isNull();
+        assertThat(original.put("key", "").isOk()).isTrue();
+        assertThat(added.put("key", "").isOk()).isTrue();
+    }
+
+    @Test
+    void copyOfReplacedMemberStopsAskingForRepairIfSuccessorRuns() {
+        Machine original = start(3, REPAIR).followers().getFirst();
+        Data old = copyData(original);
+        original.startEmpty();
+        cluster.awaitVoters(3);
+        long id = original.id();
+        cluster.run(LONG);
+
+        Machine copy = startCopy(original, old);
+        cluster.run(Duration.ofSeconds(5));
+        original.kill();
+        cluster.run(LONG.multipliedBy(2));
+
+        assertThat(copy.admission).isNull();
+        assertThat(cluster.leader().status().membership().voters()).contains(id);
     }
 
     @Test
@@ -173,7 +217,7 @@ class StaleDataTest {
         return copy;
     }
 
-    private void add(boolean learner) {
+    private Machine add(boolean learner) {
         Machine added = cluster.new Machine("added", ClusterOptions.DEFAULT);
         MemberAddRequest request = MemberAddRequest.newBuilder()
                 .addPeerURLs(added.url.toString())
@@ -183,6 +227,7 @@ class StaleDataTest {
                 .isTrue();
         added.startEmpty();
         added.awaitReady();
+        return added;
     }
 
     private void assertVotersServe() {
