@@ -14,6 +14,8 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -36,6 +38,8 @@ public final class CrashExplorer {
     private final Set<String> requestedFaults = new TreeSet<>();
     private final Set<String> injectedFaults = new TreeSet<>();
     private boolean asynchronousIo;
+    private Set<String> ignored = Set.of();
+    private @Nullable SyncRules rules;
 
     /** A failed recovery that invisible syncs could explain. Only kills are tried after it, as they need no sync. */
     private @Nullable Throwable inconclusive;
@@ -52,6 +56,24 @@ public final class CrashExplorer {
         this.verifier = verifier;
     }
 
+    /** Leaves the files with these names out of the model, and so out of every copy. */
+    public CrashExplorer ignoring(String... names) {
+        ignored = Set.of(names);
+        return this;
+    }
+
+    /**
+     * Also requires that all changes are durable at each {@link Workload#returned}, and before each rename. A rename
+     * does not have to wait for other entries of its own two directories.
+     *
+     * @param exemptions regular expressions for the changes that need no sync. A change is described as {@code name of
+     *     PATH}, {@code deletion of PATH} or {@code content of PATH}, relative to the root
+     */
+    public CrashExplorer requiringSyncs(String... exemptions) {
+        rules = new SyncRules(Stream.of(exemptions).map(Pattern::compile).toList());
+        return this;
+    }
+
     /**
      * Runs a main class that calls {@link Workload#run}. Aborts the test if syncs cannot be observed on this system.
      */
@@ -62,7 +84,7 @@ public final class CrashExplorer {
     /** Runs one process after another on the same disk, so that each finds the unsynced data of the last. */
     public void runInTurn(Class<?> main, List<List<String>> runs) throws IOException, InterruptedException {
         assumeTrue("Linux".equals(System.getProperty("os.name")), NOT_CHECKED + "it needs Linux");
-        try (DiskModel disk = new DiskModel(root)) {
+        try (DiskModel disk = new DiskModel(root, ignored)) {
             for (List<String> arguments : runs) {
                 Process child = JavaCommand.start(
                         main,
@@ -105,7 +127,7 @@ public final class CrashExplorer {
                 case FAULT_REQUESTED -> requestedFaults.add(event.phase());
                 case FAULT_INJECTED -> injectedFaults.add(event.phase());
                 case WRITE_RETURNED -> disk.finishWrite(event.thread());
-                case POINT -> tryCrashes(disk, event);
+                case POINT, RETURN, RENAME -> tryCrashes(disk, event);
                 case SYNC, SYNCHRONOUS_WRITE -> {
                     tryCrashes(disk, event);
                     disk.sync(event);
@@ -123,6 +145,9 @@ public final class CrashExplorer {
 
     private void tryCrashes(DiskModel disk, Event event) throws IOException {
         disk.refresh();
+        if (rules != null) {
+            check(rules, disk, event);
+        }
         if (!event.crashes()) {
             return;
         }
@@ -151,6 +176,19 @@ public final class CrashExplorer {
                         e);
             }
             DirectoryImage.remove(copy);
+        }
+    }
+
+    private void check(SyncRules required, DiskModel disk, Event event) throws IOException {
+        if (event.kind() == Event.Kind.RETURN) {
+            required.checkReturn(event.phase(), disk.unsynced());
+        } else if (event.kind() == Event.Kind.RENAME) {
+            String[] paths = event.file().split("\t", 2);
+            Path to = Path.of(paths[1]);
+            if (to.startsWith(root)) {
+                required.checkRename(
+                        event.phase(), root.relativize(Path.of(paths[0])), root.relativize(to), disk.unsynced());
+            }
         }
     }
 

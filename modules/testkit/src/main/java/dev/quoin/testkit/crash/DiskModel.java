@@ -15,8 +15,10 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Tracks the durable state of a directory tree by the rules of POSIX: syncing a file makes its content durable, and
@@ -26,6 +28,7 @@ final class DiskModel implements AutoCloseable {
     private static final int MAX_SCANS = 1000;
 
     private final Path root;
+    private final Set<String> ignored;
     private final Map<Object, Inode> inodes = new HashMap<>();
     private final Random random = new Random(1);
 
@@ -60,9 +63,18 @@ final class DiskModel implements AutoCloseable {
         Map<String, Entry> entries = Map.of();
         Map<String, Entry> durableEntries = Map.of();
 
+        /** The directory in which this directory was last seen. */
+        @Nullable
+        Inode parent;
+
         Inode(FileChannel channel, boolean directory) {
             this.channel = channel;
             this.directory = directory;
+        }
+
+        /** Returns true if this directory has durably moved to another parent. A directory never has two names. */
+        boolean hasLeft(Inode former) {
+            return parent != null && !parent.equals(former) && parent.durableEntries.containsValue(this);
         }
 
         byte[] read() throws IOException {
@@ -84,9 +96,10 @@ final class DiskModel implements AutoCloseable {
         }
     }
 
-    /** Creates a model in which the existing files are durable. */
-    DiskModel(Path root) throws IOException {
+    /** Creates a model in which the existing files are durable. It leaves out the files with the given names. */
+    DiskModel(Path root, Set<String> ignored) throws IOException {
         this.root = root;
+        this.ignored = ignored;
         refresh();
         syncAll();
     }
@@ -125,6 +138,9 @@ final class DiskModel implements AutoCloseable {
         try (Stream<Path> paths = Files.list(directory)) {
             for (Path path : paths.toList()) {
                 String name = String.valueOf(path.getFileName());
+                if (ignored.contains(name)) {
+                    continue;
+                }
                 if (Files.isSymbolicLink(path)) {
                     if (DirectoryImage.leadsOutside(path, root)) {
                         abort(CrashExplorer.NOT_CHECKED + "the link " + name + " leads out of the plugin's directory");
@@ -135,6 +151,7 @@ final class DiskModel implements AutoCloseable {
                 Inode inode = inode(path);
                 entries.put(name, inode);
                 if (inode.directory) {
+                    inode.parent = inode(directory);
                     changed |= scan(path);
                 } else {
                     inode.content = inode.read();
@@ -186,8 +203,10 @@ final class DiskModel implements AutoCloseable {
                 case Link link -> image.addLink(prefix + name, link.target());
                 case Inode inode
                 when inode.directory -> {
-                    image.addDirectory(prefix + name);
-                    collect(inode, prefix + name + "/", loss, image);
+                    if (!inode.hasLeft(directory)) {
+                        image.addDirectory(prefix + name);
+                        collect(inode, prefix + name + "/", loss, image);
+                    }
                 }
                 case Inode file -> image.files().put(prefix + name, survivingContent(file, loss));
             }
@@ -202,20 +221,28 @@ final class DiskModel implements AutoCloseable {
         };
     }
 
-    /** Returns the files and directories that have changed since their last sync. */
-    List<String> unsynced() throws IOException {
-        List<String> names = new ArrayList<>();
-        addUnsynced(inode(root), ".", names);
-        return names;
+    /** Returns the changes that were not synced at the last {@link #refresh}. */
+    List<Change> unsynced() throws IOException {
+        List<Change> changes = new ArrayList<>();
+        addUnsynced(inode(root), Path.of(""), changes);
+        return changes;
     }
 
-    private static void addUnsynced(Inode inode, String path, List<String> names) {
-        if (!inode.entries.equals(inode.durableEntries) || !Arrays.equals(inode.content, inode.durableContent)) {
-            names.add(inode.directory ? path + "/" : path);
+    private static void addUnsynced(Inode inode, Path path, List<Change> changes) {
+        if (!Arrays.equals(inode.content, inode.durableContent)) {
+            changes.add(new Change(Change.Kind.CONTENT, path));
+        }
+        for (String name : inode.durableEntries.keySet()) {
+            if (!inode.entries.containsKey(name)) {
+                changes.add(new Change(Change.Kind.DELETION, path.resolve(name)));
+            }
         }
         inode.entries.forEach((name, entry) -> {
+            if (!entry.equals(inode.durableEntries.get(name))) {
+                changes.add(new Change(Change.Kind.NAME, path.resolve(name)));
+            }
             if (entry instanceof Inode child) {
-                addUnsynced(child, path + "/" + name, names);
+                addUnsynced(child, path.resolve(name), changes);
             }
         });
     }

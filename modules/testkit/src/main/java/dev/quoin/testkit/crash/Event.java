@@ -20,6 +20,10 @@ record Event(
     enum Kind {
         /** A moment at which to try crashes. */
         POINT,
+        /** An operation has returned. */
+        RETURN,
+        /** A file is about to be renamed. The field {@code file} has the old and the new path, separated by a tab. */
+        RENAME,
         /** A file or directory is about to be synced. */
         SYNC,
         /** The whole file system is about to be synced. */

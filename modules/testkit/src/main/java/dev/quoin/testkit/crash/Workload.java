@@ -3,11 +3,13 @@ package dev.quoin.testkit.crash;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.BufferedReader;
+import java.io.ByteArrayOutputStream;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
 import java.io.IOException;
 import java.io.InputStreamReader;
 import java.io.PrintStream;
+import java.io.RandomAccessFile;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -29,6 +31,7 @@ public final class Workload {
     static final String ROOT_PROPERTY = "quoin.kit.root";
 
     private static final int PAGE = 4096;
+    private static final int AT_FDCWD = -100;
     private static final int MS_SYNC = 4;
     private static final int EIO = 5;
     private static final int ENOSPC = 28;
@@ -94,10 +97,14 @@ public final class Workload {
 
     /** Names the operation that follows, and tries crashes before it. */
     public synchronized void begin(String operation) {
+        begin(operation, Event.Kind.POINT);
+    }
+
+    private synchronized void begin(String operation, Event.Kind kind) {
         phase = operation;
         crashes = true;
         writes = 0;
-        report(Event.Kind.POINT);
+        report(kind);
     }
 
     /** Tries no crashes until the next operation begins or this one returns. Syncs are still tracked. */
@@ -113,7 +120,7 @@ public final class Workload {
     /** Acknowledges a step, and tries crashes before the plugin can sync anything else. */
     public void returned(long step) {
         acknowledge(step);
-        begin("the return from " + phase);
+        begin("the return from " + phase, Event.Kind.RETURN);
     }
 
     /** Delays each sync, so that an acknowledgment that does not wait for the sync overtakes it. */
@@ -163,7 +170,10 @@ public final class Workload {
                                 thread, process, arguments[0], arguments[0] + Math.ceilDiv(arguments[1], PAGE) * PAGE);
             case SYNC -> proceedAfter(Event.Kind.SYNC_ALL);
             case SYNCFS -> !isOnObservedVolume(file) ? 0 : syncFails() ? EIO : proceedAfter(Event.Kind.SYNC_ALL);
-            case FTRUNCATE, RENAME, RENAMEAT, RENAMEAT2, UNLINK, UNLINKAT -> proceedAfter(Event.Kind.POINT);
+            case RENAME -> rename(process, AT_FDCWD, arguments[0], AT_FDCWD, arguments[1]);
+            case RENAMEAT, RENAMEAT2 ->
+                rename(process, (int) arguments[0], arguments[1], (int) arguments[2], arguments[3]);
+            case FTRUNCATE, UNLINK, UNLINKAT -> proceedAfter(Event.Kind.POINT);
             case IO_SETUP, IO_URING_SETUP -> proceedAfter(Event.Kind.ASYNCHRONOUS_IO);
         };
     }
@@ -171,6 +181,29 @@ public final class Workload {
     private int proceedAfter(Event.Kind kind) {
         report(kind);
         return 0;
+    }
+
+    private int rename(Path process, int fromDirectory, long from, int toDirectory, long to) throws IOException {
+        String paths = path(process, fromDirectory, from) + "\t" + path(process, toDirectory, to);
+        send(new Event(Event.Kind.RENAME, crashes, acknowledged.get(), phase, 0, 0, 0, paths.replaceAll("\\R", " ")));
+        return 0;
+    }
+
+    /** Reads a path argument from the memory of the suspended thread. */
+    private static String path(Path process, int directory, long address) throws IOException {
+        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+        try (RandomAccessFile memory =
+                new RandomAccessFile(process.resolve("mem").toFile(), "r")) {
+            memory.seek(address);
+            for (int next = memory.read(); next > 0; next = memory.read()) {
+                bytes.write(next);
+            }
+        }
+        String name = bytes.toString(UTF_8);
+        return name.startsWith("/")
+                ? name
+                : Files.readSymbolicLink(process.resolve(directory == AT_FDCWD ? "cwd" : "fd/" + directory)) + "/"
+                        + name;
     }
 
     private boolean isObserved(Path descriptor) throws IOException {
