@@ -183,6 +183,8 @@ public final class DataDirectory implements AutoCloseable {
                 }
                 file.force(true);
             }
+            // A start that failed, the operator or automatic TLS may have created the directories without a sync.
+            Fsync.ancestors(member);
             Files.move(draft, member.resolve(IDENTITY), StandardCopyOption.ATOMIC_MOVE);
             Fsync.directory(member);
         } catch (IOException e) {

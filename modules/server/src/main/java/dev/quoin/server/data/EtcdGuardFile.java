@@ -53,15 +53,23 @@ public final class EtcdGuardFile {
         if (Files.exists(file)) {
             return;
         }
+        try {
+            // The directory is new to this member, and its creator may not have synced its name.
+            Fsync.ancestors(log);
+            create(file);
+            Fsync.directory(log);
+        } catch (IOException e) {
+            throw DurableDirectories.cannotAccess("log directory", log, e);
+        }
+    }
+
+    private static void create(Path file) throws IOException {
         try (FileChannel channel = FileChannel.open(file, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE)) {
             ByteBuffer text = ByteBuffer.wrap(TEXT.getBytes(StandardCharsets.US_ASCII));
             while (text.hasRemaining()) {
                 channel.write(text);
             }
             channel.force(true);
-            Fsync.directory(log);
-        } catch (IOException e) {
-            throw DurableDirectories.cannotAccess("log directory", log, e);
         }
     }
 

@@ -79,7 +79,12 @@ public final class StoreHome implements BackendHome {
             current = highestComplete();
             if (current == 0) {
                 current = 1;
+                Fsync.directory(dir.resolve(".."));
                 markComplete(current);
+            } else {
+                // The last process may have ended before it synced the marker. Deleting the old store, or the snapshot
+                // that the new one came from, is safe only once the marker is durable.
+                Fsync.directory(dir);
             }
             removeOthers();
             Path found = DurableDirectories.create(store(current));

@@ -1,5 +1,6 @@
 package dev.quoin.auth.tls.self;
 
+import dev.quoin.api.support.Fsync;
 import dev.quoin.auth.tls.config.Side;
 import dev.quoin.auth.tls.config.Side.NamedFile;
 import dev.quoin.auth.tls.pem.BadFileException;
@@ -77,7 +78,7 @@ public final class SelfSigned {
                 .addKeyValue("certificate-validity-bound-not-after", maker.notAfter())
                 .log("automatically generate certificates");
         try {
-            Files.createDirectories(directory);
+            Fsync.ancestors(Files.createDirectories(directory));
             // Write the key first, so that a certificate never exists without its key.
             SecretFile.write(Path.of(key.path()), maker.key());
             SecretFile.write(Path.of(certificate.path()), maker.certificate());
