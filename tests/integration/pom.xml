@@ -13,7 +13,7 @@
 
   <artifactId>quoin-tests-integration</artifactId>
   <name>Quoin: tests: integration</name>
-  <description>Real clients against an embedded cluster, which all tests share.</description>
+  <description>Real clients against an embedded cluster, and power losses on real data directories.</description>
 
   <dependencies>
     <dependency>
@@ -24,6 +24,26 @@
     <dependency>
       <groupId>dev.quoin</groupId>
       <artifactId>quoin-tests-harness</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>dev.quoin</groupId>
+      <artifactId>quoin-utl</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>dev.quoin</groupId>
+      <artifactId>quoin-ctl</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>dev.quoin</groupId>
+      <artifactId>quoin-archive-directory</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>dev.quoin</groupId>
+      <artifactId>quoin-backend-lmdb</artifactId>
       <scope>test</scope>
     </dependency>
     <dependency>
