@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.quoin.api.storage.StorageBackend;
 import dev.quoin.testkit.storage.Records;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.NavigableMap;
 import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.Test;
@@ -34,6 +35,22 @@ class RenewalTest {
             Records.commit(backend, backend.appliedIndex() + 1, i % 2 == 0 ? ONE : TWO, "k" + i, value + i);
         }
         Records.commit(backend, backend.appliedIndex() + 1, ONE, "large", value.repeat(50_000));
+    }
+
+    /** The operator may remove the old master key as soon as the member has started with both. */
+    @Test
+    void needsNoOldMasterKeyAfterCrash() {
+        try (StorageBackend backend = sealed.open(directory, "a")) {
+            Records.commit(backend, 1, ONE, "key", "value");
+        }
+        List<String> tables = List.of(ONE.name(), TWO.name());
+        // Crashes before the background renewal, whose syncs would make up for a missing one.
+        Opened.of(directory, sealed.openInner(directory), tables, SealedFixture.sealing("b", "a"), "this test", false);
+        sealed.crash();
+
+        try (StorageBackend backend = sealed.open(directory, "b")) {
+            assertThat(Records.all(backend, ONE)).containsEntry("key", "value");
+        }
     }
 
     @Test

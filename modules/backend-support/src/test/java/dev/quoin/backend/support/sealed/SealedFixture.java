@@ -27,6 +27,11 @@ final class SealedFixture {
                         .collect(Collectors.joining("\n"))));
     }
 
+    /** Simulates a power loss. */
+    void crash() {
+        inner.medium().crash();
+    }
+
     StorageBackendProvider provider(String... keys) {
         return new SealedBackendProvider(inner, sealing(keys), "this test");
     }

@@ -46,20 +46,38 @@ class LoggedChangesTest {
                 .isEqualTo(sole);
     }
 
+    @Test
+    void inferredCommitSurvivesCrash() throws IOException {
+        for (int seed = 0; seed < 20; seed++) {
+            SimDisk disk = SimHost.alone(seed).disk();
+            LoggedChanges.inferCommit(logWithChanges(disk, 2, 3));
+            disk.crash();
+            assertThat(open(disk).hardState().commit()).as("seed %d", seed).isEqualTo(2);
+        }
+    }
+
     private static long commitAfterStart(long term, int changes) throws IOException {
-        SimDisk disk = SimHost.alone(1).disk();
-        Path directory = Path.of("/log");
-        disk.createDirectories(directory);
-        try (LogStore log = LogStore.open(disk, directory, new MemberIdentity(1, 1), LogOptions.DEFAULT)) {
-            log.append(
-                    LongStream.rangeClosed(1, changes)
-                            .mapToObj(id -> change(ChangeType.ADD_NODE, id).at(term, id))
-                            .toList(),
-                    new HardState(term, 0, 0));
-            log.flush(true);
+        try (LogStore log = logWithChanges(SimHost.alone(1).disk(), term, changes)) {
             LoggedChanges.inferCommit(log);
             return log.hardState().commit();
         }
+    }
+
+    private static LogStore logWithChanges(SimDisk disk, long term, int changes) throws IOException {
+        disk.createDirectories(Path.of("/log"));
+        disk.settle();
+        LogStore log = open(disk);
+        log.append(
+                LongStream.rangeClosed(1, changes)
+                        .mapToObj(id -> change(ChangeType.ADD_NODE, id).at(term, id))
+                        .toList(),
+                new HardState(term, 0, 0));
+        log.flush(true);
+        return log;
+    }
+
+    private static LogStore open(SimDisk disk) {
+        return LogStore.open(disk, Path.of("/log"), new MemberIdentity(1, 1), LogOptions.DEFAULT);
     }
 
     private static Entry change(ChangeType type, long id) {
