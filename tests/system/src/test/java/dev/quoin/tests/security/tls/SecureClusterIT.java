@@ -121,33 +121,8 @@ class SecureClusterIT {
     void acceptsOnlyValidPeerCertificates() {
         int port = members.node(0).ports().peer();
         awaitAccepted(port);
-        Map<String, IssuedCertificate> wrong = new LinkedHashMap<>();
+        Map<String, IssuedCertificate> wrong = BadPeers.of(authority, revokedMember, CertificateRequest::forServers);
         wrong.put("tls: client didn't provide a certificate", null);
-        wrong.put("x509: certificate signed by unknown authority", SecureMembers.member(Authority.named("other")));
-        wrong.put(
-                "x509: certificate has expired or is not yet valid",
-                authority
-                        .certificate(SecureMembers.PEER_NAME)
-                        .hosts("127.0.0.1")
-                        .expired()
-                        .issue());
-        wrong.put("transport: certificate serial " + serial(revokedMember) + " revoked", revokedMember);
-        wrong.put(
-                "common name \"stranger\" is not allowed",
-                authority.certificate("stranger").hosts("127.0.0.1").issue());
-        wrong.put(
-                "x509: certificate specifies an incompatible key usage",
-                authority
-                        .certificate(SecureMembers.PEER_NAME)
-                        .hosts("127.0.0.1")
-                        .forServers()
-                        .issue());
-        wrong.put(
-                "x509: certificate is valid for 192.0.2.1, not 127.0.0.1",
-                authority
-                        .certificate(SecureMembers.PEER_NAME)
-                        .hosts("192.0.2.1")
-                        .issue());
         wrong.put(
                 "does not match any of DNSNames",
                 authority

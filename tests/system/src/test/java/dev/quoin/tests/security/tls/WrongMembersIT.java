@@ -81,32 +81,11 @@ class WrongMembersIT {
     @Test
     void logsCertificateErrorOfEachPeer() throws Exception {
         Map<String, String> wrong = new LinkedHashMap<>();
-        wrong.put(
-                listen(authority.certificate("m").hosts("192.0.2.1").issue(), authority),
-                "x509: certificate is valid for 192.0.2.1, not 127.0.0.1");
-        wrong.put(
-                listen(authority.certificate("m").hosts("127.0.0.1").expired().issue(), authority),
-                "x509: certificate has expired or is not yet valid");
-        wrong.put(
-                listen(
-                        Authority.named("other")
-                                .certificate("m")
-                                .hosts("127.0.0.1")
-                                .issue(),
-                        authority),
-                "x509: certificate signed by unknown authority");
-        wrong.put(
-                listen(
-                        authority
-                                .certificate("m")
-                                .hosts("127.0.0.1")
-                                .forClients()
-                                .issue(),
-                        authority),
-                "x509: certificate specifies an incompatible key usage");
-        wrong.put(
-                listen(authority.certificate("m").hosts("127.0.0.1").issue(), Authority.named("other")),
-                "remote error: tls: ");
+        IssuedCertificate revoked = SecureMembers.member(authority);
+        BadPeers.of(authority, revoked, CertificateRequest::forClients)
+                .forEach((reason, shown) -> wrong.put(listen(shown, authority), reason));
+        wrong.put(listen(SecureMembers.member(authority), Authority.named("other")), "remote error: tls: ");
+        Files.write(directory.resolve("revoked.crl"), authority.revocationList(revoked));
         Files.writeString(directory.resolve("ca.crt"), authority.pem());
         authority.certificate("m").hosts("127.0.0.1").issue().write(directory, "member");
         Ports ports = Ports.free();
@@ -122,6 +101,8 @@ class WrongMembersIT {
                 .flag("--initial-advertise-peer-urls", SecureMembers.secure(ports.peerUrl()))
                 .flag("--peer-cert-file", directory.resolve("member.crt").toString())
                 .flag("--peer-key-file", directory.resolve("member.key").toString())
+                .flag("--peer-crl-file", directory.resolve("revoked.crl").toString())
+                .flag("--peer-cert-allowed-cn", SecureMembers.PEER_NAME)
                 .flag("--peer-trusted-ca-file", directory.resolve("ca.crt").toString());
         try (Node node = spec.launch()) {
             wrong.forEach((url, reason) -> node.log()
