@@ -50,6 +50,7 @@ class SealedMapdbConformanceTest extends InProcessStorageConformance
 
     /** Runs only the small durability tests, because encryption is slow without C2. */
     @Test
+    @Tag("gate")
     @SuppressWarnings("JUnitMethodInvoked")
     void storeAndCheckpointSurvivePowerLoss() throws Exception {
         new Durability(provider(), folder().resolve("store")).survivesPowerLossAtEverySync();

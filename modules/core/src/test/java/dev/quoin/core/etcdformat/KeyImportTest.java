@@ -31,6 +31,7 @@ class KeyImportTest {
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     @Tag("full")
+    @Tag("gate")
     void bulkLoadWritesTheSameRowsAsTransactions(boolean changesKeyTwice) throws Exception {
         Path file = directory.resolve("snapshot");
         BackupTest.write(history(changesKeyTwice), file);

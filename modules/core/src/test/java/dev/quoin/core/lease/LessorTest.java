@@ -42,6 +42,7 @@ class LessorTest {
 
     @Test
     @Tag("full")
+    @Tag("gate")
     void listsLeasesWhileTheyAreRenewed() {
         int leases = 10_000;
         StoreTxn txn = store.begin();

@@ -28,6 +28,7 @@ import org.junit.jupiter.api.Test;
  * once.
  */
 @Tag("full")
+@Tag("gate")
 class TakeOverTest {
     private static final int MANY = 1_000_000;
     private static final long TTL = 60;

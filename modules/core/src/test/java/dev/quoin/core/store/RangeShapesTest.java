@@ -56,6 +56,7 @@ class RangeShapesTest {
     @ParameterizedTest
     @ValueSource(ints = {1, 2})
     @Tag("full")
+    @Tag("gate")
     void everyShapeEqualsTheModel(int seed) throws InvalidProtocolBufferException {
         random.setSeed(seed);
         int indexedReads = 0;

@@ -29,6 +29,7 @@ class WatchStreamTest {
     /** The hub either finds the request, or is signalled again. The race needs two cores to show. */
     @Test
     @Tag("full")
+    @Tag("gate")
     void requestThatArrivesWhileHubTakesSignalIsNotLost() {
         CompletableFuture<Void> client = CompletableFuture.runAsync(this::sendRequests, Thread.ofPlatform()::start);
         int lost = 0;

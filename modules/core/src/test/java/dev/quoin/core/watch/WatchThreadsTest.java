@@ -71,6 +71,7 @@ class WatchThreadsTest {
 
     @Test
     @Tag("full")
+    @Tag("gate")
     void fastAndSlowClientsGetEveryRevisionDuringWrites() throws Exception {
         long last = 5000;
         List<Future<?>> clients = new ArrayList<>();

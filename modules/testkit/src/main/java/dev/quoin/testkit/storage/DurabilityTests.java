@@ -30,6 +30,7 @@ public interface DurabilityTests extends StorageFixture {
     /** Crashes while the store is created, synced, reclaimed, closed and reopened. */
     @Test
     @Tag("full")
+    @Tag("gate")
     default void survivesPowerLossAtEverySync() throws Exception {
         explore(Scenario.LIFECYCLE);
     }
@@ -37,6 +38,7 @@ public interface DurabilityTests extends StorageFixture {
     /** Crashes inside a sync of 24,000 rows and 5 MB, which an engine may be tempted to split. */
     @Test
     @Tag("full")
+    @Tag("gate")
     default void survivesPowerLossInsideLargeSync() throws Exception {
         explore(Scenario.LARGE_SYNC);
     }
@@ -44,6 +46,7 @@ public interface DurabilityTests extends StorageFixture {
     /** Fails writes with {@code ENOSPC} and syncs with {@code EIO}. */
     @Test
     @Tag("full")
+    @Tag("gate")
     @Rule("A sync that the disk fails must throw, with kind FULL if the disk is full, and must preserve synced "
             + "data.")
     default void reportsDiskErrorsAndKeepsSyncedData() throws Exception {
@@ -53,6 +56,7 @@ public interface DurabilityTests extends StorageFixture {
     /** Kills the process before an fsync, so that the next one recovers unsynced data. Then the power fails. */
     @Test
     @Tag("full")
+    @Tag("gate")
     @Rule("durableIndex must not exceed the last durable commit, so open must sync the state that it recovers.")
     default void recoveredStateSurvivesPowerLoss() throws Exception {
         explore(Scenario.KILL_AT_FIRST_FSYNC, Scenario.KILL_AT_SECOND_FSYNC, Scenario.KILL_AT_FIRST_FSYNC);
@@ -61,6 +65,7 @@ public interface DurabilityTests extends StorageFixture {
     /** Crashes after a checkpoint, and opens the copy. */
     @Test
     @Tag("full")
+    @Tag("gate")
     @Rule("A checkpoint must be durable when the call returns.")
     default void checkpointSurvivesPowerLoss() throws Exception {
         assumeTrue(

@@ -27,6 +27,7 @@ import org.opentest4j.TestAbortedException;
 
 /** Runs small scripts that claim to have stored the text "abc" durably. */
 @Tag("full")
+@Tag("gate")
 @Timeout(value = 120, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class CrashExplorerTest {
     @TempDir

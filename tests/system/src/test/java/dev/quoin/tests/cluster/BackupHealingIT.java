@@ -26,6 +26,7 @@ import java.util.stream.Stream;
 import java.util.zip.GZIPInputStream;
 import java.util.zip.GZIPOutputStream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -342,6 +343,7 @@ class BackupHealingIT {
     }
 
     @Test
+    @Tag("gate")
     void retentionKeepsTheBackupOfAnotherClusterWithTheSameId() throws IOException {
         NodeSpec production = single("production");
         try (Node node = production.start()) {
@@ -406,6 +408,7 @@ class BackupHealingIT {
     }
 
     @Test
+    @Tag("gate")
     void restoreRefusesABaseThatDiffersFromTheRecordedHash() throws IOException {
         try (Node node = single("member").start();
                 MemberClient client = new MemberClient(node.ports(), Eventually.TIMEOUT)) {
@@ -447,6 +450,7 @@ class BackupHealingIT {
     }
 
     @Test
+    @Tag("gate")
     void leaderWithoutAKeyDoesNotContinueAnEncryptedBackup() throws IOException {
         BackupArchive plain = archive;
         archive = plain.encrypted(directory);

@@ -36,6 +36,7 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -100,6 +101,7 @@ class BackupToolsIT {
     }
 
     @Test
+    @Tag("gate")
     void restoresABaseAndItsEntriesWithARevisionBump() {
         if (MEGABYTES > 100) {
             spec.withBothCompilers().flag("--quota-backend-bytes", LARGE_QUOTA);

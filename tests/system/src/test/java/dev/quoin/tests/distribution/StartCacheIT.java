@@ -29,6 +29,7 @@ class StartCacheIT {
     private final Tree tree = Tree.built();
 
     @Test
+    @Tag("gate")
     void startupLoadsAlmostAllClassesFromAotCache() throws Exception {
         Path ofNode = directory.resolve("node.log");
         Path ofClient = directory.resolve("quoinctl.log");

@@ -166,6 +166,7 @@ class LogLossTest {
 
     @Test
     @Tag("full")
+    @Tag("gate")
     void reportsMemberThatServesFromOldLog() {
         loseLastWrite();
         MemoryLog old = log.content();
@@ -263,6 +264,7 @@ class LogLossTest {
 
     @Test
     @Tag("full")
+    @Tag("gate")
     void memberThatSawShortLogRefusesUnprovenSnapshot() {
         loseLastWrite();
         start(ahead);
@@ -552,6 +554,7 @@ class LogLossTest {
 
     @Test
     @Tag("full")
+    @Tag("gate")
     void unprovenSnapshotDoesNotLiftMismatch() {
         fork();
         start(ahead);
