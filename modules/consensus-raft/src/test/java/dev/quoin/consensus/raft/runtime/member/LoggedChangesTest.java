@@ -2,6 +2,8 @@ package dev.quoin.consensus.raft.runtime.member;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.quoin.api.consensus.ConsensusContext;
+import dev.quoin.api.consensus.MemberChange;
 import dev.quoin.api.consensus.Membership;
 import dev.quoin.api.peer.MemberIdentity;
 import dev.quoin.consensus.raft.algorithm.confchange.ChangeType;
@@ -12,6 +14,7 @@ import dev.quoin.consensus.raft.algorithm.message.Entry;
 import dev.quoin.consensus.raft.algorithm.message.HardState;
 import dev.quoin.consensus.raft.wal.LogOptions;
 import dev.quoin.consensus.raft.wal.LogStore;
+import dev.quoin.testkit.consensus.RecordingMachine;
 import dev.quoin.testkit.host.SimDisk;
 import dev.quoin.testkit.host.SimHost;
 import java.io.IOException;
@@ -46,13 +49,21 @@ class LoggedChangesTest {
                 .isEqualTo(sole);
     }
 
+    /** The store may sync the applied changes at once, and must not get ahead of the log. */
     @Test
-    void inferredCommitSurvivesCrash() throws IOException {
+    void forcedChangesSurviveCrash() throws IOException {
         for (int seed = 0; seed < 20; seed++) {
-            SimDisk disk = SimHost.alone(seed).disk();
-            LoggedChanges.inferCommit(logWithChanges(disk, 2, 3));
-            disk.crash();
-            assertThat(open(disk).hardState().commit()).as("seed %d", seed).isEqualTo(2);
+            SimHost host = SimHost.alone(seed);
+            LogStore log = logWithChanges(host.disk(), 1, 2);
+            RecordingMachine machine = new RecordingMachine(new RecordingMachine.Durable());
+            ForcedCluster.begin(
+                    log,
+                    new ConsensusContext(host, Path.of("/log"), new MemberIdentity(1, 1), null, machine, null),
+                    new MemberChange(MemberChange.Kind.ADD_VOTER, 1, new byte[0]));
+            host.disk().crash();
+            assertThat(open(host.disk()).hardState().commit())
+                    .as("seed %d", seed)
+                    .isEqualTo(3);
         }
     }
 
