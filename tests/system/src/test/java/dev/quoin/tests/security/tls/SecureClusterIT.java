@@ -9,6 +9,7 @@ import dev.quoin.protocol.method.EtcdMethods;
 import dev.quoin.protocol.rpc.PutRequest;
 import dev.quoin.protocol.rpc.PutResponse;
 import dev.quoin.testkit.auth.Authority;
+import dev.quoin.testkit.auth.CertificateRequest;
 import dev.quoin.testkit.auth.IssuedCertificate;
 import dev.quoin.tests.harness.ApiClient;
 import dev.quoin.tests.harness.CommandResult;

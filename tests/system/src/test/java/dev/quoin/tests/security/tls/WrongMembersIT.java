@@ -1,6 +1,7 @@
 package dev.quoin.tests.security.tls;
 
 import dev.quoin.testkit.auth.Authority;
+import dev.quoin.testkit.auth.CertificateRequest;
 import dev.quoin.testkit.auth.IssuedCertificate;
 import dev.quoin.tests.harness.Handshake;
 import dev.quoin.tests.harness.Node;
