@@ -152,7 +152,8 @@ class PlantedBugsTest {
         find(
                 PlantedBug.of("the log is truncated before the store has switched to a staged snapshot")
                         .inConsensus("runtime/RaftWork", "toLog.hold(true);", ""),
-                from(513, seed -> Scenario.of(seed) == Scenario.LARGE_REQUESTS),
+                Scenario.LARGE_REQUESTS,
+                "has discarded its log",
                 "the store has applied entries only up to");
     }
 
@@ -162,9 +163,8 @@ class PlantedBugsTest {
                 PlantedBug.of("a sole voter reads without a barrier while it promotes a learner")
                         .inConsensus("runtime/PublishedStatus", "&& config.learners().isEmpty()", "")
                         .inConsensus("runtime/PublishedStatus", " && !node.hasPendingConfChange()", ""),
-                from(839, seed -> Scenario.of(seed) == Scenario.SOLE_VOTER),
-                "a response at revision",
-                "lists the leases");
+                Scenario.SOLE_VOTER,
+                "allows a linearizable read");
     }
 
     @Test
