@@ -7,6 +7,7 @@ import dev.quoin.protocol.rpc.AuthRoleListResponse;
 import dev.quoin.protocol.rpc.AuthStatusResponse;
 import dev.quoin.protocol.rpc.AuthUserListResponse;
 import dev.quoin.protocol.rpc.LeaseLeasesResponse;
+import dev.quoin.protocol.rpc.LeaseStatus;
 import dev.quoin.protocol.rpc.MemberListResponse;
 import dev.quoin.protocol.rpc.PutRequest;
 import dev.quoin.protocol.rpc.StatusResponse;
@@ -102,9 +103,10 @@ final class MemoryComparison {
                         .getRolesList());
         parts.put(
                 "leases",
-                call(member, EtcdMethods.LEASE_LEASES)
-                        .as(LeaseLeasesResponse.parser())
-                        .getLeasesList());
+                call(member, EtcdMethods.LEASE_LEASES).as(LeaseLeasesResponse.parser()).getLeasesList().stream()
+                        .map(LeaseStatus::getID)
+                        .sorted()
+                        .toList());
         parts.put(
                 "quotas",
                 call(member, EtcdMethods.QUOTAS_LIST).as(QuotaListResponse.parser()).getQuotasList().stream()
