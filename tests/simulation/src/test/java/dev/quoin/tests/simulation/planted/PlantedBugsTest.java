@@ -143,7 +143,7 @@ class PlantedBugsTest {
         find(
                 PlantedBug.of("a membership change alters the configuration of a later snapshot")
                         .inConsensus("runtime/RaftDriver", " && decision.index() > restoredIndex", ""),
-                from(937, seed -> Scenario.of(seed) == Scenario.OVERTAKING_SNAPSHOTS),
+                Scenario.OVERTAKING_SNAPSHOTS,
                 "a different configuration");
     }
 
@@ -217,7 +217,7 @@ class PlantedBugsTest {
     void snapshotKeepsRevokedTokens() {
         find(
                 PlantedBug.of("a snapshot keeps revoked tokens").inNode("AuthParts", "tokens.disabled();", ""),
-                from(1778, PlantedBugsTest::hasSimpleTokens),
+                PlantedBugsTest::hasSimpleTokens,
                 "accepted a revoked token");
     }
 
@@ -343,11 +343,6 @@ class PlantedBugsTest {
 
     private void find(PlantedBug bug, String named) {
         find(bug, Scenario.MIXED, named);
-    }
-
-    /** Starts the search for a rare bug at a seed that is known to find it, which saves minutes. */
-    private static LongPredicate from(long first, LongPredicate selected) {
-        return selected.and(seed -> seed >= first);
     }
 
     private static LongPredicate withSnapshotFiles(Scenario scenario) {
