@@ -110,8 +110,11 @@ public final class RollbackGuard implements AutoCloseable {
                 new LogFloors(new FloorFile(host.disk(), options.file(), self.directoryId()), self.id(), host.meters());
         processId = host.random("process-id").nextLong();
         commitAtStart = consensus.status().commitIndex();
-        // The log is not compared again, because a member that lists no other voter extends it at each start.
-        wasRefused = floors.own() != null;
+        // A member that lists no other voter extends its log at each start, so its length proves nothing.
+        wasRefused = floors.own() != null && (!listsOtherVoter() || refusesOwnLog(floors.of(self.id())));
+        if (!wasRefused) {
+            floors.dropOwn();
+        }
         behind = wasRefused;
     }
 
@@ -178,7 +181,7 @@ public final class RollbackGuard implements AutoCloseable {
         }
         if (isDuplicate) {
             // On a reverse connection, the reached process may be the copy, and must not get ahead of the original.
-            if (current != null && current.wasDialed()) {
+            if (current != null && current.wasDialed() && peer != null && peer.directoryId() == floor.directoryId()) {
                 sawDuplicate = true;
             }
             return Optional.of("another process of this member is connected");
@@ -192,10 +195,12 @@ public final class RollbackGuard implements AutoCloseable {
     }
 
     private void checkOwnLog(long from, Greeting peer) {
-        if (peer.dials()) {
+        boolean refuses = refusesOwnLog(peer.receiversFloor());
+        // A dial from before the refusal proves nothing, because another process may have taken over the URL since.
+        if (peer.dials() && (refuses || wasRefused)) {
             wasDialed = true;
         }
-        if (refusesOwnLog(peer.receiversFloor()) && isWitness(from, peer)) {
+        if (refuses && isWitness(from, peer)) {
             floors.raise(self.id(), from, peer.receiversFloor());
             behind = true;
         }
@@ -203,14 +208,18 @@ public final class RollbackGuard implements AutoCloseable {
 
     /**
      * Returns true if a peer's floor may stop this member. A learner that was left out of a planned rollback must not
-     * stop all voters. An unlisted voter may have been added after the point to which this member was rolled back. It
-     * may also belong to a cluster that was forced from a copy of this member, and then gets its reports from that
-     * running copy.
+     * stop all voters. An unlisted voter may belong to a cluster that was forced from a copy of this member. It counts
+     * only if this member would otherwise serve alone, and no such copy is reporting to that voter.
      */
     private boolean isWitness(long from, Greeting peer) {
         return !peer.isLearner()
                 && directories.mayHave(from, peer.directoryId())
-                && (isMember(consensus.status().membership(), from) || (peer.dials() && !peer.hasRecentReport()));
+                && (isMember(consensus.status().membership(), from)
+                        || (!listsOtherVoter() && peer.dials() && !peer.hasRecentReport()));
+    }
+
+    private boolean listsOtherVoter() {
+        return consensus.status().membership().voters().stream().anyMatch(id -> id != self.id());
     }
 
     private boolean refusesOwnLog(LogFloor floor) {
@@ -243,7 +252,7 @@ public final class RollbackGuard implements AutoCloseable {
         if (hasReplayed) {
             floors.retain(id -> isMember(members, id));
             if (behind) {
-                decide(members);
+                decide();
             } else {
                 report(members);
             }
@@ -278,7 +287,7 @@ public final class RollbackGuard implements AutoCloseable {
     }
 
     /** Saves the verdict and reports it. Before a repair, it waits for proof that peers dial this process. */
-    private void decide(Membership members) {
+    private void decide() {
         Row own = floors.own();
         if (own == null || (!wasRefused && directories.isRemoved(own.witness()))) {
             // This process has forced a new cluster, and met the witness before it applied the removals.
@@ -289,7 +298,7 @@ public final class RollbackGuard implements AutoCloseable {
         floors.save();
         long now = host.clock().nanoTime();
         behindSince = behindSince == null ? now : behindSince;
-        boolean mayBeRepaired = options.repairs() && members.voters().stream().anyMatch(id -> id != self.id());
+        boolean mayBeRepaired = options.repairs() && listsOtherVoter();
         if (!mayBeRepaired || wasDialed || now - behindSince >= REDIAL.toNanos()) {
             refusal.complete(new Refusal(reason(own), wasDialed));
         }
@@ -300,7 +309,7 @@ public final class RollbackGuard implements AutoCloseable {
                 + own.floor().index()
                 + " of term " + own.floor().term() + ", which it reported to member " + hex(own.witness())
                 + " as durable and committed. Do not start a copy. After a rollback, follow \"Replace a lost disk\" in"
-                + " docs/recovery.md, or \"Recover from quorum loss\" if a majority of the members is refused";
+                + " docs/recovery.md, or \"Recover from quorum loss\" if the other voters have no quorum";
     }
 
     private static String comparison(long lastIndex, long lastTerm, LogFloor floor) {

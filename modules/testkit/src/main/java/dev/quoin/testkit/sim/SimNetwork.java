@@ -170,6 +170,12 @@ public final class SimNetwork {
         cut.add(new Link(from, to));
     }
 
+    /** Restores a link in one direction. */
+    public void restore(long from, long to) {
+        cut.remove(new Link(from, to));
+        redial();
+    }
+
     /** Cuts a member off from all others, in both directions. */
     public void isolate(long memberId, Iterable<Long> others) {
         for (long other : others) {

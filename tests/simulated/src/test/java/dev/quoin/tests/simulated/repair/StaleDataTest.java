@@ -125,6 +125,35 @@ class StaleDataTest {
     }
 
     @Test
+    void leftoverVoterOfForkDoesNotStopMemberThatListsOtherVoters() {
+        start(3, ClusterOptions.DEFAULT).run(LONG);
+
+        rollBackVoters(() -> add(false));
+        cluster.run(LONG);
+
+        assertVotersServe();
+    }
+
+    @Test
+    void processThatHasLostItsAddressIsNotRepaired() {
+        Machine former = start(3, REPAIR).followers().getFirst();
+        long id = former.id();
+        Data current = copyData(former);
+        List<Long> ids = cluster.machines.stream().map(Machine::id).toList();
+        cluster.network.isolate(id, ids);
+        Machine moved = startCopy(former, current);
+        moved.awaitReady();
+        write(1);
+        moved.kill();
+
+        ids.forEach(peer -> cluster.network.restore(id, peer));
+        cluster.run(LONG.multipliedBy(2));
+
+        assertThat(former.refusal).contains(STALE);
+        assertThat(cluster.leader().status().membership().voters()).contains(id);
+    }
+
+    @Test
     void copyOfReplacedMemberStopsAskingForRepairIfSuccessorRuns() {
         Machine original = start(3, REPAIR).followers().getFirst();
         Data old = copyData(original);
@@ -147,7 +176,7 @@ class StaleDataTest {
         start(3, ClusterOptions.DEFAULT);
         add(true);
 
-        rollBackVoters();
+        rollBackVoters(() -> {});
         cluster.run(LONG);
 
         assertVotersServe();
@@ -156,7 +185,7 @@ class StaleDataTest {
     @Test
     void newerCopyOfConnectedMemberDoesNotStopVotersAfterPlannedRollback() {
         Machine original = start(3, ClusterOptions.DEFAULT).machines.getLast();
-        Data newer = rollBackVoters().getLast();
+        Data newer = rollBackVoters(() -> {}).getLast();
 
         startCopy(original, newer);
         cluster.run(LONG);
@@ -193,11 +222,13 @@ class StaleDataTest {
     }
 
     /** Rolls all voters back to copies of the stopped cluster, and returns their newer directories. */
-    private List<Data> rollBackVoters() {
+    private List<Data> rollBackVoters(Runnable meanwhile) {
         cluster.machines.forEach(Machine::kill);
         List<Data> copies =
                 cluster.machines.stream().map(machine -> machine.data.copy()).toList();
         cluster.machines.forEach(Machine::restart);
+        cluster.awaitVoters(copies.size());
+        meanwhile.run();
         write(20);
         cluster.machines.forEach(Machine::kill);
         List<Data> newer =
