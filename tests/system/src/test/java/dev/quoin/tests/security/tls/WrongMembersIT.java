@@ -107,7 +107,11 @@ class WrongMembersIT {
                 .flag("--peer-trusted-ca-file", directory.resolve("ca.crt").toString());
         try (Node node = spec.launch()) {
             wrong.forEach((url, reason) -> node.log()
-                    .awaitLine(line -> line.contains(url) && line.contains(reason), TIMEOUT, url + ": " + reason));
+                    .awaitLine(
+                            line -> line.contains(url)
+                                    && line.replace("\\\"", "\"").contains(reason),
+                            TIMEOUT,
+                            url + ": " + reason));
         }
     }
 }
