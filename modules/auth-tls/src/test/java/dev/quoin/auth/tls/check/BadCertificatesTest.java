@@ -48,7 +48,7 @@ final class BadCertificatesTest {
     private static final String UNKNOWN = "certificate signed by unknown authority";
 
     /** A valid chain of a leaf, an intermediate CA and a trusted root. */
-    private static final class Chain {
+    static final class Chain {
         final Draft root = new Draft("root", 1).authority();
         final Draft middle = new Draft("middle", 2).authority();
         final Draft leaf = new Draft("member", 3).hosts(HOST);
@@ -71,7 +71,7 @@ final class BadCertificatesTest {
         }
     }
 
-    private enum Check {
+    enum Check {
         CLIENT,
         CLIENT_ON_SOCKET,
         CLIENT_ON_ENGINE,
