@@ -1,10 +1,12 @@
 package dev.quoin.backend.rocksdb;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.quoin.api.storage.FileTransfer;
 import dev.quoin.api.storage.StorageBackend;
 import dev.quoin.api.storage.StorageBackendContext;
+import dev.quoin.api.storage.StorageException;
 import dev.quoin.testkit.crash.CrashExplorer;
 import dev.quoin.testkit.crash.Workload;
 import dev.quoin.testkit.storage.Records;
@@ -35,6 +37,28 @@ class RocksdbImportPowerLossTest {
                 .run(Receiver.class, List.of(sender.toString(), root + "/store"));
     }
 
+    /** The files are synced on another thread, whose failure must not get lost. */
+    @Test
+    void importFailsIfSyncOfAnyFileFails(@TempDir Path directory) throws Exception {
+        Path sender = Files.createDirectory(directory.resolve("sender"));
+        Path root = Files.createDirectory(directory.resolve("disk"));
+
+        new CrashExplorer(root, (copy, acknowledged) -> {})
+                .run(FailingReceiver.class, List.of(sender.toString(), root.toString()));
+
+        assertThat(root.resolve("store0")).isDirectory();
+    }
+
+    private static void transfer(FileTransfer.Export from, FileTransfer.Import to) {
+        for (var file : from.files()) {
+            ByteBuffer content = ByteBuffer.allocate(Math.toIntExact(file.size()));
+            from.read(file, 0, content);
+            to.beginFile(file.name());
+            to.write(content.flip());
+        }
+        to.finish(INDEX);
+    }
+
     private static StorageBackend open(Path directory) {
         RocksdbBackendProvider provider = new RocksdbBackendProvider();
         return provider.open(
@@ -51,23 +75,47 @@ class RocksdbImportPowerLossTest {
                 try (StorageBackend sender = open(Path.of(arguments[0]));
                         StorageBackend receiver = open(Path.of(arguments[1]))) {
                     Records.commit(sender, INDEX, StorageFixture.ONE, "key", "value");
-                    transfer(sender, receiver);
+                    try (FileTransfer.Export from =
+                                    sender.fileTransfer().orElseThrow().beginExport();
+                            FileTransfer.Import to =
+                                    receiver.fileTransfer().orElseThrow().beginImport()) {
+                        transfer(from, to);
+                    }
                     workload.returned(1);
                 }
             });
         }
+    }
 
-        private static void transfer(StorageBackend sender, StorageBackend receiver) {
-            try (FileTransfer.Export from = sender.fileTransfer().orElseThrow().beginExport();
+    static final class FailingReceiver {
+        /** The last file's sync could run before or after that of {@code CURRENT}, so each failure is repeated. */
+        private static final int ROUNDS = 5;
+
+        private FailingReceiver() {}
+
+        public static void main(String[] arguments) {
+            Workload.run(workload -> {
+                workload.skipCrashes();
+                try (StorageBackend sender = open(Path.of(arguments[0]))) {
+                    Records.commit(sender, INDEX, StorageFixture.ONE, "key", "value");
+                    try (FileTransfer.Export from =
+                            sender.fileTransfer().orElseThrow().beginExport()) {
+                        for (int i = 0; i < ROUNDS * from.files().size(); i++) {
+                            Path store = Files.createDirectory(Path.of(arguments[1], "store" + i));
+                            failSync(workload, from, store, i % from.files().size());
+                        }
+                    }
+                }
+            });
+        }
+
+        private static void failSync(Workload workload, FileTransfer.Export from, Path store, int file) {
+            try (StorageBackend receiver = open(store);
                     FileTransfer.Import to =
                             receiver.fileTransfer().orElseThrow().beginImport()) {
-                for (var file : from.files()) {
-                    ByteBuffer content = ByteBuffer.allocate(Math.toIntExact(file.size()));
-                    from.read(file, 0, content);
-                    to.beginFile(file.name());
-                    to.write(content.flip());
-                }
-                to.finish(INDEX);
+                workload.injectOnce(Workload.Fault.SYNC_ERROR, file);
+                assertThatThrownBy(() -> transfer(from, to), "the sync of file %d failed", file)
+                        .isInstanceOf(StorageException.class);
             }
         }
     }
