@@ -99,7 +99,8 @@ public final class RangeRead implements AutoCloseable {
     }
 
     private int slice(int keys) {
-        return Math.min(keys, view.tuning().sliceKeys());
+        int limit = view.tuning().sliceKeys();
+        return limit < SLICE_KEYS ? Math.min(keys, limit) : keys;
     }
 
     private RangeRecords records() {

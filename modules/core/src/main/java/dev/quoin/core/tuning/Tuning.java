@@ -35,7 +35,7 @@ import dev.quoin.api.host.Knobs;
  *     need fewer merges of files, but a restart after a crash replays more of them
  * @param stepRows the rows per step of a compaction or of building the version index. A step blocks writes for well
  *     under 1 ms. Like the other batch sizes below, this is a knob so that small tests cross it, and is at least 1
- * @param sliceKeys the upper limit for the keys that one step of a range reads
+ * @param sliceKeys the upper limit for the keys that one step of a range reads, if it is below the default
  * @param leaseBatch the leases per step of a take-over or of the search for expired leases. It also caps the
  *     revocations per tick and the leases per checkpoint request
  * @param watchTurn the streams per turn of the watch hub. It also caps the watches and applied batches per turn
