@@ -17,6 +17,8 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** Tests log replication and the commit rule (Raft paper, sections 5.3 and 5.4.2). */
 class LogReplicationTest {
@@ -266,6 +268,32 @@ class LogReplicationTest {
         Peer peer = Peer.oneOfThree(builder -> builder.disableProposalForwarding(true));
         peer.receive(new Heartbeat(2, 1, 1, 1, 0));
         assertThat(peer.node.propose(new byte[] {1})).isEqualTo(StepResult.PROPOSAL_DROPPED);
+    }
+
+    /** The proposer repeats a bound proposal after its term has ended, so a late copy would be applied twice. */
+    @ParameterizedTest
+    @EnumSource(names = {"LEADER", "FOLLOWER", "CANDIDATE"})
+    void onlyLeaderOfItsTermAcceptsBoundProposal(Role role) {
+        Peer peer = peer();
+        peer.receive(new Heartbeat(2, 1, 3, 1, 0));
+        if (role == Role.LEADER) {
+            peer.lead(2);
+        } else if (role == Role.CANDIDATE) {
+            peer.node.campaign();
+            peer.work();
+        }
+        assertThat(peer.node.role()).isEqualTo(role);
+        long term = peer.node.term();
+
+        for (long bound = 1; bound <= term + 1; bound++) {
+            long last = peer.storage.lastIndex();
+            peer.receive(new Propose(3, 1, List.of(Entry.proposal(new byte[] {1})), bound));
+
+            assertThat(peer.storage.lastIndex() - last)
+                    .as("entries appended in term %d for term %d", term, bound)
+                    .isEqualTo(role == Role.LEADER && bound == term ? 1 : 0);
+            assertThat(peer.sent(Propose.class)).isEmpty();
+        }
     }
 
     @Test
