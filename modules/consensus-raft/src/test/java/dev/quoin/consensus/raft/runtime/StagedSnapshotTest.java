@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests snapshots with a state machine that stages a received snapshot next to its current state. */
@@ -37,12 +38,12 @@ class StagedSnapshotTest {
     }
 
     @ParameterizedTest
-    @ValueSource(booleans = {false, true})
-    void survivesCrashAtEachDiskOperation(boolean encrypted) {
+    @CsvSource({"false, 0", "true, 0", "false, 10", "false, 40"})
+    void survivesCrashAtEachDiskOperation(boolean encrypted, int uncommitted) {
         boolean crashed = true;
         for (int survived = 0; crashed; survived++) {
             cluster = new SimCluster(survived, new RaftProvider(), SHORT_LOG, 3);
-            SimMember late = leaveBehind();
+            SimMember late = uncommitted == 0 ? leaveBehind() : deposeLeader(uncommitted);
             late.machine().stageSnapshots();
             if (encrypted) {
                 late.host().disk().setSealing(new SimSealing(new SplittableRandom(1), true, "key"));
@@ -65,6 +66,11 @@ class StagedSnapshotTest {
             late.host().expectFatal(false);
 
             late.start();
+            if (SimCluster.commandsOf(late).contains("c19")) {
+                assertThat(late.node().status().firstIndex())
+                        .as("the log starts after the installed snapshot, with a crash at operation %d", survived)
+                        .isGreaterThan(late.machine().appliedIndex());
+            }
             cluster.proposeAndAwait(cluster.awaitLeader(), "afterwards");
             cluster.awaitAgreement();
         }
@@ -170,6 +176,24 @@ class StagedSnapshotTest {
         leader.start();
         write("c", 20);
         return late;
+    }
+
+    /** Crashes a leader with uncommitted entries, which may reach beyond the snapshot that it will receive. */
+    private SimMember deposeLeader(int uncommitted) {
+        cluster.startAll();
+        SimMember deposed = cluster.awaitLeader();
+        cluster.awaitAgreement();
+        cluster.network().isolate(deposed.id(), List.of(deposed.id() % 3 + 1, (deposed.id() + 1) % 3 + 1));
+        long last = deposed.node().status().lastIndex();
+        for (int i = 0; i < uncommitted; i++) {
+            cluster.propose(deposed, "lost" + i);
+        }
+        cluster.simulation().runFor(Duration.ofMillis(100));
+        assertThat(deposed.node().status().lastIndex()).isEqualTo(last + uncommitted);
+        deposed.crash();
+        cluster.network().mend();
+        write("c", 20);
+        return deposed;
     }
 
     private void write(String prefix, int count) {
