@@ -16,14 +16,18 @@ import dev.quoin.core.membership.ClusterOptions;
 import dev.quoin.core.rpc.RequestOptions;
 import dev.quoin.core.watch.WatchOptions;
 import dev.quoin.node.FeatureOptions;
+import dev.quoin.protocol.internal.InternalRaftRequest;
 import dev.quoin.protocol.method.EtcdMethods;
 import dev.quoin.protocol.rpc.PutRequest;
 import dev.quoin.testkit.host.SimHost;
 import dev.quoin.tests.simulated.fixture.CoreUnderTest;
 import dev.quoin.tests.simulated.fixture.NodeFixture;
 import dev.quoin.tests.simulated.fixture.WatchedBackend;
+import java.lang.reflect.Proxy;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.Queue;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -82,6 +86,33 @@ class StoreSyncTest {
 
             node.host.simulation().runFor(Duration.ofSeconds(30));
             assertThat(node.call(EtcdMethods.KV_PUT, PUT).status()).isEqualTo(StatusCode.OK);
+        }
+    }
+
+    /** After a power loss, an entry that was applied during a sync exists only in the log. */
+    @Test
+    void keepsLogEntriesThatAreAppliedDuringSync() {
+        StorageBackend backend = NodeFixture.emptyBackend();
+        Queue<Runnable> duringSync = new ArrayDeque<>();
+        StorageBackend slow = (StorageBackend) Proxy.newProxyInstance(
+                getClass().getClassLoader(), new Class<?>[] {StorageBackend.class}, (_, method, arguments) -> {
+                    Object result = method.invoke(backend, arguments);
+                    if (method.getName().equals("sync") && !duringSync.isEmpty()) {
+                        duringSync.remove().run();
+                    }
+                    return result;
+                });
+        NodeFixture.SimulatedHome home = new NodeFixture.SimulatedHome(SimHost.alone(1), () -> slow, null);
+        try (NodeFixture node = new NodeFixture(OPTIONS, AuditHook.NONE, home)) {
+            node.callSuccessfully(EtcdMethods.KV_PUT, PUT);
+            duringSync.add(
+                    () -> node.log().apply(InternalRaftRequest.newBuilder().setPut(PUT)));
+
+            node.host.simulation().runUntil("a sync", duringSync::isEmpty, Duration.ofMinutes(2));
+            assertThat(node.log().compacted).isEqualTo(backend.durableIndex()).isLessThan(backend.appliedIndex());
+
+            node.host.simulation().runFor(Duration.ofMinutes(2));
+            assertThat(node.log().compacted).isEqualTo(backend.appliedIndex());
         }
     }
 
