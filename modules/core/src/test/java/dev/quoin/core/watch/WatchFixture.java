@@ -37,6 +37,10 @@ final class WatchFixture {
 
     final Store store;
     final WatchHub hub;
+
+    /** The state of every stream's token. */
+    StreamTokens.State token = StreamTokens.State.FIXED;
+
     private final SimHost host;
     private long index;
 
@@ -60,10 +64,14 @@ final class WatchFixture {
     WatchFixture(WatchLimits limits, SimHost host, int partBytes) {
         this.store = openStore(partBytes);
         this.host = host;
-        this.hub = newHub(store, host, limits);
+        this.hub = newHub(store, host, limits, _ -> token);
     }
 
     static WatchHub newHub(Store store, Host host, WatchLimits limits) {
+        return newHub(store, host, limits, _ -> StreamTokens.State.FIXED);
+    }
+
+    private static WatchHub newHub(Store store, Host host, WatchLimits limits, StreamTokens tokens) {
         ResponseHeaders headers = new ResponseHeaders(CLUSTER, MEMBER);
         headers.term(TERM);
         return new WatchHub(
@@ -72,7 +80,7 @@ final class WatchFixture {
                 headers,
                 limits,
                 (call, range) -> null,
-                _ -> StreamTokens.State.FIXED,
+                tokens,
                 new HeapLimit(Long.MAX_VALUE, 0, 0, Meters.NONE));
     }
 

@@ -12,6 +12,8 @@ import dev.quoin.protocol.rpc.WatchResponse;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests progress notifications and progress requests. */
 class WatchProgressTest {
@@ -157,6 +159,35 @@ class WatchProgressTest {
     void ignoresProgressRequestWithoutWatches() {
         stream.clientSends(progressRequest());
         assertThat(fixture.responses(stream)).isEmpty();
+    }
+
+    /** A client resumes after the notified revision, so it would skip the events that a watch has yet to send. */
+    @ParameterizedTest
+    @CsvSource({
+        "live, 0, true, true",
+        "live, 0, false, false",
+        "slow, 0, true, false",
+        "replaying, 2, true, false",
+        "future, 9, true, false"
+    })
+    void staleTokenSendsResumePointOnlyToCurrentWatch(String state, long start, boolean notify, boolean expected) {
+        fixture.token = StreamTokens.State.REPLACEABLE;
+        fixture.put("a", "2");
+        if (state.equals("slow") || state.equals("replaying")) {
+            stream.slowDown(1);
+        }
+        fixture.create(stream, key("a").setStartRevision(start).setProgressNotify(notify));
+        fixture.put("a", "3");
+        fixture.settle();
+        fixture.put("a", "4");
+        fixture.put("other", "5");
+        assertThat(events(fixture.responses(stream)).contains("4 put a=4")).isEqualTo(state.equals("live"));
+
+        fixture.token = StreamTokens.State.STALE;
+        List<WatchResponse> last = fixture.create(stream, key("b"));
+
+        assertThat(fixture.hub.stats().watches()).as("the stream has ended").isZero();
+        assertThat(last).hasSize(expected ? 1 : 0).allSatisfy(response -> assertProgress(response, 0, 5));
     }
 
     @Test
