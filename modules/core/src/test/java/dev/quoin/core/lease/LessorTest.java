@@ -149,6 +149,42 @@ class LessorTest {
         assertThat(proposedRevocations).containsExactly(1L);
     }
 
+    /** Alternately grants and revokes each ID up to 5 times, with every possible division into batches. */
+    @Test
+    void expiresReusedIdByItsLastGrantInAnyBatching() {
+        runSeconds(1);
+        List<Long> granted = new ArrayList<>();
+        long id = 0;
+        for (int steps = 1; steps <= 5; steps++) {
+            for (int batchEnds = 0; batchEnds < 1 << (steps - 1); batchEnds++) {
+                id++;
+                StoreTxn txn = store.begin();
+                for (int step = 0; step < steps; step++) {
+                    if (step % 2 == 0) {
+                        writes.grant(txn, id, step == steps - 1 ? 10 : 2);
+                    } else {
+                        writes.revoke(txn, id);
+                    }
+                    txn.endRequest();
+                    if ((batchEnds >> step & 1) == 1) {
+                        commit(txn);
+                        txn = store.begin();
+                    }
+                }
+                commit(txn);
+                if (steps % 2 == 1) {
+                    granted.add(id);
+                }
+            }
+        }
+
+        assertThat(lessor.count()).isEqualTo(granted.size());
+        runSeconds(9);
+        assertThat(proposedRevocations).isEmpty();
+        runSeconds(2);
+        assertThat(proposedRevocations).containsExactlyInAnyOrderElementsOf(granted);
+    }
+
     @Test
     void doesNotTimeLeaseThatIsRevokedDuringItsTakeOver() {
         grant(1, 60);
