@@ -19,6 +19,8 @@ import java.util.function.Consumer;
 import java.util.zip.CRC32C;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /**
  * etcd stores a revision bump as a row that has no value. etcd includes that row in hashes and never compacts it. Quoin
@@ -66,6 +68,37 @@ class RevisionBumpTest {
     @Test
     void secondBumpReplacesTheFirst() throws IOException {
         assertHash(restore(bumpedByEtcd(), 1000), bump(put(keys(), "a", 2), BUMPED + 1000));
+    }
+
+    /** Older etcd releases compact a deletion at the last revision, so only the compaction records that revision. */
+    @ParameterizedTest
+    @CsvSource({
+        // Last row, scheduled compaction, finished compaction, bump, restored revision. 0 means none.
+        "5, 3, 3, 0, 5",
+        "5, 9, 9, 0, 9",
+        "5, 9, 3, 0, 9",
+        "5, 9, 0, 0, 9",
+        "5, 0, 9, 0, 9",
+        "0, 9, 9, 0, 9",
+        "5, 3, 3, 100, 105",
+        "5, 9, 9, 100, 109",
+        "0, 9, 9, 100, 109"
+    })
+    void continuesAfterLastRowOrCompaction(long row, long scheduled, long finished, long bump, long expected)
+            throws IOException {
+        SmallBucket meta = new SmallBucket(EtcdBuckets.META);
+        if (finished > 0) {
+            meta.put(EtcdBuckets.FINISHED_COMPACT, revision(finished));
+        }
+        if (scheduled > 0) {
+            meta.put(EtcdBuckets.SCHEDULED_COMPACT, revision(scheduled));
+        }
+        Store store = restore(write(row == 0 ? keys() : put(keys(), "a", row), meta), bump);
+        assertThat(store.revision()).isEqualTo(expected);
+        assertThat(store.compacted()).isEqualTo(bump > 0 ? expected : Math.max(scheduled, finished));
+
+        apply(store, txn -> txn.put("b".getBytes(UTF_8), Keys.EMPTY, 0, 0, 0));
+        assertThat(store.revision()).isEqualTo(expected + 1);
     }
 
     @Test
