@@ -6,6 +6,7 @@ import com.google.protobuf.ByteString;
 import dev.quoin.api.transport.StatusCode;
 import dev.quoin.control.corruption.CorruptionOptions;
 import dev.quoin.core.audit.AuditHook;
+import dev.quoin.core.fixture.Nesting;
 import dev.quoin.core.fixture.RecordedCall;
 import dev.quoin.core.lease.LeaseOptions;
 import dev.quoin.core.maintenance.CompactionOptions;
@@ -24,8 +25,11 @@ import dev.quoin.protocol.rpc.DefragmentRequest;
 import dev.quoin.protocol.rpc.DeleteRangeRequest;
 import dev.quoin.protocol.rpc.DeleteRangeResponse;
 import dev.quoin.protocol.rpc.PutRequest;
+import dev.quoin.protocol.rpc.RequestOp;
+import dev.quoin.protocol.rpc.TxnRequest;
 import dev.quoin.tests.simulated.fixture.NodeFixture;
 import java.time.Duration;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** Tests that an automatic alarm clears itself, and that a manual alarm stays until an operator clears it. */
@@ -49,6 +53,31 @@ class QuotaAlarmTest {
             assertThat(refused.text()).isEqualTo("etcdserver: mvcc: database space exceeded");
             alarm(fixture, AlarmAction.DEACTIVATE);
             assertThat(put(fixture, 10).status()).isEqualTo(StatusCode.OK);
+        }
+    }
+
+    @Test
+    void alarmRejectsOnlyTransactionsWithPutAtAnyDepth() throws Exception {
+        ByteString key = ByteString.copyFromUtf8("k");
+        RequestOp put = RequestOp.newBuilder()
+                .setRequestPut(PutRequest.newBuilder().setKey(key))
+                .build();
+        RequestOp delete = RequestOp.newBuilder()
+                .setRequestDeleteRange(DeleteRangeRequest.newBuilder().setKey(key.concat(key)))
+                .build();
+        try (NodeFixture fixture = new NodeFixture()) {
+            alarm(fixture, AlarmAction.ACTIVATE);
+            for (Nesting position : Nesting.all(1, 3)) {
+                for (TxnRequest adds : List.of(position.txn(put), position.txn(delete, put))) {
+                    assertThat(fixture.call(EtcdMethods.KV_TXN, adds).text())
+                            .as("put at %s", position)
+                            .isEqualTo("etcdserver: mvcc: database space exceeded");
+                }
+                assertThat(fixture.call(EtcdMethods.KV_TXN, position.txn(delete))
+                                .status())
+                        .as("deletion at %s", position)
+                        .isEqualTo(StatusCode.OK);
+            }
         }
     }
 
