@@ -173,8 +173,10 @@ public final class ClusterRun {
         }
     }
 
+    /** The script needs puts, which a full store refuses. */
     private boolean endsWithCopy() {
         return world.scenario == Scenario.MIXED
+                && !world.has(Feature.QUOTAS)
                 && world.factory.refusesCopies()
                 && roster.voters().size() >= 3
                 && agree();
