@@ -140,14 +140,16 @@ class RolledBackMemberIT {
             Member first = members.get(0);
             write(first, "old");
             StaleData.copyData(first, older(first));
-            new Membership(members).add(false).start();
+            Member added = new Membership(members).add(false);
+            added.start();
+            members.joined(added);
             writeAndAwaitReports(members, "new");
             rollBack(first);
 
             first.launch();
 
             assertExitsAsStale(first);
-            members.get(1).kill();
+            added.kill();
             first.spec().flag("--force-new-cluster", "true");
             first.start();
             assertThat(read(first)).isEqualTo("old");
