@@ -131,7 +131,8 @@ class PlantedBugsTest {
                         .inNode("AppliedEvents", "storage.lessor.storeReplaced();", "")
                         .inConsensus("runtime/StallMonitor", "if (work.isInstalling()) {", "if (false) {"),
                 withSnapshotFiles(Scenario.INSTALLING_LEADER),
-                "all leases have ended");
+                "all leases have ended",
+                "was promised at");
     }
 
     private static PlantedBug withoutLeaseBarrier(String what) {
