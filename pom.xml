@@ -106,8 +106,8 @@
     <opentelemetry-proto.version>1.11.0-alpha</opentelemetry-proto.version>
     <!-- the version that OpenTelemetry's OkHttp needs; MapDB uses it too -->
     <kotlin.version>2.1.21</kotlin.version>
-    <netty.version>4.2.17.Final</netty.version>
-    <tcnative.version>2.0.81.Final</tcnative.version>
+    <netty.version>4.2.21.Final</netty.version>
+    <tcnative.version>2.0.86.Final</tcnative.version>
     <protobuf.version>4.36.2</protobuf.version>
     <mima.version>2.4.48</mima.version>
     <lmdbjava.version>0.9.3</lmdbjava.version>
