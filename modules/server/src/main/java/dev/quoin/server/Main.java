@@ -1,5 +1,6 @@
 package dev.quoin.server;
 
+import java.io.IOException;
 import dev.quoin.api.config.ConfigException;
 import dev.quoin.api.peer.ClusterException;
 import dev.quoin.api.storage.StorageException;
@@ -70,7 +71,17 @@ public final class Main {
             }
             return;
         }
+        nameProcess();
         NodeProcess.run(settings, plugins);
+    }
+
+    /** Replaces the process name {@code java}, which {@code pgrep}, {@code ps -C} and {@code top} use. */
+    private static void nameProcess() {
+        try (FileOutputStream name = new FileOutputStream("/proc/self/comm")) {
+            name.write((asEtcd() ? "etcd" : "quoin").getBytes(StandardCharsets.US_ASCII));
+        } catch (IOException e) {
+            // Only Linux has this file, and the member works under any name.
+        }
     }
 
     /**

@@ -1,5 +1,7 @@
 package dev.quoin.tests.distribution;
 
+import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.condition.EnabledOnOs;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -57,6 +59,20 @@ class LauncherIT {
                 directory.resolve("my-quoin"), tree.home().resolve("compat/bin/etcd"));
         Outcome outcome = Outcome.of(new ProcessBuilder(link.toString(), "--version").directory(directory.toFile()));
         assertThat(outcome.output()).startsWith("etcd Version: ");
+    }
+
+    /** {@code pgrep} and {@code ps -C} compare this name. */
+    @ParameterizedTest
+    @ValueSource(strings = {"bin/quoin", "compat/bin/etcd"})
+    @EnabledOnOs(OS.LINUX)
+    void memberHasTheProcessNameOfItsLauncher(String path) throws Exception {
+        Path launcher = tree.home().resolve(path);
+        ProcessBuilder command = tree.command("--data-dir=" + directory.resolve("data"));
+        command.command().set(0, launcher.toString());
+        try (RunningNode node = RunningNode.start(command)) {
+            assertThat(Files.readString(Path.of("/proc/" + node.process().pid() + "/comm")))
+                    .isEqualTo(launcher.getFileName() + "\n");
+        }
     }
 
     @Test
