@@ -1,5 +1,7 @@
 package dev.quoin.tests.torture;
 
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import picocli.CommandLine.ParseResult;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quoin.tests.torture.fault.Fault;
@@ -29,6 +31,14 @@ class PlanTest {
         assertOmitsStaleData("--log folder", "--log raft");
         assertOmitsStaleData("--upgrade-from former", "a run without --etcd-members and --upgrade-from");
         assertOmitsStaleData("--etcd-validator", "a run without --etcd-validator");
+    }
+
+    @Test
+    void refusesOneWayDialingWithAutomaticRepair() {
+        Options options = new Options();
+        ParseResult given = options.commandLine().parseArgs("--one-way-dialing", "--flag", "auto-repair=true");
+
+        assertThatThrownBy(() -> options.validate(given)).hasMessageContaining("excludes auto-repair");
     }
 
     private static void assertOmitsStaleData(String arguments, String need) {
