@@ -102,6 +102,16 @@ public final class DataDirectory implements AutoCloseable {
     }
 
     /**
+     * Checks a directory without an identity, before its member founds a cluster. A joining member needs no such check,
+     * because it gets the data from its peers.
+     *
+     * @throws ConfigException if the directory is one level above or below the data directory of a member
+     */
+    public static void requireNoMisplacedMember(Path path) {
+        ForeignFiles.requireNoMisplacedMember(path);
+    }
+
+    /**
      * Returns true if the member has an identity and a log, so that the initial cluster no longer matters.
      *
      * @param log the directory of the consensus log
@@ -253,6 +263,15 @@ public final class DataDirectory implements AutoCloseable {
     /** Returns the default directory of the consensus log, creating it if necessary. */
     public Path log() {
         return inside(LOG);
+    }
+
+    /**
+     * Durably keeps etcd from starting on this member's directories. The default log directory is guarded too, because
+     * etcd may be started without {@code --wal-dir}.
+     */
+    public void guardAgainstEtcd(Path log) {
+        EtcdGuardFile.place(log);
+        EtcdGuardFile.place(log());
     }
 
     private Path inside(String name) {

@@ -74,7 +74,7 @@ public final class EtcdGuardFile {
     }
 
     /** Returns true if the file is the guard file. */
-    static boolean is(Path file) {
+    public static boolean is(Path file) {
         return file.endsWith(FILE);
     }
 }

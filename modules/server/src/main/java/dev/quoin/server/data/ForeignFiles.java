@@ -4,7 +4,6 @@ import dev.quoin.api.config.ConfigException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.regex.Pattern;
@@ -12,7 +11,10 @@ import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Inspects a data directory before the first write, so that files of other programs are never modified. */
+/**
+ * Inspects a data directory before the first write. Like etcd, it only warns about files that it does not know, because
+ * a member never modifies them. It refuses files that are recognizably a store, which a new member would hide.
+ */
 final class ForeignFiles {
     private static final Logger LOG = LoggerFactory.getLogger(ForeignFiles.class);
 
@@ -39,7 +41,7 @@ final class ForeignFiles {
 
     static void check(Path path) {
         try {
-            check(path, Files.exists(path) ? names(path) : List.of());
+            check(path, names(path));
         } catch (IOException e) {
             throw DurableDirectories.cannotAccess(path, e);
         }
@@ -59,7 +61,7 @@ final class ForeignFiles {
                     + " unfinished migration: run that command again, or delete " + path.resolve(UnfinishedMember.NAME)
                     + " to start without its data");
         }
-        if (Files.exists(member.resolve("snap")) || names.contains("proxy")) {
+        if (!names(member.resolve("snap")).isEmpty() || names.contains("proxy")) {
             throw new ConfigException("data directory " + path + " belongs to etcd (it has "
                     + (names.contains("proxy") ? "proxy" : "member/snap")
                     + "): choose another --data-dir, or import its data with quoinutl import --from-etcd"
@@ -72,17 +74,42 @@ final class ForeignFiles {
             throw new ConfigException("data directory " + path + " is the target of an unfinished quoinutl command: run"
                     + " that command again, or delete " + copy + " to start without its data");
         }
-        List<String> data = new ArrayList<>();
-        for (String name : names) {
-            if ((!repaired || name.equals(DataDirectory.MEMBER)) && !isHarmless(path.resolve(name))) {
-                data.add(name);
-            }
-        }
-        if (!data.isEmpty()) {
-            throw new ConfigException("data directory " + path + " is not empty and is not Quoin's (it has "
-                    + data.getFirst() + "): choose another --data-dir");
+        if (names.contains(DataDirectory.MEMBER) && !isHarmless(member)) {
+            throw new ConfigException("data directory " + path
+                    + " is not empty and is not Quoin's (it has member): choose another --data-dir");
         }
         warn(path, others);
+    }
+
+    /** Refuses a data directory that is one level above or below that of a member, as with Debian's {@code default}. */
+    static void requireNoMisplacedMember(Path path) {
+        try {
+            List<String> names = names(path);
+            // After a repair, the member joins its cluster.
+            if (names.stream().anyMatch(DamagedFiles::isKept)) {
+                return;
+            }
+            if (path.endsWith(DataDirectory.MEMBER) && isMember(path)) {
+                throw misplaced(path, path, path.resolve("..").normalize());
+            }
+            for (String name : names) {
+                Path member = path.resolve(name).resolve(DataDirectory.MEMBER);
+                if (!name.startsWith(".") && isMember(member)) {
+                    throw misplaced(path, member, path.resolve(name));
+                }
+            }
+        } catch (IOException e) {
+            throw DurableDirectories.cannotAccess(path, e);
+        }
+    }
+
+    private static boolean isMember(Path directory) {
+        return Files.exists(directory.resolve(DataDirectory.IDENTITY)) || Files.exists(directory.resolve("snap/db"));
+    }
+
+    private static ConfigException misplaced(Path path, Path member, Path intended) {
+        return new ConfigException("data directory " + path + " would start an empty cluster, although " + member
+                + " holds a member's data: set --data-dir=" + intended + ", or move that data away");
     }
 
     /** Returns true if the file may exist in a data or log directory that has no member yet. */
@@ -116,6 +143,9 @@ final class ForeignFiles {
     }
 
     private static List<String> names(Path directory) throws IOException {
+        if (!Files.exists(directory)) {
+            return List.of();
+        }
         try (Stream<Path> files = Files.list(directory)) {
             return files.map(f -> f.getFileName().toString()).sorted().toList();
         }

@@ -1,5 +1,7 @@
 package dev.quoin.server.data;
 
+import org.slf4j.LoggerFactory;
+import org.slf4j.Logger;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import dev.quoin.api.config.ConfigException;
@@ -24,13 +26,16 @@ import org.jspecify.annotations.Nullable;
  *   <li>Before the commit, etcd's files are unchanged and etcd may run again. Each attempt therefore starts over.
  *   <li>After the commit, etcd cannot start. Only renames remain, and each attempt continues them.
  *   <li>The identity file moves last. From then on, the directory is an ordinary data directory.
+ *   <li>The member's start deletes the fence, after the guard files have taken over its job.
  * </ul>
  *
  * <p>In no state would either program take the directory for empty and bootstrap a cluster. Files move only within
  * their directory, so any of the directories may be a mount point. Not thread-safe.
  */
 public final class InPlaceImport {
+    private static final Logger LOG = LoggerFactory.getLogger(InPlaceImport.class);
     private static final String KEPT = "imported-";
+    private static final String UNUSED = "unused-";
     private static final String FENCE_TEXT = "This member runs Quoin. etcd's outdated files are in ";
     private static final Pattern FENCE = Pattern.compile(Pattern.quote(FENCE_TEXT) + "(" + KEPT + "[0-9]+)\n");
     private static final int MAX_FENCE_BYTES = 100;
@@ -78,7 +83,9 @@ public final class InPlaceImport {
 
     /** Returns true if the directory holds etcd's data, or an unfinished import of it. */
     public boolean isPending() {
-        return Files.exists(snap) && !hasIdentity();
+        // An installer may have created the empty directory. A directory that cannot be listed counts as etcd's.
+        String[] names = snap.toFile().list();
+        return Files.exists(snap) && (names == null || names.length > 0) && !hasIdentity();
     }
 
     private boolean hasIdentity() {
@@ -94,12 +101,52 @@ public final class InPlaceImport {
         if (hasIdentity()) {
             requireNoEtcdLog(wal);
             requireNoEtcdLog(DataDirectory.logAt(dataDir));
-        } else if (keptName() != null) {
+        } else if (keptName() != null || wasImported()) {
             requireConverted();
         } else if (isPending()) {
             requireOnlyEtcd();
             requireSpace(member, Files.size(database) + DamagedFiles.SPARE_BYTES);
             requireSpace(wal, DamagedFiles.SPARE_BYTES);
+        }
+    }
+
+    /** Returns true if an import was completed, and its fence was deleted. */
+    private boolean wasImported() throws IOException {
+        return !Files.exists(database)
+                && children(snap).stream().anyMatch(file -> isKept(String.valueOf(file.getFileName())));
+    }
+
+    /**
+     * Leaves nothing at the path of etcd's database, so that a backup job that copies it fails. Deletes the fence.
+     * Renames any other file, which is probably the empty database of a failed etcd start, but may be an operator's
+     * copy. The caller must hold the directory's lock, and have placed the guard files.
+     */
+    public void vacateDatabasePath() {
+        try {
+            if (!Files.exists(database) || !etcdLog(DataDirectory.logAt(dataDir)).isEmpty()) {
+                return;
+            }
+            if (keptName() != null) {
+                Files.delete(database);
+                Fsync.directory(snap);
+                return;
+            }
+            int number = 1;
+            while (Files.exists(snap.resolve(UNUSED + number))) {
+                number++;
+            }
+            move(database, snap.resolve(UNUSED + number));
+            LOG.atWarn()
+                    .addKeyValue("from", database)
+                    .addKeyValue("to", snap.resolve(UNUSED + number))
+                    .log("renamed an etcd database that this member does not use; to load one, run quoinutl snapshot"
+                            + " restore");
+        } catch (IOException e) {
+            // A failed etcd start as root leaves a directory that the member cannot change. The member still works.
+            LOG.atWarn()
+                    .addKeyValue("path", database)
+                    .addKeyValue("error", DurableDirectories.reason(e))
+                    .log("cannot remove a file that is not this member's data; delete it, and do not back it up");
         }
     }
 
@@ -113,7 +160,7 @@ public final class InPlaceImport {
     }
 
     private void requireConverted() {
-        if (!Files.exists(newMember().resolve(DataDirectory.IDENTITY))) {
+        if (!Files.exists(database) || !Files.exists(newMember().resolve(DataDirectory.IDENTITY))) {
             throw new ConfigException("data directory " + dataDir + " was imported from etcd, but has lost "
                     + member.resolve(DataDirectory.IDENTITY) + ": replace this member, or restore it from a backup");
         }

@@ -37,6 +37,7 @@ public record MemberWriter(
                 directoryId = recordedDirectoryId(store, identity.memberId());
             }
             consensus.createLog(new FileDisk(true, sealing), DurableDirectories.create(log), identity, seed);
+            directory.guardAgainstEtcd(log);
             directory.record(
                     directoryId == 0
                             ? MemberFile.create(identity, backend.name(), consensus.name())

@@ -1,5 +1,6 @@
 package dev.quoin.server.node;
 
+import dev.quoin.server.data.InPlaceImport;
 import dev.quoin.api.config.ConfigException;
 import dev.quoin.core.cluster.InitialMembers;
 import dev.quoin.node.start.BootstrapPlan;
@@ -51,6 +52,9 @@ record MemberHome(DataDirectory directory, BootstrapPlan plan, Path log, long di
                 .addKeyValue("data-dir", options.identity().dataDir())
                 .addKeyValue("dir-type", found.isPresent() ? "member" : "empty")
                 .log(found.isPresent() ? "server has already been initialized" : "initialize and start server");
+        if (found.isEmpty()) {
+            requireNoFormerMember(options);
+        }
         BootstrapPlan plan = found.map(known -> BootstrapPlan.again(
                         known.identity(), NodeConfigs.start(options, founders), directory.joinsRestore()))
                 .orElseGet(bootstrap);
@@ -58,9 +62,6 @@ record MemberHome(DataDirectory directory, BootstrapPlan plan, Path log, long di
                 plan.identity(), options.plugins().backend(), options.plugins().consensus()));
         requireSame(options, member);
         Path log = log(options, directory);
-        if (found.isEmpty() && options.identity().walDir() != null) {
-            requireNoFormerLog(options, log);
-        }
         if (found.isEmpty() || options.joining().forceNew()) {
             // The records belong to a former member, or to the cluster from which this directory may have been copied.
             directory.forgetFormerCluster();
@@ -69,7 +70,9 @@ record MemberHome(DataDirectory directory, BootstrapPlan plan, Path log, long di
             directory.recordJoinsRestore(plan.joinsRestore());
             directory.record(member);
         }
-        EtcdGuardFile.place(log);
+        directory.guardAgainstEtcd(log);
+        // Until the guard is durable, only the fence of an import keeps etcd from starting.
+        new InPlaceImport(options.identity().dataDir(), options.identity().walDir()).vacateDatabasePath();
         // A marker that is still here is ignored on purpose. It must not start a repair at some later time.
         new DamagedFiles(options.identity().dataDir(), options.identity().walDir()).unmark();
         return new MemberHome(directory, plan, log, member.directoryId());
@@ -91,6 +94,21 @@ record MemberHome(DataDirectory directory, BootstrapPlan plan, Path log, long di
                     + "=" + wrote + ", not "
                     + chosen + ": start it with --" + what + "=" + wrote
                     + ", or move the data with quoin utl migrate");
+        }
+    }
+
+    /**
+     * Checks the surroundings of a directory without an identity.
+     *
+     * @throws ConfigException if they hold data that a new member would hide or replay
+     */
+    static void requireNoFormerMember(NodeOptions options) {
+        if (!options.joining().existing()) {
+            DataDirectory.requireNoMisplacedMember(options.identity().dataDir());
+        }
+        Path log = options.identity().walDir();
+        if (log != null && Files.isDirectory(log)) {
+            requireNoFormerLog(options, log);
         }
     }
 

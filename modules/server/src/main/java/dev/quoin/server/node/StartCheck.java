@@ -110,6 +110,7 @@ final class StartCheck {
         if (member.isPresent()) {
             MemberHome.requireSame(options, member.get());
         } else {
+            MemberHome.requireNoFormerMember(options);
             options.checkBootstrap();
         }
         Path log = options.identity().walDir();

@@ -59,12 +59,17 @@ class DataDirectoryTest {
     }
 
     @Test
-    void rejectsForeignDirectory() throws IOException {
-        Files.createDirectory(path());
-        Files.createFile(path().resolve("photo.jpg"));
-        assertFails("data directory " + path()
-                + " is not empty and is not Quoin's (it has photo.jpg): choose another --data-dir");
-        assertThat(path().resolve("member")).doesNotExist();
+    void doesNotFoundClusterAboveOrInsideMember() throws IOException {
+        create();
+        assertThatExceptionOfType(ConfigException.class)
+                .isThrownBy(() -> DataDirectory.requireNoMisplacedMember(dir))
+                .withMessageContaining("set --data-dir=" + path() + ",");
+        assertThatExceptionOfType(ConfigException.class)
+                .isThrownBy(() -> DataDirectory.requireNoMisplacedMember(path().resolve("member")))
+                .withMessageContaining("set --data-dir=" + path() + ",");
+
+        Files.move(path().resolve("member"), path().resolve("member.old"));
+        DataDirectory.requireNoMisplacedMember(path());
     }
 
     @ParameterizedTest
@@ -72,13 +77,17 @@ class DataDirectoryTest {
             strings = {
                 ".snapshot/hourly/data",
                 ".keep",
+                "new_member_envs",
+                "snapshot.db",
+                "member.old/snap/db",
+                "member/snap/",
                 "certs/ca.crt",
                 "etcd.conf.yml",
                 "lost+found/",
                 "wal/",
                 "member/wal/lost+found/"
             })
-    void toleratesHarmlessFiles(String found) throws IOException {
+    void toleratesFilesThatAreNotAMember(String found) throws IOException {
         Path file = path().resolve(found);
         Files.createDirectories(found.endsWith("/") ? file : file.getParent());
         if (!found.endsWith("/")) {
@@ -100,7 +109,7 @@ class DataDirectoryTest {
 
     @Test
     void etcdsDirectoryIsRecognised() throws IOException {
-        Files.createDirectories(path().resolve("member/snap"));
+        Files.createFile(Files.createDirectories(path().resolve("member/snap")).resolve("db"));
         assertFails("data directory " + path() + " belongs to etcd (it has member/snap): choose another --data-dir,"
                 + " or import its data with quoinutl import --from-etcd, or in place with --import-etcd-data");
     }

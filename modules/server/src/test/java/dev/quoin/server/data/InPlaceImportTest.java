@@ -211,6 +211,8 @@ class InPlaceImportTest {
         assertRefused("has lost");
         Files.writeString(snap.resolve("db"), "This member runs Quoin. etcd's outdated files are in ../..\n");
         assertRefused("etcd's log is not in");
+        Files.delete(snap.resolve("db"));
+        assertRefused("has lost");
     }
 
     private void assertRefused(String message) {

@@ -46,6 +46,61 @@ class MemberHomeTest {
         open("--wal-dir=" + log);
     }
 
+    @Test
+    void guardsBothLogDirectories(@TempDir Path log) {
+        open("--wal-dir=" + log);
+
+        assertThat(List.of(log.resolve("quoin.wal"), dir.resolve("member/wal/quoin.wal")))
+                .allMatch(Files::exists);
+    }
+
+    @Test
+    void deletesTheFenceOfAnImport() throws IOException {
+        open(false);
+        Path database = createDatabase("This member runs Quoin. etcd's outdated files are in imported-1\n");
+
+        open(false);
+
+        assertThat(database.getParent()).isEmptyDirectory();
+    }
+
+    @Test
+    void renamesTheDatabaseOfAFailedEtcdStart() throws IOException {
+        open(false);
+        for (String name : List.of("unused-1", "unused-2")) {
+            Path database = createDatabase(name);
+            open(false);
+            assertThat(database).doesNotExist();
+            assertThat(database.resolveSibling(name)).hasContent(name);
+        }
+    }
+
+    @Test
+    void keepsTheDatabaseOfAnEtcdThatHasItsOwnLog(@TempDir Path log) throws IOException {
+        open("--wal-dir=" + log);
+        Files.createFile(log.resolve("0000000000000001-0000000000000001.log"));
+        Path database = createDatabase("etcd's data");
+        Files.createFile(dir.resolve("member/wal/0000000000000000-0000000000000000.wal"));
+
+        open("--wal-dir=" + log);
+
+        assertThat(database).hasContent("etcd's data");
+    }
+
+    @Test
+    void joinsButDoesNotFoundAboveAnotherMember() throws IOException {
+        Files.createFile(
+                Files.createDirectories(dir.resolve("default/member/snap")).resolve("db"));
+
+        assertThatThrownBy(() -> open(false)).hasMessageContaining("--data-dir=" + dir.resolve("default"));
+        open("--initial-cluster-state=existing");
+    }
+
+    private Path createDatabase(String content) throws IOException {
+        return Files.writeString(
+                Files.createDirectories(dir.resolve("member/snap")).resolve("db"), content);
+    }
+
     private Path createLastCommand() throws IOException {
         return Files.createFile(Files.createDirectories(dir.resolve("member")).resolve("last-command"));
     }

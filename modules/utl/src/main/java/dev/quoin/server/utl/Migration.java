@@ -1,5 +1,6 @@
 package dev.quoin.server.utl;
 
+import dev.quoin.server.data.EtcdGuardFile;
 import dev.quoin.api.config.ConfigException;
 import dev.quoin.api.consensus.ConsensusCapability;
 import dev.quoin.api.consensus.ConsensusProvider;
@@ -88,6 +89,7 @@ final class Migration {
                             "warning: the shared log is not read, so writes after this member's state are missing:"
                                     + " convert the member that was last stopped gracefully, which has the highest entry");
                 }
+                copy.guardAgainstEtcd(copy.log());
                 copy.record(new MemberFile(member.identity(), backend, consensus, member.directoryId()));
             }
             FileOwner.assign(target.path(), from);
@@ -136,7 +138,8 @@ final class Migration {
             return 0;
         }
         try (Stream<Path> files = Files.list(from)) {
-            List<Path> all = files.filter(Files::isRegularFile).toList();
+            List<Path> all = files.filter(file -> Files.isRegularFile(file) && !EtcdGuardFile.is(file))
+                    .toList();
             for (Path file : all) {
                 DurableDirectories.copyDurably(file, to.resolve(file.getFileName()));
             }

@@ -135,14 +135,14 @@ class BadInputIT {
     @Test
     void reportsUnusableDataDirectories() throws Exception {
         Path photos = Files.createDirectory(directory.resolve("photos"));
-        Files.createFile(photos.resolve("cat.jpg"));
+        Files.createFile(Files.createDirectory(photos.resolve("member")).resolve("cat.jpg"));
         fails(
                 FAILED,
                 "data directory " + photos
-                        + " is not empty and is not Quoin's (it has cat.jpg): choose another --data-dir",
+                        + " is not empty and is not Quoin's (it has member): choose another --data-dir",
                 "--data-dir=" + photos);
         Path etcd = directory.resolve("default.etcd");
-        Files.createDirectories(etcd.resolve("member/snap"));
+        Files.createFile(Files.createDirectories(etcd.resolve("member/snap")).resolve("db"));
         fails(
                 FAILED,
                 "data directory " + etcd + " belongs to etcd (it has member/snap): choose another --data-dir,"

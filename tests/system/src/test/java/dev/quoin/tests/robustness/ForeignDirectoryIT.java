@@ -1,5 +1,9 @@
 package dev.quoin.tests.robustness;
 
+import dev.quoin.tests.harness.Command;
+import java.util.ArrayList;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.ParameterizedTest;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
@@ -58,10 +62,38 @@ class ForeignDirectoryIT {
         etcdEndsOn(directory.resolve("data"), directory.resolve("log"), Set.of("--wal-dir"));
     }
 
+    @ParameterizedTest
+    @CsvSource({"restore, data/member/wal", "restore, log", "import, data/member/wal", "import, log"})
+    void etcdRejectsMemberThatHasNeverStarted(String tool, String logPath) {
+        Path source = directory.resolve("source");
+        Path data = directory.resolve("data");
+        Path log = directory.resolve(logPath);
+        NodeSpec etcd = NodeSpec.of(Peer.require().server(), source);
+        putAndStop(etcd);
+        List<String> words = new ArrayList<>(
+                List.of(quoin.executable().resolveSibling("quoinutl").toString()));
+        words.addAll(
+                tool.equals("import")
+                        ? List.of("import", "--from-etcd=" + source)
+                        : List.of("snapshot", "restore", source + "/member/snap/db", "--skip-hash-check"));
+        words.add("--data-dir=" + data);
+        Set<String> walDir = log.startsWith(data) ? Set.of() : Set.of("--wal-dir");
+        walDir.forEach(flag -> words.add(flag + "=" + log));
+        new Command(words).run("", TIMEOUT).expectSuccess();
+
+        etcdEndsOn(NodeSpec.on(etcd.ports(), quoin, data), log, walDir);
+    }
+
     private void etcdEndsOn(Path data, Path log, Set<String> walDir) {
         NodeSpec ours = NodeSpec.of(quoin, data);
         walDir.forEach(flag -> ours.flag(flag, log.toString()));
         putAndStop(ours);
+        etcdEndsOn(ours, log, walDir);
+    }
+
+    private void etcdEndsOn(NodeSpec ours, Path log, Set<String> walDir) {
+        Path data = ours.dataDir();
+        walDir.forEach(flag -> ours.flag(flag, log.toString()));
         for (Peer peer :
                 new LinkedHashSet<>(List.of(Peer.require(), Peer.findNewest().orElseThrow()))) {
             Map<Path, Long> before = files(directory);

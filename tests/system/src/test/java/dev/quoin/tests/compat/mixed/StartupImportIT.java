@@ -74,8 +74,11 @@ class StartupImportIT {
         members.putThroughAll("quoin");
         hash = hash();
         processes.node("m1").kill();
-        assertRefused(etcd("m1"), "member/snap/db");
+        // A backup job that copies this file must fail.
+        assertThat(data.resolve("member/snap/db")).doesNotExist();
+        assertRefused(etcd("m1"), "wal: file not found");
         assertThat(start(importing("m1"))).noneMatch(line -> line.contains(IMPORTED));
+        assertThat(data.resolve("member/snap/db")).doesNotExist();
         processes.node("m1").terminate();
 
         Path exported = folder.resolve("exported");
@@ -142,6 +145,10 @@ class StartupImportIT {
         assertThat(folder.resolve("m1/member/identity")).content().contains("backend lmdb");
         assertThat(folder.resolve("m1/member/store/1/sealed")).isDirectory();
         assertThat(Path.of(wal, "imported-1")).isDirectoryContaining("glob:**.wal");
+        assertThat(folder.resolve("m1/member/snap/db")).doesNotExist();
+        processes.node("m1").terminate();
+        assertRefused(etcd("m1").flag("--wal-dir", wal), "wal: file not found");
+        assertRefused(etcd("m1").without("--wal-dir"), "wal: file not found");
     }
 
     @Test
