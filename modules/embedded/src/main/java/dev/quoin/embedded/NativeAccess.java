@@ -17,6 +17,7 @@ final class NativeAccess {
             "dev.quoin.backend.lmdb",
             "dev.quoin.backend.rocksdb",
             "dev.quoin.distribution",
+            "dev.quoin.net",
             "io.netty.common",
             "io.netty.tcnative.classes.openssl",
             "io.netty.transport.classes.epoll",

@@ -107,10 +107,6 @@ record ClusterBootstrap(
         String clientUrls = Member.url(0);
         if (tls != null) {
             arguments.addAll(tls.flags());
-            // After a slow first handshake, members would fall back to Java's TLS, and the cache would hold that code.
-            if (System.getProperty("quoin.peer-transport", "").equals("grpc")) {
-                arguments.add("--grpc-peer-dial-timeout=60s");
-            }
             clientUrls += "," + Member.tlsUrl(0);
         }
         arguments.addAll(List.of(

@@ -54,7 +54,7 @@ record NativeLibraries(Path home, List<Path> added) {
         }
     }
 
-    /** Strips debug symbols, if {@code strip} is installed. */
+    /** Strips debug symbols, if {@code strip} is installed. Members need the TLS library's symbol table. */
     void strip() throws IOException {
         Optional<Path> tool = Stream.of(System.getenv().getOrDefault("PATH", "").split(File.pathSeparator))
                 .map(dir -> Path.of(dir, "strip"))
@@ -62,7 +62,8 @@ record NativeLibraries(Path home, List<Path> added) {
                 .findFirst();
         if (tool.isPresent()) {
             for (Path library : bundled()) {
-                Jdk.run(tool.get().toString(), "--strip-unneeded", library.toString());
+                boolean isTls = library.getFileName().toString().startsWith(TLS);
+                Jdk.run(tool.get().toString(), isTls ? "--strip-debug" : "--strip-unneeded", library.toString());
             }
         }
     }

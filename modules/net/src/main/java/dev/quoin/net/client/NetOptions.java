@@ -98,8 +98,7 @@ public record NetOptions(int eventLoops, boolean nativeIo, boolean nativeTls, Li
                         NATIVE_TLS,
                         ConfigType.FLAG,
                         "true",
-                        "Use BoringSSL, which is faster than Java's TLS but accepts fewer kinds of client"
-                                + " certificates.")
+                        "Use BoringSSL for clients and peers if it is available. It is faster than Java's TLS.")
                 .key(
                         BACKLOG,
                         ConfigType.INTEGER,

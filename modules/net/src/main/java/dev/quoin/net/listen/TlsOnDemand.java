@@ -8,7 +8,6 @@ import io.netty.channel.ChannelPipeline;
 import io.netty.handler.ssl.SslHandler;
 import io.netty.util.ReferenceCountUtil;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import javax.net.ssl.SSLException;
 
 /**
@@ -23,7 +22,6 @@ final class TlsOnDemand extends ChannelInboundHandlerAdapter {
     private final Listener.Settings settings;
     private final List<String> applicationProtocols;
     private final boolean clearToo;
-    private final long acceptedNanos = System.nanoTime();
 
     TlsOnDemand(Listener.Settings settings, List<String> applicationProtocols, boolean clearToo) {
         this.settings = settings;
@@ -54,9 +52,8 @@ final class TlsOnDemand extends ChannelInboundHandlerAdapter {
     private void prepare(ChannelHandlerContext context) throws SSLException {
         Channel channel = context.channel();
         SslHandler handler = settings.tls().accepting(channel, applicationProtocols);
-        // Use ProtocolDetector's deadline, so that TlsContexts recognizes its close as a timeout.
-        long left = settings.limits().handshakeTimeout().toNanos() - (System.nanoTime() - acceptedNanos);
-        handler.setHandshakeTimeoutMillis(Math.max(1, TimeUnit.NANOSECONDS.toMillis(left)));
+        // ProtocolDetector's timeout covers this handshake.
+        handler.setHandshakeTimeoutMillis(0);
         Turnstile turnstile = Turnstile.forHandshake(settings.loops().queue(channel.eventLoop()));
         ChannelPipeline pipeline = context.pipeline();
         pipeline.addAfter(context.name(), "turnstile", turnstile);

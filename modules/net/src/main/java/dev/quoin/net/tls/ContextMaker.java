@@ -15,6 +15,7 @@ import io.netty.handler.ssl.OpenSslContextOption;
 import io.netty.handler.ssl.OpenSslServerContext;
 import io.netty.handler.ssl.OpenSslSessionTicketKey;
 import io.netty.handler.ssl.OpenSslX509KeyManagerFactory;
+import io.netty.handler.ssl.ReferenceCountedOpenSslContext;
 import io.netty.handler.ssl.SslContext;
 import io.netty.handler.ssl.SslContextBuilder;
 import io.netty.handler.ssl.SslProvider;
@@ -24,7 +25,6 @@ import java.security.GeneralSecurityException;
 import java.security.SecureRandom;
 import java.security.cert.X509Certificate;
 import java.security.interfaces.ECPublicKey;
-import java.security.interfaces.EdECPublicKey;
 import java.security.interfaces.RSAPublicKey;
 import java.time.Duration;
 import java.util.Arrays;
@@ -40,12 +40,6 @@ final class ContextMaker {
      * effect immediately, because earlier sessions cannot be resumed with the new material.
      */
     private static final Duration SESSION = Duration.ofMinutes(5);
-
-    /**
-     * The size of the largest elliptic curve that BoringSSL can sign with. etcd's own certificates use P-521, which
-     * exceeds this size. BoringSSL cannot sign with Ed25519 either.
-     */
-    private static final int LARGEST_CURVE_BITS = 384;
 
     static {
         // Disable client-initiated renegotiation, unless the property is already set. Java's TLS, unlike BoringSSL,
@@ -128,7 +122,7 @@ final class ContextMaker {
     private static SslContext build(
             SslContextBuilder builder, TlsMaterial material, List<String> protocols, boolean java) throws SSLException {
         TlsRules rules = material.rules();
-        return builder.sslProvider(!java && isNative(material) ? SslProvider.OPENSSL : SslProvider.JDK)
+        SslContext context = builder.sslProvider(!java && isNative(material) ? SslProvider.OPENSSL : SslProvider.JDK)
                 .protocols(Arrays.stream(TlsVersion.values())
                         .filter(version ->
                                 version.compareTo(rules.least()) >= 0 && version.compareTo(rules.most()) <= 0)
@@ -141,39 +135,33 @@ final class ContextMaker {
                         SelectedListenerFailureBehavior.ACCEPT,
                         protocols))
                 .build();
+        if (context instanceof ReferenceCountedOpenSslContext openSsl) {
+            NativeTls.acceptAllKeyTypes(openSsl);
+        }
+        return context;
     }
 
     static boolean isNative(TlsMaterial material) {
         return NativeTls.isAvailable()
                 && suitsNative(material.own(), material)
-                && suitsNative(material.dialling(), material)
-                // A CA with an unsupported key type probably issues certificates of that type too.
-                && Arrays.stream(material.clients().getAcceptedIssuers()).allMatch(ContextMaker::isNative);
+                && suitsNative(material.dialling(), material);
     }
 
     /**
-     * Checks the key usage {@code digitalSignature}, the first bit. Without it, BoringSSL presents only an RSA
-     * certificate, and accepts none. The remote ends' certificates probably come from the same template as ours.
+     * Returns true if Netty can present the key with BoringSSL, which excludes Ed25519. Without the key usage
+     * {@code digitalSignature}, the first bit, BoringSSL presents only an RSA certificate, and accepts none. The remote
+     * ends' certificates probably come from the same template as ours.
      */
     private static boolean suitsNative(CertifiedKey key, TlsMaterial material) {
         X509Certificate leaf = key.chain().getFirst();
         boolean[] usage = leaf.getKeyUsage();
         if (usage == null || usage[0]) {
-            return isNative(leaf);
+            return leaf.getPublicKey() instanceof RSAPublicKey || leaf.getPublicKey() instanceof ECPublicKey;
         }
         // Java's TLS has no RSA key exchange.
         boolean needed = material.rules().cipherSuites().stream().anyMatch(suite -> suite.startsWith("TLS_RSA_"));
         boolean verifies = material.certificates() != ClientCertificates.NONE;
         return leaf.getPublicKey() instanceof RSAPublicKey && (needed || !verifies);
-    }
-
-    /** Returns true if the native library supports the certificate's key type for both clients and servers. */
-    static boolean isNative(X509Certificate certificate) {
-        return switch (certificate.getPublicKey()) {
-            case ECPublicKey curve -> curve.getParams().getOrder().bitLength() <= LARGEST_CURVE_BITS;
-            case EdECPublicKey edwards -> false;
-            default -> true;
-        };
     }
 
     private static ClientAuth clientAuth(ClientCertificates wanted) {

@@ -7,20 +7,16 @@ import dev.quoin.api.transport.UrlAuthority;
 import io.netty.channel.Channel;
 import io.netty.handler.ssl.SslContext;
 import io.netty.handler.ssl.SslHandler;
-import io.netty.handler.ssl.SslHandshakeTimeoutException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
-import java.security.cert.Certificate;
 import java.security.cert.CertificateParsingException;
 import java.security.cert.X509Certificate;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.TimeUnit;
 import javax.net.ssl.SSLException;
-import javax.net.ssl.SSLPeerUnverifiedException;
 
 /**
  * The TLS contexts for one of a member's listeners: the client, peer or metrics listener. The contexts cover both
@@ -37,7 +33,7 @@ public final class TlsContexts {
             new Contexts((material, protocols) -> ContextMaker.client(material, protocols, false));
     private final Contexts javaClient =
             new Contexts((material, protocols) -> ContextMaker.client(material, protocols, true));
-    private final JavaTlsFallback ends = new JavaTlsFallback();
+    private final KeyUsageErrors needJava = new KeyUsageErrors();
     private final HandshakeWorker peerHandshakes = new HandshakeWorker();
 
     /** Creates the contexts for the given kind of listener, using the native library if possible. */
@@ -62,8 +58,8 @@ public final class TlsContexts {
     }
 
     /**
-     * Returns the context for the next inbound connection. It does not fall back to Java's TLS for clients that the
-     * native library cannot serve. Use {@link #accepting} for that fallback.
+     * Returns the context for the next inbound connection. Unlike {@link #accepting}, it does not choose Java's TLS for
+     * a client whose certificate lacks the key usage {@code digitalSignature}.
      *
      * @param applicationProtocols the ALPN names to offer, in order of preference
      * @throws SSLException if the current material is unusable
@@ -73,8 +69,8 @@ public final class TlsContexts {
     }
 
     /**
-     * Returns the context for the next outbound connection. It does not fall back to Java's TLS for peers whose
-     * certificates the native library does not support. Use {@link #dialling} for that fallback.
+     * Returns the context for the next outbound connection. Unlike {@link #dialling}, it does not choose Java's TLS for
+     * a peer whose certificate lacks the key usage {@code digitalSignature}.
      */
     public SslContext client(List<String> applicationProtocols) throws SSLException {
         return (nativeTls ? client : javaClient).of(material(), applicationProtocols);
@@ -83,14 +79,13 @@ public final class TlsContexts {
     /** Returns the TLS handler for an inbound connection. On the peer port, it signs off the event loop. */
     public SslHandler accepting(Channel channel, List<String> applicationProtocols) throws SSLException {
         Object end = channel.remoteAddress() instanceof InetSocketAddress remote ? remote.getAddress() : side;
-        boolean java = !nativeTls || ends.needJava(end);
+        boolean java = !nativeTls || needJava.contains(end);
         SslContext context = (java ? javaServer : server).of(material(), applicationProtocols);
         return watched(
                 side == Authenticator.Listener.PEER
                         ? context.newHandler(channel.alloc(), peerHandshakes.executorFor(channel))
                         : context.newHandler(channel.alloc()),
-                end,
-                java);
+                end);
     }
 
     /**
@@ -98,48 +93,22 @@ public final class TlsContexts {
      * to the server.
      */
     public SslHandler dialling(Channel channel, URI url, List<String> applicationProtocols) throws SSLException {
-        boolean java = !nativeTls || ends.needJava(url);
+        boolean java = !nativeTls || needJava.contains(url);
         SslContext context = (java ? javaClient : client).of(material(), applicationProtocols);
         return watched(
                 ListenUrl.isUnix(url)
                         ? context.newHandler(channel.alloc())
                         : context.newHandler(channel.alloc(), UrlAuthority.host(url), UrlAuthority.port(url)),
-                url,
-                java);
+                url);
     }
 
-    private SslHandler watched(SslHandler handler, Object end, boolean java) {
-        long begin = System.nanoTime();
+    private SslHandler watched(SslHandler handler, Object end) {
         handler.handshakeFuture().addListener(done -> {
-            if (done.isSuccess()) {
-                if (java) {
-                    ends.succeeded(end, showsNativeKey(handler));
-                }
-            } else if (!isTimeout(handler, begin, done.cause())) {
-                ends.failed(end, java, done.cause());
+            if (KeyUsageErrors.isOne(done.cause())) {
+                needJava.add(end);
             }
         });
         return handler;
-    }
-
-    /**
-     * Returns true if a handshake timed out, or was closed after its timeout. That says nothing about the certificate.
-     * It indicates overload, which Java's TLS would increase.
-     */
-    private static boolean isTimeout(SslHandler handler, long beginNanos, Throwable cause) {
-        long timeout = handler.getHandshakeTimeoutMillis();
-        // Round up, because a deadline that has already passed becomes a timeout of 1 ms.
-        boolean late = timeout > 0 && TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - beginNanos) + 1 >= timeout;
-        return cause instanceof SslHandshakeTimeoutException || (late && JavaTlsFallback.isClosed(cause));
-    }
-
-    private static boolean showsNativeKey(SslHandler handler) {
-        try {
-            Certificate[] shown = handler.engine().getSession().getPeerCertificates();
-            return shown[0] instanceof X509Certificate certificate && ContextMaker.isNative(certificate);
-        } catch (SSLPeerUnverifiedException e) {
-            return true;
-        }
     }
 
     private SslContext usable(TlsMaterial material, List<String> protocols, boolean java) throws SSLException {

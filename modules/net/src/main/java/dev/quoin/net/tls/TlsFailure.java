@@ -67,12 +67,9 @@ public final class TlsFailure {
     }
 
     private static String inWords(String message) {
-        if (message.contains("Empty client certificate chain")) {
+        if (message.contains("Empty client certificate chain")
+                || message.contains("PEER_DID_NOT_RETURN_A_CERTIFICATE")) {
             return "tls: client didn't provide a certificate";
-        }
-        if (message.contains("PEER_DID_NOT_RETURN_A_CERTIFICATE")) {
-            return "tls: client didn't provide a certificate, or has one that only Java's TLS supports;"
-                    + " its next connection will use Java's TLS";
         }
         if (message.contains("KEY_USAGE_BIT_INCORRECT")) {
             return "tls: the certificate's key usage lacks digitalSignature, which only Java's TLS supports;"

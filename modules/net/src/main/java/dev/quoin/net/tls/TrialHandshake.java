@@ -55,12 +55,12 @@ public final class TrialHandshake {
         }
     }
 
-    /** Repeats a failed native handshake with a Java client, as {@link JavaTlsFallback} does for real connections. */
+    /** Repeats the handshake with Java's TLS after one of the {@link KeyUsageErrors}, as real connections do. */
     private void connectOrFallBack(boolean java, boolean thenJavaServer) throws SSLException {
         try {
             connect(java, java);
         } catch (SSLException e) {
-            if (java) {
+            if (!KeyUsageErrors.isOne(e)) {
                 throw e;
             }
             connect(true, thenJavaServer);

@@ -108,12 +108,11 @@ final class ListenerTlsCheck implements TlsCheck {
         if (urls(listener).noneMatch(ListenUrl::isTls)) {
             return Optional.empty();
         }
-        boolean peer = listener == Listener.PEER;
         try {
             TrialHandshake.run(
                     listener,
                     material,
-                    peer || NetOptions.of(settings.of(NetOptions.KEYS)).nativeTls());
+                    NetOptions.of(settings.of(NetOptions.KEYS)).nativeTls());
         } catch (SSLException e) {
             throw new SSLException(
                     "the " + listener.name().toLowerCase(Locale.ROOT) + " port cannot complete a handshake with its "

@@ -11,6 +11,7 @@ import dev.quoin.api.trace.TracingProvider;
 import dev.quoin.api.transport.ClientTransportProvider;
 import dev.quoin.api.transport.PagesProvider;
 import dev.quoin.net.client.NetOptions;
+import dev.quoin.net.client.UsesNetOptions;
 import dev.quoin.server.config.ClusterFeatures;
 import dev.quoin.server.config.NodeOptions;
 import dev.quoin.server.config.Settings;
@@ -65,13 +66,20 @@ record Providers(
                 transports(names.transports(), byFlag, plugins).stream()
                         .map(name -> plugins.choose(Kind.TRANSPORT, ClientTransportProvider.class, name))
                         .toList(),
-                plugins.choose(Kind.PEER_TRANSPORT, PeerTransportProvider.class, names.peerTransport()),
+                peers(names.peerTransport(), settings, plugins),
                 auth(names.auth(), known(byFlag, plugins)).stream()
                         .map(name -> plugins.choose(Kind.AUTH, AuthProvider.class, name))
                         .toList(),
                 tracing == null ? null : plugins.choose(Kind.TRACING, TracingProvider.class, tracing),
                 ArchiveChoice.of(values, plugins),
                 plugins);
+    }
+
+    private static PeerTransportProvider peers(String name, Settings settings, PluginCatalog plugins) {
+        PeerTransportProvider provider = plugins.choose(Kind.PEER_TRANSPORT, PeerTransportProvider.class, name);
+        return provider instanceof UsesNetOptions net
+                ? net.with(NetOptions.of(settings.of(NetOptions.KEYS)))
+                : provider;
     }
 
     /**

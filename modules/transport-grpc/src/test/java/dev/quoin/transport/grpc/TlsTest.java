@@ -245,15 +245,11 @@ final class TlsTest {
         assertThat(ask(address, renewed, client)).isEqualTo(StatusCode.OK);
     }
 
-    /**
-     * Tests Java's TLS implementation. To make the server use it, the server's key has a curve that is too large for
-     * BoringSSL. BoringSSL needs no such test, because it refuses renegotiation by default.
-     */
+    /** Tests Java's TLS implementation. BoringSSL needs no such test, because it refuses renegotiation by default. */
     @Test
     void refusesRenegotiation() throws Exception {
-        ByCertificate authenticator = new ByCertificate(false);
-        authenticator.shown = keyPair("large", "secp521r1");
-        InetSocketAddress address = start(authenticator);
+        net = Map.of("native-tls", "false");
+        InetSocketAddress address = start(new ByCertificate(false));
         try (SSLSocket socket = open(address)) {
             socket.startHandshake();
             assertThatThrownBy(() -> {
@@ -289,37 +285,22 @@ final class TlsTest {
         assertThat(ask(address, server, null)).isEqualTo(StatusCode.UNAVAILABLE);
     }
 
-    /**
-     * The native TLS library supports only some key types, and the server cannot know the client's key type in advance.
-     * The client's first attempt therefore fails. The server then uses Java's TLS for the retry.
-     */
+    /** Health checks behind a load balancer share the client's address. They close early, or have no certificate. */
     @ParameterizedTest
     @ValueSource(strings = {"Ed25519", "secp521r1"})
-    void servesClientWithUnsupportedKeyTypeOnRetry(String kind) throws Exception {
+    void servesEveryConnectionOfUnusualKeyTypeBesideHealthChecks(String kind) throws Exception {
         issueClient(kind);
         InetSocketAddress address = start(new ByCertificate(true));
-        assertThat(ask(address, server, client)).isEqualTo(StatusCode.UNAVAILABLE);
         assertThat(ask(address, server, client)).isEqualTo(StatusCode.OK);
-        // Other clients at the same address do not undo the fallback to Java's TLS.
+
         assertThat(ask(address, server, null)).isEqualTo(StatusCode.UNAVAILABLE);
         assertThat(ask(address, server, client)).isEqualTo(StatusCode.OK);
-    }
 
-    /**
-     * If a Go client finds no usable signature algorithm, it sends a TLS alert and closes the connection. The
-     * connection may close before the server has read the alert.
-     */
-    @Test
-    void servesClientOnRetryAfterAbortedHandshake() throws Exception {
-        issueClient("Ed25519");
-        InetSocketAddress address = start(new ByCertificate(true));
         try (Socket closing = new Socket(address.getAddress(), address.getPort())) {
             closing.getOutputStream().write(clientHello());
             assertThat(closing.getInputStream().read()).isNotNegative();
         }
-        StatusCode first = ask(address, server, client);
-        assertThat(first == StatusCode.OK ? first : ask(address, server, client))
-                .isEqualTo(StatusCode.OK);
+        assertThat(ask(address, server, client)).isEqualTo(StatusCode.OK);
     }
 
     /** Returns the ClientHello of a Java client. */
@@ -332,13 +313,13 @@ final class TlsTest {
     }
 
     @Test
-    void withoutTheNativeLibraryTheFirstConnectionIsServedToo() throws Exception {
+    void servesEd25519ClientWithJavaTls() throws Exception {
         issueClient("Ed25519");
         net = Map.of("native-tls", "false");
         assertThat(ask(start(new ByCertificate(true)), server, client)).isEqualTo(StatusCode.OK);
     }
 
-    /** Issues a client certificate from a CA whose own key the native library supports. */
+    /** Issues a client certificate from a CA with an ordinary key type. */
     private void issueClient(String kind) throws Exception {
         Authority authority = Authority.named("ca");
         boolean curve = kind.startsWith("secp");

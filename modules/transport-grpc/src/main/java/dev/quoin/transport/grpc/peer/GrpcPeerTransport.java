@@ -101,12 +101,12 @@ public final class GrpcPeerTransport implements PeerTransport, SharesPort {
     private volatile boolean closed;
 
     /** Creates a transport that is not started yet. */
-    public GrpcPeerTransport(PeerTransportContext context, PeerSettings settings) {
+    public GrpcPeerTransport(PeerTransportContext context, PeerSettings settings, boolean nativeTls) {
         this.context = context;
         this.settings = settings;
         loops = new EventLoops("peer", 1, true);
         loop = loops.group().next();
-        tls = new TlsContexts(context.authenticator(), Authenticator.Listener.PEER, true);
+        tls = new TlsContexts(context.authenticator(), Authenticator.Listener.PEER, nativeTls);
         dialler = new Dialler(loops, tls, settings);
         reverse = new ReverseConnections(tls, settings, loop);
         rpcs = new PeerRpcs(

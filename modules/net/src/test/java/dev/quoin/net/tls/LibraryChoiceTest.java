@@ -29,15 +29,17 @@ import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.net.SocketAddress;
 import java.net.URI;
+import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
-/** Tests that a member's own handshake timeout does not switch it to Java's TLS, which needs more CPU. */
-class SlowHandshakeTest {
+/** Tests which handshake failures make a member use Java's TLS, which needs more CPU. */
+class LibraryChoiceTest {
     private static final URI URL = URI.create("https://127.0.0.1:0");
     private static final List<String> PROTOCOLS = List.of("h2");
     private static final byte HANDSHAKE_RECORD = 22;
@@ -75,54 +77,47 @@ class SlowHandshakeTest {
     }
 
     @Test
-    void listenerKeepsNativeTlsIfDeadlineHasAlreadyPassed() throws IOException {
-        // Only the later rounds are fast enough to close within the shortest timeout.
-        for (int round = 0; round < 50; round++) {
-            EmbeddedChannel channel = new EmbeddedChannel();
-            SslHandler handler = tls.accepting(channel, PROTOCOLS);
-            assertThat(isNative(handler)).isTrue();
-            handler.setHandshakeTimeoutMillis(1);
-            channel.pipeline().addLast(handler).fireChannelInactive();
-            channel.finishAndReleaseAll();
-        }
-    }
-
-    @Test
-    void diallerKeepsNativeTlsIfPeerClosesAfterTimeout() throws IOException {
-        assertThat(isNative(redialAfterClose(Duration.ofMillis(2)))).isTrue();
-    }
-
-    @Test
-    void diallerTriesJavaTlsIfPeerClosesBeforeTimeout() throws IOException {
-        assertThat(isNative(redialAfterClose(Duration.ofHours(1)))).isFalse();
-    }
-
-    @Test
-    void timeoutKeepsPendingFallback() throws IOException {
-        SslHandler handler = redialAfterClose(Duration.ofHours(1));
-        EmbeddedChannel channel = new EmbeddedChannel(handler);
-        channel.advanceTimeBy(1, TimeUnit.HOURS);
-        channel.runScheduledPendingTasks();
-        channel.finishAndReleaseAll();
-
-        assertThat(isNative(tls.dialling(new EmbeddedChannel(), URL, PROTOCOLS)))
-                .isFalse();
-    }
-
-    /** Imitates an event loop that is blocked for 2 ms, and then sees a closed connection before it runs its timers. */
-    private SslHandler redialAfterClose(Duration timeout) throws IOException {
+    void listenerKeepsNativeTlsAfterAbandonedHandshake() throws IOException {
         EmbeddedChannel channel = new EmbeddedChannel();
-        channel.freezeTime();
-        SslHandler handler = tls.dialling(channel, URL, PROTOCOLS);
-        handler.setHandshakeTimeoutMillis(timeout.toMillis());
-        channel.pipeline().addLast(handler);
-        long begin = System.nanoTime();
-        while (System.nanoTime() - begin < 2_000_000) {
-            Thread.onSpinWait();
-        }
-        channel.pipeline().fireChannelInactive();
+        channel.pipeline().addLast(tls.accepting(channel, PROTOCOLS)).fireChannelInactive();
         channel.finishAndReleaseAll();
-        return tls.dialling(new EmbeddedChannel(), URL, PROTOCOLS);
+
+        assertThat(isNative(tls.accepting(new EmbeddedChannel(), PROTOCOLS))).isTrue();
+    }
+
+    @Test
+    void diallerKeepsNativeTlsAfterAbandonedHandshake() throws IOException {
+        EmbeddedChannel channel = new EmbeddedChannel();
+        channel.pipeline().addLast(tls.dialling(channel, URL, PROTOCOLS)).fireChannelInactive();
+        channel.finishAndReleaseAll();
+
+        assertThat(isNative(tls.dialling(new EmbeddedChannel(), URL, PROTOCOLS))).isTrue();
+    }
+
+    @Test
+    void remembersOnlyTheNewestKeyUsageErrors() {
+        KeyUsageErrors errors = new KeyUsageErrors();
+        for (int end = 0; end <= 1024; end++) {
+            errors.add(end);
+        }
+        assertThat(errors.contains(0)).isFalse();
+        assertThat(errors.contains(1024)).isTrue();
+    }
+
+    /** Without these symbols, an update of tcnative would move all members of an architecture to Java's TLS. */
+    @ParameterizedTest
+    @ValueSource(strings = {"x86_64", "aarch_64"})
+    void bundledLibraryHasTheNeededSymbols(String architecture) throws IOException {
+        ElfSymbols symbols = new ElfSymbols(NativeTls.library(architecture));
+
+        assertThat(symbols.function(NativeTls.ANCHOR)).isPresent();
+        assertThat(symbols.function(NativeTls.SET_ALGORITHMS)).isPresent();
+        assertThat(symbols.function("SSL_CTX_set_verify_algorithm")).isEmpty();
+    }
+
+    @Test
+    void findsNoSymbolInAnotherFormat() {
+        assertThat(new ElfSymbols(ByteBuffer.allocate(64)).function(NativeTls.ANCHOR)).isEmpty();
     }
 
     private static boolean isNative(SslHandler handler) {
