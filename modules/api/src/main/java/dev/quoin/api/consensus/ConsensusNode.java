@@ -275,5 +275,14 @@ public interface ConsensusNode extends AutoCloseable {
          * @see ConsensusNode#reportsTerms
          */
         default void sent(long term, boolean bound) {}
+
+        /**
+         * Returns true if the command's request was canceled or has timed out. An engine SHOULD NOT send such a command
+         * to another member, for the first time or again, because it could overwrite its client's next write. Must not
+         * block.
+         */
+        default boolean isAbandoned() {
+            return false;
+        }
     }
 }

@@ -165,6 +165,12 @@ public final class PendingRequests {
         return found != null && found.id == id;
     }
 
+    /** Returns true if a request is no longer pending, or its client has gone. */
+    boolean isAbandoned(long id) {
+        Pending found = ring.get(slot(id));
+        return found == null || found.id != id || found.waiter.isCancelled();
+    }
+
     /**
      * Gives a request a new ID, as if it had just been added, but keeps its deadline.
      *

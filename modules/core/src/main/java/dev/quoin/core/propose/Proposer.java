@@ -213,6 +213,10 @@ public final class Proposer {
     public void leaderFound() {
         Envelope envelope = new Envelope();
         for (LeaderlessQueue.Command command : leaderless.takeAll()) {
+            if (pending.isAbandoned(command.id())) {
+                refuse(command.id(), EtcdError.TIMEOUT);
+                continue;
+            }
             long id = pending.renew(command.id());
             if (id != 0) {
                 envelope.read(command.encoded());
@@ -254,10 +258,15 @@ public final class Proposer {
 
         @Override
         public void dropped(ClusterException.Reason reason) {
-            if (reason == ClusterException.Reason.LEADER_CHANGED && pending.isPending(id) && repeat()) {
+            boolean abandoned = isAbandoned();
+            if (reason == ClusterException.Reason.LEADER_CHANGED && !abandoned && repeat()) {
                 return;
             }
             if (!markLost()) {
+                return;
+            }
+            if (abandoned) {
+                refuse(id, EtcdError.TIMEOUT);
                 return;
             }
             boolean waits =
@@ -271,6 +280,11 @@ public final class Proposer {
         public void sent(long leaderTerm, boolean bound) {
             isRepeatable = bound && waitsForLeader;
             term = leaderTerm;
+        }
+
+        @Override
+        public boolean isAbandoned() {
+            return pending.isAbandoned(id);
         }
 
         @Override

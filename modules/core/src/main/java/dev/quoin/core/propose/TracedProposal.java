@@ -35,4 +35,9 @@ final class TracedProposal implements DropListener {
     public void sent(long term, boolean bound) {
         listener.sent(term, bound);
     }
+
+    @Override
+    public boolean isAbandoned() {
+        return listener.isAbandoned();
+    }
 }

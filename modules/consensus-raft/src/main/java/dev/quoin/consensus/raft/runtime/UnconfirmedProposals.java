@@ -1,16 +1,17 @@
 package dev.quoin.consensus.raft.runtime;
 
+import dev.quoin.api.consensus.ConsensusNode.DropListener;
 import dev.quoin.api.host.Clock;
 import dev.quoin.consensus.raft.algorithm.message.Entry;
-import dev.quoin.consensus.raft.algorithm.message.PeerMessage;
 import dev.quoin.consensus.raft.algorithm.message.Propose;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.ListIterator;
 
 /**
  * Sends forwarded proposals again after the link to the leader has reconnected, unless they have appeared in this
- * member's log. A link that is only slow gets no copies. Owned by the raft thread.
+ * member's log or their clients have given up. A link that is only slow gets no copies. Owned by the raft thread.
  *
  * <p>A command is never appended twice: every copy has the same number and is bound to the same term, only one process
  * leads that term, and that process has announced that it accepts each number at most once. Forgetting a proposal is
@@ -35,7 +36,22 @@ final class UnconfirmedProposals {
     /** The last term whose leader has announced that it accepts repeated proposals, or 0. */
     private long term;
 
-    private record Sent(Propose message, long number, long bytes, long nanos) {}
+    /** A message, and the proposer of each of its entries. {@code bytes} is the size of the first transmission. */
+    private record Sent(Propose message, List<DropListener> proposers, long number, long bytes, long nanos) {
+        /** Leaves out the abandoned commands. The number stays, so the leader accepts only one of the two versions. */
+        Sent withoutAbandoned() {
+            List<Entry> entries = new ArrayList<>();
+            List<DropListener> waiting = new ArrayList<>();
+            for (int i = 0; i < proposers.size(); i++) {
+                if (!proposers.get(i).isAbandoned()) {
+                    entries.add(message.entries().get(i));
+                    waiting.add(proposers.get(i));
+                }
+            }
+            Propose rest = new Propose(message.from(), message.to(), entries, message.boundTerm());
+            return new Sent(rest, waiting, number, bytes, nanos);
+        }
+    }
 
     UnconfirmedProposals(PeerLinks links, Clock clock, long lifetimeNanos) {
         this.links = links;
@@ -48,17 +64,17 @@ final class UnconfirmedProposals {
     }
 
     /** Sends a message for the first time. Returns false if it was definitely dropped. */
-    boolean send(PeerMessage message) {
+    boolean send(Propose message, List<DropListener> proposers) {
         long number = links.nextNumber();
         long now = clock.nanoTime();
-        // The copies go first, so that a write that its client has given up does not follow the client's next one.
+        // The copies go first, so that the leader receives the writes in their original order.
         if (!repeatIfLost(message.to(), now) || !links.send(message, number)) {
             return false;
         }
-        if (message instanceof Propose proposal && term != 0 && proposal.boundTerm() == term) {
-            long size = Entry.payloadSize(proposal.entries());
+        if (term != 0 && message.boundTerm() == term) {
+            long size = Entry.payloadSize(message.entries());
             if (sent.size() < MAX_MESSAGES && bytes + size <= MAX_BYTES) {
-                sent.add(new Sent(proposal, number, size, now));
+                sent.add(new Sent(message, proposers, number, size, now));
                 bytes += size;
             }
         }
@@ -100,11 +116,24 @@ final class UnconfirmedProposals {
                 return false;
             }
             if (broken) {
-                sent.forEach(proposal -> links.send(proposal.message, proposal.number));
+                repeat();
             }
         }
         broken = false;
         intactAt = now;
         return true;
+    }
+
+    private void repeat() {
+        for (ListIterator<Sent> each = sent.listIterator(); each.hasNext(); ) {
+            Sent copy = each.next().withoutAbandoned();
+            if (copy.proposers.isEmpty()) {
+                bytes -= copy.bytes;
+                each.remove();
+            } else {
+                each.set(copy);
+                links.send(copy.message, copy.number);
+            }
+        }
     }
 }

@@ -3,11 +3,9 @@ package dev.quoin.consensus.raft.runtime.propose;
 import dev.quoin.api.peer.ClusterException.Reason;
 import dev.quoin.consensus.raft.algorithm.RaftNode;
 import dev.quoin.consensus.raft.algorithm.Role;
-import dev.quoin.consensus.raft.algorithm.message.PeerMessage;
 import dev.quoin.consensus.raft.algorithm.message.Propose;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
-import java.util.function.Predicate;
 
 /**
  * Admits proposals to the log. Proposals wait here in three cases: the leader has too many bytes in flight, a
@@ -25,7 +23,7 @@ public final class Admission {
     private final ProposalQueue own;
     private final ForwardedProposals forwarded;
     private final Limits limits;
-    private final Predicate<PeerMessage> link;
+    private final ProposalQueue.Link link;
     private final LongSupplier logBacklog;
     private final WriteStages stages;
     private long limitedUntil;
@@ -49,14 +47,13 @@ public final class Admission {
     /**
      * Creates an instance that admits proposals from the two given queues, which must be empty.
      *
-     * @param link sends a message, and returns false if it was definitely not sent
      * @param logBacklog returns the payload size of the entries that are not durable yet
      */
     public Admission(
             ProposalQueue own,
             ForwardedProposals forwarded,
             Limits limits,
-            Predicate<PeerMessage> link,
+            ProposalQueue.Link link,
             LongSupplier logBacklog,
             WriteStages stages,
             long now) {

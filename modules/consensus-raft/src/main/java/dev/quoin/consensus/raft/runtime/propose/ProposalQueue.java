@@ -5,13 +5,11 @@ import dev.quoin.api.peer.ClusterException.Reason;
 import dev.quoin.consensus.raft.algorithm.RaftNode;
 import dev.quoin.consensus.raft.algorithm.StepResult;
 import dev.quoin.consensus.raft.algorithm.message.Entry;
-import dev.quoin.consensus.raft.algorithm.message.PeerMessage;
 import dev.quoin.consensus.raft.algorithm.message.Propose;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Queue;
-import java.util.function.Predicate;
 
 /**
  * Queues this member's commands and proposes them in batches. Each batch fits in one message. Owned by the raft thread.
@@ -40,6 +38,17 @@ public final class ProposalQueue {
      * @param offered the time at which the command was submitted
      */
     public record Proposal(byte[] command, DropListener onDropped, long offered) {}
+
+    /** The link to the leader. */
+    @FunctionalInterface
+    public interface Link {
+        /**
+         * Sends a message, and returns false if it was definitely not sent.
+         *
+         * @param proposers the listener of each entry, in the same order
+         */
+        boolean send(Propose message, List<DropListener> proposers);
+    }
 
     public void add(Proposal proposal) {
         waiting.add(proposal);
@@ -76,15 +85,28 @@ public final class ProposalQueue {
 
     /**
      * Sends the queued commands to the leader. Returns false if the link refuses a message, in which case the unsent
-     * commands stay at the head of the queue.
+     * commands stay at the head of the queue. Drops abandoned commands, which may have waited for a broken link.
      *
      * @param bound whether to bind the commands to the current term
      */
-    boolean forward(RaftNode node, Predicate<PeerMessage> link, boolean bound) {
+    boolean forward(RaftNode node, Link link, boolean bound) {
         while (!waiting.isEmpty()) {
-            List<Entry> group =
-                    nextGroup(MAX_BYTES).stream().map(Entry::proposal).toList();
-            if (!link.test(new Propose(node.id(), node.lead(), group, bound ? node.term() : 0))) {
+            List<Entry> group = new ArrayList<>();
+            List<DropListener> proposers = new ArrayList<>();
+            long size = 0;
+            for (Proposal proposal : waiting) {
+                size += proposal.command.length;
+                if ((size > MAX_BYTES && !group.isEmpty()) || proposal.onDropped.isAbandoned()) {
+                    break;
+                }
+                group.add(Entry.proposal(proposal.command));
+                proposers.add(proposal.onDropped);
+            }
+            if (group.isEmpty()) {
+                dropFirst(Reason.OVERLOADED);
+                continue;
+            }
+            if (!link.send(new Propose(node.id(), node.lead(), group, bound ? node.term() : 0), proposers)) {
                 return false;
             }
             remove(group.size(), node.term(), bound);
