@@ -25,6 +25,9 @@ public final class LoopQueue implements Executor {
 
     private static final int MAX_REST_MILLIS = 10;
 
+    /** Covers the handshakes of all peers that reconnect after a broken link. */
+    private static final int NEWCOMER_BURST_MILLIS = 200;
+
     private static final Logger LOG = LoggerFactory.getLogger(LoopQueue.class);
 
     private final EventLoop eventLoop;
@@ -50,7 +53,7 @@ public final class LoopQueue implements Executor {
         this.eventLoop = eventLoop;
         deadlines = new DeadlineWheel(eventLoop);
         Tuning tuning = Tuning.of(KnobSettings.ofProcess());
-        newcomers = share(tuning.newcomerShare(), loopsPerProcessor, 0);
+        newcomers = share(tuning.newcomerShare(), loopsPerProcessor, 0).withBurst(NEWCOMER_BURST_MILLIS);
         bulk = share(tuning.bulkShare(), loopsPerProcessor, 0);
         misuse = share(tuning.misuseShare(), loopsPerProcessor, 1);
         refusals = new Turns(eventLoop, 0, tuning.refusalRestMillis(), tuning.refusalRestMillis());
@@ -168,7 +171,8 @@ public final class LoopQueue implements Executor {
         for (int i = 0; i < touched.size(); i++) {
             try {
                 touched.get(i).flush();
-            } catch (RuntimeException e) {
+            } catch (RuntimeException | Error e) {
+                // If this escaped, the loop would never run another task of this queue.
                 LOG.error("flushing a connection failed", e);
             }
         }

@@ -20,6 +20,7 @@ public final class Turns {
     private final long minRestNanos;
     private final long maxRestNanos;
     private final ArrayDeque<Runnable> waiting = new ArrayDeque<>();
+    private long burstNanos;
     private long free = System.nanoTime();
     private boolean scheduled;
     private boolean running;
@@ -36,6 +37,13 @@ public final class Turns {
         this.rest = rest;
         minRestNanos = TimeUnit.MILLISECONDS.toNanos(minRestMillis);
         maxRestNanos = TimeUnit.MILLISECONDS.toNanos(maxRestMillis);
+    }
+
+    /** Lets the throttle save up to this much idle time, and spend it in place of pauses. Returns this throttle. */
+    Turns withBurst(int millis) {
+        burstNanos = TimeUnit.MILLISECONDS.toNanos(millis);
+        free -= burstNanos;
+        return this;
     }
 
     /**
@@ -70,7 +78,8 @@ public final class Turns {
             task.run();
         } finally {
             long end = System.nanoTime();
-            free = end + Math.clamp(rest * (end - begin), minRestNanos, maxRestNanos);
+            long saved = Math.clamp(begin - free, 0, burstNanos);
+            free = end - saved + Math.clamp(rest * (end - begin), minRestNanos, maxRestNanos);
             running = false;
             scheduleNext();
         }

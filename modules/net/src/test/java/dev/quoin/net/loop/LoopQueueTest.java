@@ -39,6 +39,17 @@ class LoopQueueTest {
     }
 
     @Test
+    void keepsRunningTasksAfterAFlushRunsOutOfMemory() {
+        queue.execute(() -> queue.touched(() -> {
+            throw new OutOfMemoryError("of a test");
+        }));
+        channel.runPendingTasks();
+        queue.execute(() -> queue.touched(connection));
+        channel.runPendingTasks();
+        assertThat(done).containsExactly("flush");
+    }
+
+    @Test
     void flushesWritesMadeOnTheLoop() {
         queue.touched(connection);
         assertThat(done).isEmpty();

@@ -37,6 +37,19 @@ final class TurnsTest {
                         "first", "other after first", "newest", "other after newest", "oldest", "other after oldest");
     }
 
+    @Test
+    void skipsPausesUntilItsBurstIsSpent() throws Exception {
+        int hour = (int) TimeUnit.HOURS.toMillis(1);
+        loop.submit(() -> {
+                    Turns turns = new Turns(loop, 0, 2 * hour, 2 * hour).withBurst(5 * hour);
+                    for (String name : List.of("a", "b", "c", "d")) {
+                        turns.take(() -> done.add(name));
+                    }
+                })
+                .get();
+        assertThat(done).containsExactly("a", "b", "c");
+    }
+
     private Runnable chunk(String name) {
         return () -> {
             long begin = System.nanoTime();

@@ -18,6 +18,10 @@ final class Backoff {
         quickDials = QUICK_DIALS;
     }
 
+    boolean hasBrokenRecently() {
+        return quickDials > 0;
+    }
+
     /** Returns the next pause, without jitter. */
     long nextNanos(int failures) {
         long longest = quickDials > 0 ? QUICK_NANOS : LONGEST_NANOS;

@@ -32,6 +32,12 @@ final class PeerLink {
      */
     private static final long REST = TimeUnit.MILLISECONDS.toNanos(100);
 
+    /**
+     * The time after which a dial is started again, once, if the link has broken recently. A link that is coming back
+     * may lose the first SYN, which the kernel repeats only after 1 s.
+     */
+    private static final long REDIAL = TimeUnit.MILLISECONDS.toNanos(100);
+
     /** Bounds the time that compression takes from the loop, which also runs the consensus engine. */
     private static final int BATCHES_PER_TURN = 8;
 
@@ -199,9 +205,19 @@ final class PeerLink {
         }
         URI url = urls.get(nextUrl++ % urls.size());
         wasHeard = peer.isHeard();
+        connect(url, backoff.hasBrokenRecently());
+    }
+
+    /** Dials a URL. If {@code hasty} is true, a dial without a quick response is replaced by an ordinary one. */
+    private void connect(URI url, boolean hasty) {
         Future<Channel> dialled = shared.dialler().dial(url, loop);
+        if (hasty) {
+            loop.schedule(() -> dialled.cancel(false), REDIAL, TimeUnit.NANOSECONDS);
+        }
         dialled.addListener(result -> {
-            if (result.isSuccess()) {
+            if (result.isCancelled()) {
+                connect(url, false);
+            } else if (result.isSuccess()) {
                 connected(new Connection(url, dialled.getNow(), false));
             } else {
                 dialFailed(url, TlsFailure.text(result.cause()), false);
