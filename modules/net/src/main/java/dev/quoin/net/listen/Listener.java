@@ -5,6 +5,7 @@ import dev.quoin.api.transport.ListenUrl;
 import dev.quoin.api.transport.TransportException;
 import dev.quoin.net.loop.EventLoops;
 import dev.quoin.net.protocol.CarriesHttp;
+import dev.quoin.net.protocol.ClosingAllocator;
 import dev.quoin.net.protocol.ConnectionProtocol;
 import dev.quoin.net.socket.BoundSocket;
 import dev.quoin.net.tls.TlsContexts;
@@ -227,6 +228,7 @@ public final class Listener implements AutoCloseable {
                 channel.close();
                 return;
             }
+            ClosingAllocator.install(channel);
             if (encrypted) {
                 channel.pipeline().addLast(new TlsOnDemand(settings, applicationProtocols, clearToo));
             }

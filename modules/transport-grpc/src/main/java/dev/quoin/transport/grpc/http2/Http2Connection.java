@@ -400,7 +400,7 @@ public final class Http2Connection extends ByteToMessageDecoder implements Flush
     public void flush() {
         boolean isPacing = sender.pacedBytes() > 0;
         if (!awaitsSocket) {
-            sender.pump();
+            pump();
         }
         touched = false;
         output.flush();
@@ -410,6 +410,16 @@ public final class Http2Connection extends ByteToMessageDecoder implements Flush
             awaitSocket();
         }
         opener.flushed(this);
+    }
+
+    private void pump() {
+        try {
+            sender.pump();
+        } catch (RuntimeException | Error e) {
+            // A frame may be incomplete, so the client would misread whatever follows.
+            abort();
+            throw e;
+        }
     }
 
     /**

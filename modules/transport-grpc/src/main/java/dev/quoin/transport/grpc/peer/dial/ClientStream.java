@@ -49,6 +49,7 @@ abstract class ClientStream extends StreamEnd {
                 .eventLoop()
                 .schedule(() -> tooLate(connection), acceptWithin.toNanos(), TimeUnit.NANOSECONDS);
         new Http2StreamChannelBootstrap(connection)
+                .option(ChannelOption.ALLOCATOR, connection.alloc())
                 .handler(this)
                 .option(ChannelOption.WRITE_BUFFER_WATER_MARK, OUTPUT)
                 .open()

@@ -3,6 +3,7 @@ package dev.quoin.transport.grpc.peer.dial;
 import dev.quoin.api.transport.ListenUrl;
 import dev.quoin.api.transport.UrlAuthority;
 import dev.quoin.net.loop.EventLoops;
+import dev.quoin.net.protocol.ClosingAllocator;
 import dev.quoin.net.tls.TlsContexts;
 import dev.quoin.transport.grpc.peer.stream.Http2Setup;
 import dev.quoin.transport.grpc.peer.stream.PeerSettings;
@@ -232,6 +233,7 @@ public final class Dialler implements AutoCloseable {
             if (closed) {
                 channel.close();
             }
+            ClosingAllocator.install(channel);
             if (ListenUrl.isTls(url)) {
                 SslHandler handler = tls.dialling(channel, url, protocols);
                 handler.setHandshakeTimeout(settings.dialTimeout().toNanos(), TimeUnit.NANOSECONDS);
