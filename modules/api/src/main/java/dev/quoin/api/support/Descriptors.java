@@ -57,9 +57,9 @@ public final class Descriptors {
         return LIMIT;
     }
 
-    /** Returns one event loop per processor, unless those would take more than 1/16 of the descriptors. */
+    /** Returns one event loop per usable processor, unless those would take more than 1/16 of the descriptors. */
     private static int defaultEventLoops() {
-        return Math.clamp(LIMIT / 16 / PER_EVENT_LOOP, 1, Runtime.getRuntime().availableProcessors());
+        return Math.clamp(LIMIT / 16 / PER_EVENT_LOOP, 1, HeapSize.processors());
     }
 
     /** Reserves descriptors for the event loops of a transport, and returns their number. 0 asks for the default. */

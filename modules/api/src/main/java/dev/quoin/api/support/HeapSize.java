@@ -8,7 +8,18 @@ public final class HeapSize {
     /** The system property with the budget in bytes. The launcher sets it only if the heap may exceed the budget. */
     private static final String SOFT_LIMIT = "quoin.heap.soft-limit";
 
+    private static final long BYTES_PER_PROCESSOR = 16 << 20;
+
     private HeapSize() {}
+
+    /**
+     * Returns the number of processors by which a thread pool should be sized. Each thread keeps buffers, so a small
+     * member on a large machine counts only one processor for each 16 MiB of the heap.
+     */
+    public static int processors() {
+        return Math.clamp(
+                usable() / BYTES_PER_PROCESSOR, 1, Runtime.getRuntime().availableProcessors());
+    }
 
     /** Returns the heap's budget in bytes if the heap may exceed it, and otherwise 0. */
     public static long softLimit() {

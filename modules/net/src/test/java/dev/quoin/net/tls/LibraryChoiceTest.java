@@ -91,7 +91,8 @@ class LibraryChoiceTest {
         channel.pipeline().addLast(tls.dialling(channel, URL, PROTOCOLS)).fireChannelInactive();
         channel.finishAndReleaseAll();
 
-        assertThat(isNative(tls.dialling(new EmbeddedChannel(), URL, PROTOCOLS))).isTrue();
+        assertThat(isNative(tls.dialling(new EmbeddedChannel(), URL, PROTOCOLS)))
+                .isTrue();
     }
 
     @Test
@@ -117,7 +118,8 @@ class LibraryChoiceTest {
 
     @Test
     void findsNoSymbolInAnotherFormat() {
-        assertThat(new ElfSymbols(ByteBuffer.allocate(64)).function(NativeTls.ANCHOR)).isEmpty();
+        assertThat(new ElfSymbols(ByteBuffer.allocate(64)).function(NativeTls.ANCHOR))
+                .isEmpty();
     }
 
     private static boolean isNative(SslHandler handler) {

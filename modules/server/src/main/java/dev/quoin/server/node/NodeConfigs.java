@@ -1,6 +1,7 @@
 package dev.quoin.server.node;
 
 import dev.quoin.api.peer.MemberIdentity;
+import dev.quoin.api.support.HeapSize;
 import dev.quoin.api.transport.TransportLimits;
 import dev.quoin.core.cluster.InitialMembers;
 import dev.quoin.core.cluster.MemberInfo;
@@ -71,7 +72,7 @@ final class NodeConfigs {
                                 .plus(options.timing().election()),
                         limits.maxRequestBytes(),
                         limits.maxTxnOps(),
-                        Math.clamp(Runtime.getRuntime().availableProcessors(), MIN_READERS, MAX_READERS),
+                        Math.clamp(HeapSize.processors(), MIN_READERS, MAX_READERS),
                         budget.ofHeap(4, RequestOptions.DEFAULT.heapBytes()),
                         budget.ofHeap(1, Long.MAX_VALUE),
                         storeHeapBytes),

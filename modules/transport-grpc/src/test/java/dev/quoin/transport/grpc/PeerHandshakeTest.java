@@ -41,7 +41,15 @@ final class PeerHandshakeTest {
     private final Set<String> keyUsers = ConcurrentHashMap.newKeySet();
 
     @ParameterizedTest
-    @CsvSource({"RSA, TLSv1.3", "RSA, TLSv1.2", "secp256r1, TLSv1.3", "secp256r1, TLSv1.2", "secp384r1, TLSv1.3"})
+    @CsvSource({
+        "RSA, TLSv1.3",
+        "RSA, TLSv1.2",
+        "secp256r1, TLSv1.3",
+        "secp256r1, TLSv1.2",
+        "secp384r1, TLSv1.3",
+        "secp521r1, TLSv1.3",
+        "secp521r1, TLSv1.2"
+    })
     @Tag("full")
     void signsOnHandshakeThread(String keyType, String protocol) throws Exception {
         Authority authority = Authority.named("ca");

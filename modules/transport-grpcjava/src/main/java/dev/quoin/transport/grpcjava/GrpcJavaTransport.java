@@ -5,6 +5,7 @@ import dev.quoin.api.transport.ClientTransportContext;
 import dev.quoin.api.transport.TransportException;
 import io.grpc.Server;
 import io.grpc.netty.NettyServerBuilder;
+import io.netty.buffer.ByteBufAllocator;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.socket.nio.NioServerDomainSocketChannel;
 import io.netty.channel.socket.nio.NioServerSocketChannel;
@@ -61,6 +62,8 @@ final class GrpcJavaTransport implements ClientTransport {
         boolean unix = address.listen().unix();
         Departures departures = new Departures();
         NettyServerBuilder builder = NettyServerBuilder.forAddress(address.resolve())
+                // grpc-java's own allocator takes 2 MiB for each event loop at a time, and caches buffers per thread.
+                .withChildOption(ChannelOption.ALLOCATOR, ByteBufAllocator.DEFAULT)
                 .channelFactory(() -> departures.addTo(ConnectionLimit.addTo(
                         unix ? new NioServerDomainSocketChannel() : new NioServerSocketChannel(),
                         address.listen().tls())))

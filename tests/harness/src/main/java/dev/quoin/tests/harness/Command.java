@@ -27,6 +27,9 @@ public final class Command {
     private static final String JAVA_OPTIONS = System.getProperty(
             "quoin.tests.java", "-XX:TieredStopAtLevel=1 -XX:+UnlockDiagnosticVMOptions -XX:-AOTReplayTraining");
 
+    /** The number of CPUs that every member sees, or null for the machine's. */
+    private static final Integer PROCESSORS = Integer.getInteger("quoin.tests.processors");
+
     private final List<String> words;
     private final Map<String, String> environment = new LinkedHashMap<>();
 
@@ -107,6 +110,9 @@ public final class Command {
         builder.environment().put("JAVA_HOME", System.getProperty("java.home"));
         builder.environment().put("QUOIN_JAVA_OPTS", JAVA_OPTIONS);
         builder.environment().putAll(environment);
+        if (PROCESSORS != null) {
+            builder.environment().merge("QUOIN_JAVA_OPTS", " -XX:ActiveProcessorCount=" + PROCESSORS, String::concat);
+        }
         try {
             return ChildProcesses.watch(builder.start());
         } catch (IOException e) {
