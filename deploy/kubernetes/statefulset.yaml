@@ -123,6 +123,9 @@ spec:
               value: /etc/quoin/tls/tls.crt
             - name: ETCDCTL_KEY
               value: /etc/quoin/tls/tls.key
+            # A stopping member serves until the service no longer uses it. Earlier images ignore this variable.
+            - name: ETCD_SHUTDOWN_DELAY
+              value: "5s"
           command:
             - quoin
             - --name=$(POD_NAME)

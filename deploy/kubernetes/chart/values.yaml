@@ -15,6 +15,10 @@ stopped: false
 # How long a member may wait for a quorum or a snapshot before the kubelet restarts it. The default is 7 days.
 startupTimeoutSeconds: 604800
 
+# How long a member keeps serving after its pod is deleted, so that the service can stop using it first. Keep it well
+# below the pod's termination grace period of 30 s.
+shutdownDelay: 5s
+
 # Skips the checks of one upgrade. The error message of a check gives the number.
 skipChecksInRevision: 0
 

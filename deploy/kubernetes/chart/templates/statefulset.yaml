@@ -84,6 +84,11 @@ spec:
           image: {{ .Values.image }}
           env:
             {{- include "quoin.variables" . | nindent 12 }}
+            {{- if not (contains "-shutdown-delay" (join " " .Values.flags)) }}
+            # A stopping member serves until the service no longer uses it. Earlier images ignore this variable.
+            - name: ETCD_SHUTDOWN_DELAY
+              value: {{ .Values.shutdownDelay | default "5s" | quote }}
+            {{- end }}
             {{- $backup := .Values.backup | default dict }}
             {{- if include "quoin.hasBackup" . }}
             # Variables instead of flags, so that "quoinutl backup" and "quoinctl revert" also see them.

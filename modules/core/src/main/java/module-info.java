@@ -47,6 +47,8 @@ module dev.quoin.core {
             dev.quoin.node;
     exports dev.quoin.core.externalauth to
             dev.quoin.node;
+    exports dev.quoin.core.health to
+            dev.quoin.node;
     exports dev.quoin.core.kv to
             dev.quoin.node;
     exports dev.quoin.core.memory to

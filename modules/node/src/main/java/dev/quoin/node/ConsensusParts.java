@@ -293,6 +293,11 @@ final class ConsensusParts {
         leadership.leave(done);
     }
 
+    void avoidLeadership() {
+        monitor.beginStop();
+        leadership.avoid(backup == null ? () -> {} : backup::beforeHandOver);
+    }
+
     void start() {
         consensus.start();
         if (rollbacks != null) {

@@ -153,6 +153,7 @@ public final class Node implements AutoCloseable {
     /** Starts to take part in the cluster. */
     public void start() {
         cluster.start();
+        services.start();
         storage.compactor.start();
     }
 
@@ -210,6 +211,17 @@ public final class Node implements AutoCloseable {
         if (cluster.rollbacks != null) {
             cluster.rollbacks.whenRefused(task);
         }
+    }
+
+    /** Fails the health checks and avoids leadership from now on, but continues to serve. */
+    public void beginStop() {
+        services.health.beginStop();
+        cluster.avoidLeadership();
+    }
+
+    /** Ends the watches and renewal streams, so that their clients can resume them on another member. */
+    public void endStreams() {
+        services.health.stop();
     }
 
     /**

@@ -16,6 +16,7 @@ import dev.quoin.core.concurrency.LockService;
 import dev.quoin.core.externalauth.AuthRetries;
 import dev.quoin.core.externalauth.ExternalGate;
 import dev.quoin.core.externalauth.ExternalLogins;
+import dev.quoin.core.health.MemberHealth;
 import dev.quoin.core.lease.LeaseQueries;
 import dev.quoin.core.lease.LeaseTable;
 import dev.quoin.core.maintenance.Defragmenter;
@@ -65,8 +66,10 @@ final class Services {
     final ExternalGate clientApi;
     final Pages pages;
     final Pages peerPages;
-    final LeaderStreams leaderStreams;
+    final MemberHealth health;
     final ApiMeters meters;
+    private final LeaderStreams leaderStreams = new LeaderStreams();
+    private final Relay relay;
     private final NodeConfig config;
     private final NodeEnvironment environment;
     private final StorageParts storage;
@@ -113,19 +116,28 @@ final class Services {
         QuotaAdmission prefixes =
                 new QuotaAdmission(storage.quotas, storage.store, cluster.proposer, rejections, host.clock());
         writes = new WritePath(cluster.quota, storage.heap, authorizer, prefixes, cluster.proposer);
-        leaderStreams = new LeaderStreams(
-                cluster.housekeeping,
-                cluster.consensus,
-                cluster.role,
-                config.options().cluster().electionTimeout().toNanos());
         meters = new ApiMeters(host, config.options().metering());
         CallObservers observers = new CallObservers(
                 environment.audit(), storage.auth.external::shownCaller, environment.tracing(), host.clock());
-        Relay relay = relay(parts.add(host.startAgent("relay", Relay.INBOX, () -> {})));
+        Agent relayAgent = parts.add(host.startAgent("relay", Relay.INBOX, () -> {}));
+        MemberContext context =
+                new MemberContext(config.member().id(), relayAgent, host.clock(), storage.store, cluster.consensus);
+        long electionNanos = config.options().cluster().electionTimeout().toNanos();
+        health = new MemberHealth(context, cluster.role, electionNanos, host.meters());
+        relay = new Relay(
+                context,
+                config.member(),
+                health,
+                environment.peers(),
+                cluster.reads,
+                requestBudget(storage, "waiting-writes", limits),
+                electionNanos,
+                host.meters());
         methods = new ApiMethods(
                 new CallAdmission(
                         cluster.consensus,
                         cluster.role,
+                        health,
                         leaderStreams,
                         storage.heap,
                         relay,
@@ -142,7 +154,7 @@ final class Services {
         leases();
         users();
         members();
-        maintenance(parts.add(new Defragmenter(host, storage.backend)), relay);
+        maintenance(parts.add(new Defragmenter(host, storage.backend)));
         new QuotaService(storage.quotas, cluster.proposer).register(methods);
         new HealthService().register(methods);
         new ReflectionService(methods).register();
@@ -161,28 +173,18 @@ final class Services {
                 storage.peerVersions::mayHaveEtcd);
         new LockService(contenders).register(methods);
         new ElectionService(contenders).register(methods);
-        clientApi = new ExternalGate(
-                retrying,
-                storage.auth.external,
-                cluster.reads,
-                relay,
-                cluster.consensus,
-                cluster.role,
-                this::gateBudget);
-        relay.start(
-                clientApi.forRelayedCalls(),
-                () -> leaderStreams.memberStuck(relay.mayBeStale()),
-                storage.watches::shown);
-        HealthPages health = new HealthPages(
+        clientApi = new ExternalGate(retrying, storage.auth.external, cluster.reads, health, this::gateBudget);
+        relay.start(clientApi.forRelayedCalls(), storage.watches::shown);
+        HealthPages checks = new HealthPages(
                 storage.store,
                 cluster.consensus,
                 cluster.reads,
                 cluster.role,
-                relay,
+                health,
                 config.member().apiVersion(),
                 host.meters());
-        pages = health;
-        peerPages = forPeers(health);
+        pages = checks;
+        peerPages = forPeers(checks);
     }
 
     private HeapBudget gateBudget() {
@@ -191,17 +193,9 @@ final class Services {
         return new HeapBudget(storage.heap.parent(), "waiting-writes", bytes);
     }
 
-    private Relay relay(Agent agent) {
-        Host host = environment.host();
-        return new Relay(
-                new MemberContext(config.member().id(), agent, host.clock(), storage.store, cluster.consensus),
-                config.member(),
-                cluster.role,
-                environment.peers(),
-                cluster.reads,
-                requestBudget(storage, "waiting-writes", config.options().requests()),
-                config.options().cluster().electionTimeout().toNanos(),
-                host.meters());
+    /** Starts to check the member's condition. Call this after the consensus engine has started. */
+    void start() {
+        health.start(relay.progress(), leaderStreams::check);
     }
 
     /** Returns a budget that holds at least one request of the maximum size. */
@@ -210,9 +204,9 @@ final class Services {
     }
 
     /** Returns the HTTP endpoints for joining members and etcd peers. */
-    private Pages forPeers(HealthPages health) {
+    private Pages forPeers(HealthPages checks) {
         long clusterId = config.member().identity().clusterId();
-        PageHandler members = health.members(clusterId);
+        PageHandler members = checks.members(clusterId);
         PageHandler hashes = new RevisionHashPage(
                 storage.store,
                 hasher,
@@ -220,7 +214,7 @@ final class Services {
                 clusterId,
                 environment.host().clock(),
                 config.options().requests().timeout());
-        return health.forPeers(members)
+        return checks.forPeers(members)
                 .or(new EtcdPages(environment.peers(), members))
                 .or(path -> path.equals("/members/hashkv") ? hashes : null);
     }
@@ -326,9 +320,9 @@ final class Services {
                 .register(methods, peers);
     }
 
-    private void maintenance(Defragmenter defragmenter, Relay relay) {
+    private void maintenance(Defragmenter defragmenter) {
         FullScanTimes times = new FullScanTimes(environment.host());
-        new StatusService(state, cluster.consensus, cluster.role, relay, config.member(), cluster.quota::bytes)
+        new StatusService(state, cluster.consensus, cluster.role, health, config.member(), cluster.quota::bytes)
                 .register(methods);
         new HashService(state, hasher, storage.hashCache, times, waiting).register(methods);
         new MaintenanceService(state, queues.downloads(), writes, times)

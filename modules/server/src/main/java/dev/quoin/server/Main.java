@@ -1,6 +1,5 @@
 package dev.quoin.server;
 
-import java.io.IOException;
 import dev.quoin.api.config.ConfigException;
 import dev.quoin.api.peer.ClusterException;
 import dev.quoin.api.storage.StorageException;
@@ -22,6 +21,7 @@ import dev.quoin.server.plugin.PluginsCommand;
 import dev.quoin.server.tool.Subcommand;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
+import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.InvalidPathException;

@@ -1,9 +1,11 @@
 package dev.quoin.api.support;
 
+import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
+import java.util.IdentityHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
@@ -25,6 +27,8 @@ import java.util.function.LongSupplier;
  *   <li>Above the {@link #ceiling}, usually 300% of the limit, calls are evicted immediately, longest stall first.
  * </ol>
  *
+ * <p>A large buffer that several calls {@linkplain Share#retain retain} counts once.
+ *
  * <p>The only holder is evicted only if other calls wait, so a single response may exceed the limit. Callbacks run
  * without the lock, on any thread, and must not block.
  */
@@ -36,6 +40,9 @@ public final class ResponseMemory {
     /** Smaller amounts are not counted, so that small responses take no lock. */
     private static final long SMALL = 16 << 10;
 
+    /** For smaller buffers, finding the other holders would cost more than it saves. */
+    private static final int SHAREABLE = 60 << 10;
+
     private static final long STALL_NANOS = TimeUnit.SECONDS.toNanos(2);
     private static final Executor TIMER = CompletableFuture.delayedExecutor(200, TimeUnit.MILLISECONDS, Runnable::run);
 
@@ -46,6 +53,9 @@ public final class ResponseMemory {
     private final long ceilingStallNanos;
     private final Set<Share> holders = new HashSet<>();
     private final Set<Share> waiters = new LinkedHashSet<>();
+
+    /** The number of references to each retained buffer. */
+    private final IdentityHashMap<byte[], Integer> references = new IdentityHashMap<>();
     /** Written under the lock. */
     private volatile long total;
 
@@ -100,6 +110,11 @@ public final class ResponseMemory {
     /** Returns true if a method's streams deliver events, and wait while the budget is congested. */
     public static boolean pauses(String method) {
         return method.equals("/etcdserverpb.Watch/Watch") || method.equals("/v3electionpb.Election/Observe");
+    }
+
+    /** Returns true if a part of a response is worth {@linkplain Share#retain retaining}. */
+    public static boolean isShareable(ByteBuffer part) {
+        return part.remaining() >= SHAREABLE && part.hasArray();
     }
 
     /** Returns the limit in bytes. */
@@ -192,7 +207,7 @@ public final class ResponseMemory {
             Share share = stall.share();
             // The count may be stale, because update skips the lock for small amounts.
             share.count();
-            if (share.counted > 0) {
+            if (share.isHolder) {
                 share.remove();
                 callbacks.add(share.evict);
             }
@@ -234,7 +249,11 @@ public final class ResponseMemory {
         private final Runnable evict;
         private final Runnable resume;
         private volatile long counted;
+        private volatile boolean isHolder;
         private volatile long progressed;
+
+        /** Guarded by the lock. */
+        private final List<byte[]> retained = new ArrayList<>(0);
         /** The time at which the call last freed memory, or began to hold some. Guarded by the lock. */
         private long shrunk;
 
@@ -253,8 +272,13 @@ public final class ResponseMemory {
             if (counted == 0 && held.getAsLong() < SMALL) {
                 return;
             }
+            change(() -> {});
+        }
+
+        private void change(Runnable underLock) {
             List<Runnable> callbacks = new ArrayList<>(0);
             synchronized (ResponseMemory.this) {
+                underLock.run();
                 count();
                 if (total > ceiling()) {
                     evict(ceiling(), ceilingStallNanos, 1, Share::stalledSince, callbacks);
@@ -262,6 +286,40 @@ public final class ResponseMemory {
                 settle(callbacks);
             }
             callbacks.forEach(Runnable::run);
+        }
+
+        /**
+         * Charges a buffer that other calls may hold too, until {@link #release} or {@link #close}. The bytes that the
+         * call holds must not include it. May evict calls, including this one.
+         *
+         * @return the number of references to the buffer
+         */
+        public int retain(byte[] buffer) {
+            int[] count = {0};
+            change(() -> {
+                if (!closed) {
+                    retained.add(buffer);
+                    count[0] = references.merge(buffer, 1, Integer::sum);
+                    addToTotal(count[0] == 1 ? buffer.length : 0);
+                }
+            });
+            return count[0];
+        }
+
+        /** Gives up one reference to a buffer. */
+        public void release(byte[] buffer) {
+            change(() -> {
+                if (retained.remove(buffer)) {
+                    dereference(buffer);
+                    shrunk = System.nanoTime();
+                }
+            });
+        }
+
+        private void dereference(byte[] buffer) {
+            if (references.compute(buffer, (_, count) -> count == null || count == 1 ? null : count - 1) == null) {
+                addToTotal(-buffer.length);
+            }
         }
 
         /** Says whether the call waits for its client. A call that waits only for this member is not stalled. */
@@ -278,7 +336,7 @@ public final class ResponseMemory {
 
         /** Records that the client has read something. */
         public void touch() {
-            if (counted > 0) {
+            if (isHolder) {
                 progressed = System.nanoTime();
             }
         }
@@ -311,7 +369,7 @@ public final class ResponseMemory {
         public void close() {
             closed = true;
             // If another thread is counting this share right now, it sees the flag when it checks again in count.
-            if (counted == 0 && !hasWaited) {
+            if (!isHolder && !hasWaited) {
                 return;
             }
             List<Runnable> callbacks = new ArrayList<>(0);
@@ -326,30 +384,38 @@ public final class ResponseMemory {
             long bytes = held.getAsLong();
             set(closed || bytes < SMALL ? 0 : bytes);
             if (closed) {
-                set(0);
+                remove();
             }
         }
 
         private void remove() {
             closed = true;
             waiters.remove(this);
+            retained.forEach(this::dereference);
+            retained.clear();
             set(0);
         }
 
-        @SuppressWarnings("NonAtomicVolatileUpdate") // the caller holds the lock
         private void set(long bytes) {
-            if (bytes == 0) {
+            boolean holds = bytes > 0 || !retained.isEmpty();
+            if (!holds) {
                 holders.remove(this);
-            } else if (counted == 0) {
+            } else if (!isHolder) {
                 progressed = System.nanoTime();
                 holders.add(this);
             }
-            if (counted == 0 || bytes < counted) {
+            if (!isHolder || bytes < counted) {
                 shrunk = System.nanoTime();
             }
+            isHolder = holds;
             adaptToParent();
-            total += bytes - counted;
+            addToTotal(bytes - counted);
             counted = bytes;
+        }
+
+        @SuppressWarnings("NonAtomicVolatileUpdate") // the caller holds the lock
+        private void addToTotal(long bytes) {
+            total += bytes;
         }
     }
 }

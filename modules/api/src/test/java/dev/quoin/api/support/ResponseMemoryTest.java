@@ -2,6 +2,8 @@ package dev.quoin.api.support;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
@@ -10,6 +12,26 @@ final class ResponseMemoryTest {
     private static final long LIMIT = 1 << 20;
 
     private final ResponseMemory memory = new ResponseMemory(LIMIT);
+
+    @Test
+    void bufferOfManyCallsCountsOnceUntilTheLastReleasesIt() {
+        byte[] event = new byte[(int) LIMIT / 2];
+        List<ResponseMemory.Share> shares = new ArrayList<>();
+        List<Integer> evicted = new ArrayList<>();
+        for (int i = 0; i < 100; i++) {
+            int number = i;
+            shares.add(memory.share(() -> 0, () -> evicted.add(number), () -> {}));
+            assertThat(shares.getLast().retain(event)).isEqualTo(i + 1);
+        }
+
+        ResponseMemory.Share last = shares.removeLast();
+        shares.forEach(share -> share.release(event));
+
+        assertThat(memory.used()).isEqualTo(event.length);
+        last.close();
+        assertThat(memory.used()).isZero();
+        assertThat(evicted).isEmpty();
+    }
 
     @Test
     void congestionDoesNotEvictCallThatWaitsForMember() throws Exception {

@@ -2,6 +2,7 @@ package dev.quoin.control.leadership;
 
 import dev.quoin.api.host.Meters;
 import dev.quoin.control.view.ClusterView;
+import dev.quoin.control.view.Health;
 import dev.quoin.control.view.MemberMonitor;
 import dev.quoin.core.cluster.MemberContext;
 import dev.quoin.core.membership.ClusterOptions;
@@ -93,6 +94,29 @@ public final class Leadership {
             context.agent().schedule(0, () -> monitor.refresh(0, LEAVE_TIMEOUT_NANOS, view -> leave(view, done)));
         } else {
             done.run();
+        }
+    }
+
+    /**
+     * From now on, transfers leadership whenever this member has it and another is fit. Members that stop together
+     * therefore do not pass it around. Thread-safe.
+     *
+     * @param beforeTransfer must not block
+     */
+    public void avoid(Runnable beforeTransfer) {
+        context.agent().schedule(0, () -> keepAvoiding(beforeTransfer));
+    }
+
+    private void keepAvoiding(Runnable beforeTransfer) {
+        context.agent().schedule(electionNanos, () -> keepAvoiding(beforeTransfer));
+        if (context.leads()) {
+            monitor.refresh(0, LEAVE_TIMEOUT_NANOS, view -> {
+                long successor = Successor.choose(view, Successor.Cause.PRIORITY, Health.UNFIT, view.voters());
+                if (successor != 0) {
+                    beforeTransfer.run();
+                    transfers.move(successor, error -> {});
+                }
+            });
         }
     }
 

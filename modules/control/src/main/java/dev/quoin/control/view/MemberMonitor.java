@@ -34,6 +34,7 @@ public final class MemberMonitor {
     private final Map<Long, Report> reports = new ConcurrentHashMap<>();
     private final Set<Long> inFlight = new HashSet<>();
     private volatile boolean ready;
+    private volatile boolean stopping;
     private long polledAt;
     private long seenIndex;
 
@@ -61,6 +62,11 @@ public final class MemberMonitor {
     public void start() {
         ready = true;
         tick();
+    }
+
+    /** Reports this member as unfit to lead from now on. Thread-safe. */
+    public void beginStop() {
+        stopping = true;
     }
 
     /** Returns a view with the last report of each member, whatever its age. */
@@ -165,7 +171,8 @@ public final class MemberMonitor {
 
     private Health ownHealth(ConsensusStatus status) {
         boolean isStalled = !context.consensus().trouble().isEmpty();
-        return Health.of(ready, space.get(), isStalled, status.commitIndex() - status.appliedIndex(), priority);
+        return Health.of(
+                ready && !stopping, space.get(), isStalled, status.commitIndex() - status.appliedIndex(), priority);
     }
 
     private long now() {

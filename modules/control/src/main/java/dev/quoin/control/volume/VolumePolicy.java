@@ -26,23 +26,16 @@ import org.slf4j.LoggerFactory;
 public final class VolumePolicy implements VolumeAlarm, VolumeStatus {
     private static final Logger LOG = LoggerFactory.getLogger(VolumePolicy.class);
 
-    /** The time without progress in applying entries after which a full member is stuck. */
-    private static final long STUCK_NANOS = 5_000_000_000L;
-
     private final MemberContext context;
     private final Volumes volumes;
     private final MemberMonitor monitor;
     private final AlarmRaiser alarms;
     private final Leadership leadership;
     private volatile boolean isAside;
-    private volatile boolean isStuck;
     private volatile boolean isClearing;
 
     /** The start of the current incident. Earlier reports of the peers do not count. */
     private long since;
-
-    private long appliedIndex;
-    private long progressAt;
 
     /** Creates the policy and registers its metric. */
     public VolumePolicy(
@@ -72,11 +65,6 @@ public final class VolumePolicy implements VolumeAlarm, VolumeStatus {
     }
 
     @Override
-    public boolean isStuck() {
-        return isStuck;
-    }
-
-    @Override
     public boolean needsAlarm(boolean belowQuota) {
         boolean wasFull = isFull();
         volumes.check();
@@ -85,7 +73,6 @@ public final class VolumePolicy implements VolumeAlarm, VolumeStatus {
             since = context.clock().nanoTime();
         }
         ConsensusStatus status = context.consensus().status();
-        isStuck = detectStuck(status);
 
         if (isFull()) {
             return decideWhileFull(status);
@@ -102,17 +89,6 @@ public final class VolumePolicy implements VolumeAlarm, VolumeStatus {
             owners.forEach(this::clearIfAbandoned);
         }
         return false;
-    }
-
-    private boolean detectStuck(ConsensusStatus status) {
-        long now = context.clock().nanoTime();
-        if (!isAside || status.appliedIndex() != appliedIndex || appliedIndex >= status.commitIndex()) {
-            appliedIndex = status.appliedIndex();
-            progressAt = now;
-        }
-        return isAside
-                && (now - progressAt >= STUCK_NANOS
-                        || !context.consensus().trouble().isEmpty());
     }
 
     private boolean decideWhileFull(ConsensusStatus status) {

@@ -6,9 +6,9 @@ import dev.quoin.api.internal.RareBranch;
 import dev.quoin.api.transport.Call;
 import dev.quoin.api.transport.StatusCode;
 import dev.quoin.core.caller.Caller;
+import dev.quoin.core.health.Referrals;
 import dev.quoin.core.propose.Proposal;
 import dev.quoin.core.propose.Proposer;
-import dev.quoin.core.relay.Relay;
 import dev.quoin.core.response.CallResponses;
 import dev.quoin.core.response.HeapBudget;
 import dev.quoin.core.rpc.ChargedCall;
@@ -169,6 +169,6 @@ public final class Contenders {
      * is about to be deleted.
      */
     boolean invitesRetry(String error) {
-        return error.equals(Relay.TRY_ELSEWHERE) && !hasEtcd.getAsBoolean();
+        return error.equals(Referrals.TRY_ELSEWHERE) && !hasEtcd.getAsBoolean();
     }
 }

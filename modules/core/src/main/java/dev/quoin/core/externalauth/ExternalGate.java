@@ -4,7 +4,6 @@ import dev.quoin.api.auth.Authenticator;
 import dev.quoin.api.auth.Credentials;
 import dev.quoin.api.auth.Identity;
 import dev.quoin.api.auth.TokenCheck;
-import dev.quoin.api.consensus.ConsensusNode;
 import dev.quoin.api.consensus.Priority;
 import dev.quoin.api.transport.ApiHandler;
 import dev.quoin.api.transport.ApiMethod;
@@ -16,15 +15,19 @@ import dev.quoin.api.transport.UnaryHandler;
 import dev.quoin.core.auth.identity.DeferredStream;
 import dev.quoin.core.auth.rules.CallKind;
 import dev.quoin.core.auth.rules.MethodRules;
-import dev.quoin.core.membership.MemberRole;
+import dev.quoin.core.health.Action;
+import dev.quoin.core.health.CallTable;
+import dev.quoin.core.health.CallType;
+import dev.quoin.core.health.ClientType;
+import dev.quoin.core.health.Condition;
+import dev.quoin.core.health.MemberHealth;
+import dev.quoin.core.health.Referrals;
 import dev.quoin.core.read.LinearizableReads;
-import dev.quoin.core.relay.Referrals;
 import dev.quoin.core.relay.Relay;
 import dev.quoin.core.response.CallResponses;
 import dev.quoin.core.response.HeapBudget;
 import dev.quoin.core.response.RequestException;
 import dev.quoin.protocol.error.EtcdError;
-import dev.quoin.protocol.method.EtcdMethods;
 import java.nio.ByteBuffer;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -55,9 +58,7 @@ public final class ExternalGate implements ApiHandler {
     private final Map<String, ApiMethod> methods = new LinkedHashMap<>();
     private final Map<String, CompletableFuture<Identity>> checking = new ConcurrentHashMap<>();
     private final ApiHandler api;
-    private final Relay relay;
-    private final ConsensusNode consensus;
-    private final MemberRole role;
+    private final MemberHealth health;
     private final ExternalUsers users;
     private final @Nullable TokenCheck tokens;
     private final RoleAccounts accounts;
@@ -73,14 +74,10 @@ public final class ExternalGate implements ApiHandler {
             ApiHandler api,
             ExternalUsers users,
             LinearizableReads reads,
-            Relay relay,
-            ConsensusNode consensus,
-            MemberRole role,
+            MemberHealth health,
             Supplier<HeapBudget> budgets) {
         this.api = api;
-        this.relay = relay;
-        this.consensus = consensus;
-        this.role = role;
+        this.health = health;
         this.checkedTokens = users.sessions().newTable();
         this.users = users;
         this.tokens = Optional.ofNullable(users.providers())
@@ -119,7 +116,7 @@ public final class ExternalGate implements ApiHandler {
         if (sent.method().startsWith(ExternalCall.ON_BEHALF_OF)) {
             if (RoleAccounts.isDeleted(sent.name(), users.rules().now())) {
                 // Only a member with current rules recreates the account.
-                call.fail(StatusCode.UNAVAILABLE, Relay.TRY_ELSEWHERE);
+                call.fail(StatusCode.UNAVAILABLE, Referrals.TRY_ELSEWHERE);
                 return;
             }
             Identity user = new Identity(sent.method().substring(ExternalCall.ON_BEHALF_OF.length()), Identity.TOKEN);
@@ -134,11 +131,20 @@ public final class ExternalGate implements ApiHandler {
 
     /** Returns true if a read barrier would wait for this member's disk, while other members can serve the client. */
     private boolean cannotCatchUp() {
-        return relay.isStuck() || relay.masksStall();
+        Condition condition = health.condition();
+        return condition.is(Condition.State.STUCK) || condition.hidesStall();
     }
 
-    private boolean lacksRequiredLeader(Call call) {
-        return "true".equals(call.header("hasleader")) && !role.hasLeader(consensus.status());
+    private Action decide(CallType type, Call call) {
+        return CallTable.decide(health.condition(), CallTable.Stage.NEW, type, ClientType.of(call));
+    }
+
+    /** Returns the type of a streaming call, or null if the call is unary. */
+    private @Nullable CallType streamType(Call call) {
+        MethodRules rules = MethodRules.find(call.method());
+        return rules != null && api.method(call.method()) instanceof ApiMethod.Streaming
+                ? CallType.of(rules.stream())
+                : null;
     }
 
     private static boolean canBeRelayed(Call call) {
@@ -191,7 +197,8 @@ public final class ExternalGate implements ApiHandler {
         if (arrival.tryIdentify()) {
             return handler.open(arrival.identified);
         }
-        if (relay.isStuck() || lacksRequiredLeader(call)) {
+        CallType type = streamType(call);
+        if (type != null && !decide(type, call).serves()) {
             // The core refuses each kind of stream in its own way, before it checks the token.
             return handler.open(call);
         }
@@ -319,21 +326,11 @@ public final class ExternalGate implements ApiHandler {
 
         /** Catches up with the sessions and roles of the cluster, and then prepares the account. */
         private void awaitCluster(int bytes, Runnable proceed) {
-            boolean leavesIsolation = consensus.isIsolated() && relay.refusesInIsolation(call) && !isSnapshot();
-            if (cannotCatchUp() || leavesIsolation && !lacksRequiredLeader(call)) {
-                if (api.method(call.method()) instanceof ApiMethod.Streaming) {
-                    Referrals.stream(call);
-                } else {
-                    Referrals.unary(call);
-                }
-                return;
-            }
-            // CallAdmission has the same two rules, but sees the call only after the barrier.
-            if (consensus.isIsolated()) {
-                call.preferOtherMembers();
-            }
-            if (lacksRequiredLeader(call)) {
-                CallResponses.fail(call, EtcdError.NO_LEADER);
+            CallType stream = streamType(call);
+            Action action = decide(stream == CallType.SNAPSHOT ? stream : CallType.IDENTIFICATION, call);
+            // A stream that has not begun is refused like a streamed range, so that gRPC itself repeats it.
+            Referrals.apply(action, stream == null ? CallType.IDENTIFICATION : CallType.RANGE_STREAM, call);
+            if (!action.serves()) {
                 return;
             }
             waitFor(forCluster, bytes, this::barrier, _ -> {
@@ -346,10 +343,6 @@ public final class ExternalGate implements ApiHandler {
                     proceed.run();
                 });
             });
-        }
-
-        private boolean isSnapshot() {
-            return call.method().equals(EtcdMethods.MAINTENANCE_SNAPSHOT.path());
         }
 
         private CompletableFuture<Boolean> barrier() {

@@ -51,11 +51,6 @@ public final class MemberRole {
         return status.leaderId() != 0 && !(status.learner() && cutOff);
     }
 
-    /** Returns true if a full volume keeps this member from following the others, which continue without it. */
-    public boolean isStuck() {
-        return volumes.isStuck();
-    }
-
     /** Returns true if this member's volume is full, and it is a learner or a majority of the voters has space. */
     public boolean isAside() {
         return volumes.isAside();

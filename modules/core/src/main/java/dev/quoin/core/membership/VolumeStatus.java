@@ -7,7 +7,4 @@ public interface VolumeStatus {
 
     /** Returns true if a volume is full, and the other members continue without an alarm. */
     boolean isAside();
-
-    /** Returns true if this member is aside, and can no longer follow the others. */
-    boolean isStuck();
 }

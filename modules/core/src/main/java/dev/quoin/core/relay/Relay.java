@@ -10,7 +10,9 @@ import dev.quoin.api.transport.StatusCode;
 import dev.quoin.core.auth.rules.CallKind;
 import dev.quoin.core.cluster.MemberContext;
 import dev.quoin.core.cluster.MemberInfo;
-import dev.quoin.core.membership.MemberRole;
+import dev.quoin.core.health.Condition;
+import dev.quoin.core.health.MemberHealth;
+import dev.quoin.core.health.PeerProgress;
 import dev.quoin.core.peer.PeerHub;
 import dev.quoin.core.read.LinearizableReads;
 import dev.quoin.core.response.CallResponses;
@@ -29,8 +31,8 @@ import java.util.function.LongConsumer;
 /**
  * Serves clients through the leader while this member's disk hangs or is full. Client libraries keep using every
  * connected member, and do not retry writes, so refusing their requests would fail a share of all writes. Events are
- * not relayed, so this ends when the member {@linkplain #isStuck is stuck}. A client must not keep a lock or its
- * leadership through a member that shows it no events.
+ * not relayed, so this ends when the member is stuck. A client must not keep a lock or its leadership through a member
+ * that shows it no events.
  *
  * <p>A write is sent to the leader at most once. A call returns to this member's handler only if it is a read, or if it
  * certainly had no effect. The public methods are thread-safe; the queue is owned by the relay agent.
@@ -41,12 +43,6 @@ public final class Relay {
 
     /** A request header that keeps a call from being relayed. */
     public static final String LOCAL_ONLY = "quoin-local-only";
-
-    /**
-     * etcd's Go client repeats even a write on another member if it gets exactly this text. The call must be safe to
-     * repeat.
-     */
-    public static final String TRY_ELSEWHERE = "there is no connection available";
 
     private static final int MAX_CALLS = 8192;
     private static final int MAX_IN_FLIGHT = 64;
@@ -61,6 +57,7 @@ public final class Relay {
     private final MemberContext context;
     private final MemberInfo member;
     private final PeerHub peers;
+    private final MemberHealth health;
     private final LeaderRoute route;
     private final LinearizableReads reads;
     private final HeapBudget heap;
@@ -75,14 +72,13 @@ public final class Relay {
     /** The highest index that a relayed response may have reflected. */
     private volatile long shownIndex;
 
-    private volatile Runnable whileStuck = () -> {};
     private volatile LongConsumer shown = revision -> {};
 
-    /** Creates a relay. The context's agent must be its own, because other agents may wait for the disk. */
+    /** Creates a relay. The context's agent must be that of {@code health}, which never waits for the disk. */
     public Relay(
             MemberContext context,
             MemberInfo member,
-            MemberRole role,
+            MemberHealth health,
             PeerHub peers,
             LinearizableReads reads,
             HeapBudget heap,
@@ -97,58 +93,41 @@ public final class Relay {
         this.relayed = meters.counter(
                 "quoin_relayed_requests_total",
                 "Client requests that the leader served because this member was stalled or full.");
-        this.route = new LeaderRoute(context, member, role, peers, electionNanos, this::routeChanged);
+        this.health = health;
+        this.route = new LeaderRoute(context, member, peers, electionNanos, this::sendWaiting);
     }
 
     /**
-     * Starts to watch this member, and to serve the calls that other members relay.
+     * Starts to serve the calls that other members relay.
      *
-     * @param whileStuck runs repeatedly while this member {@linkplain #isStuck is stuck}; must not block
      * @param shown receives the revision of each relayed response before the client does; must not block
      */
-    public void start(ApiHandler api, Runnable whileStuck, LongConsumer shown) {
+    public void start(ApiHandler api, LongConsumer shown) {
         this.shown = shown;
-        this.whileStuck = whileStuck;
-        peers.respond(RelayRequest.RPC, new RelayServer(context, api, reads, heap, route::isActive));
-        context.agent().schedule(electionNanos, route::wake);
+        peers.respond(RelayRequest.RPC, new RelayServer(context, api, reads, heap, this::isUnfit));
     }
 
-    /** Returns true if {@link #take} could take a call. On a healthy member, this costs a few memory reads. */
-    public boolean isInUse() {
-        return route.isActive() || hasShownNewerState();
+    private boolean isUnfit() {
+        return health.isImpaired() || !context.consensus().trouble().isEmpty();
     }
 
-    /** Returns true if this member cannot follow the others, which continue without it. */
-    public boolean isStuck() {
-        return route.isStuck();
-    }
-
-    /** Returns true if this member has been stuck for several election timeouts. */
-    public boolean staysStuck() {
-        return route.staysStuck();
-    }
-
-    /** Returns true if an isolated member should refuse a unary call, instead of letting it wait for the cluster. */
-    public boolean refusesInIsolation(Call call) {
-        return Referrals.isPersistent(call) || route.staysIsolated();
+    /** Returns the detector of the other members' progress. It must be used on this relay's agent. */
+    public PeerProgress progress() {
+        return route;
     }
 
     /** Returns true if this member's state may be old, and a leader with the current state is within reach. */
     public boolean mayBeStale() {
-        return route.isBehind() || isInUse() && route.mayExist() && !route.isLost();
-    }
-
-    /** Returns true if this member may be serving its clients although it cannot store entries. */
-    public boolean masksStall() {
-        return route.isStalled() && route.mayExist();
+        return (health.isImpaired() || hasShownNewerState()) && route.isLeaderWithinReach();
     }
 
     /** Returns true if the local state lacks writes that this member has relayed, and the leader is within reach. */
     public boolean mustCatchUp() {
-        return hasShownNewerState() && route.mayExist() && !route.isLost();
+        return hasShownNewerState() && route.isLeaderWithinReach();
     }
 
-    private boolean hasShownNewerState() {
+    /** Returns true if the local state lacks writes that this member has relayed. */
+    public boolean hasShownNewerState() {
         return shownIndex != 0 && shownIndex > context.store().backend().appliedIndex();
     }
 
@@ -161,7 +140,7 @@ public final class Relay {
         boolean wanted = switch (kind) {
             case LOCAL, UNRELAYED -> false;
             case SERIALIZABLE -> mustCatchUp();
-            case READ, WRITE, SECRET -> route.isActive() && route.mayExist();
+            case READ, WRITE, SECRET -> route.mayRelay();
         };
         if (!wanted || call.header(LOCAL_ONLY) != null) {
             return false;
@@ -175,13 +154,6 @@ public final class Relay {
         }
         exchange.release();
         return false;
-    }
-
-    private void routeChanged() {
-        sendWaiting();
-        if (isStuck()) {
-            whileStuck.run();
-        }
     }
 
     private void sendWaiting() {
@@ -232,12 +204,10 @@ public final class Relay {
         }
 
         void enqueue() {
-            if (kind == CallKind.SERIALIZABLE && !route.isActive()) {
+            if (kind == CallKind.SERIALIZABLE && !health.isImpaired()) {
                 // This member has recovered. Relaying the read would raise the index that it has to reach.
                 reads.barrier(Priority.NORMAL, this::handleLocally, error -> handleLocally());
-
             } else {
-                route.wake();
                 waiting.add(this);
                 sendWaiting();
             }
@@ -298,7 +268,8 @@ public final class Relay {
                 return;
             }
             // A simple token can be valid here, and have expired on the leader.
-            if (reply.code() == StatusCode.UNAUTHENTICATED && !isStuck()) {
+            if (reply.code() == StatusCode.UNAUTHENTICATED
+                    && !health.condition().is(Condition.State.STUCK)) {
                 handleLocally();
                 return;
             }

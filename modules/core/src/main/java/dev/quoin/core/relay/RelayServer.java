@@ -70,12 +70,17 @@ final class RelayServer implements PeerHub.RpcHandler {
     @Override
     public void handle(byte[] message, Completion<byte[]> done) {
         RelayRequest request = new RelayRequest(new Fields(message));
+        boolean isFetch = request.handle() != 0;
+        if (!isFetch && request.method().isEmpty()) {
+            // Healthy members send probes too, so a probe must not make the agent wait for the store.
+            done.done((isUnfit.getAsBoolean() ? RelayReply.DECLINED : RelayReply.at(applied())).encode());
+            return;
+        }
         HeapBudget.Reservation memory = heap.newReservation();
         Runnable decline = () -> {
             memory.close();
             done.done(RelayReply.DECLINED.encode());
         };
-        boolean isFetch = request.handle() != 0;
         if (queued.incrementAndGet() > MAX_CALLS
                 || !isFetch
                         && (isUnfit.getAsBoolean()
@@ -104,11 +109,6 @@ final class RelayServer implements PeerHub.RpcHandler {
     private boolean begin(RelayRequest request, HeapBudget.Reservation memory, Completion<byte[]> done) {
         if (!isFromMember(request)) {
             return false;
-        }
-        if (request.method().isEmpty()) {
-            memory.close();
-            done.done(RelayReply.at(applied()).encode());
-            return true;
         }
         if (calls.size() >= MAX_CALLS || !(api.method(request.method()) instanceof ApiMethod.Unary unary)) {
             return false;

@@ -4,15 +4,16 @@ import dev.quoin.api.transport.Call;
 import dev.quoin.api.transport.CallListener;
 import dev.quoin.api.transport.StatusCode;
 import dev.quoin.api.transport.StreamHandler;
+import dev.quoin.core.response.Resumable;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A stream that can be closed when the leader is lost. Only one thread at a time may send on a call or close it, but
- * the handler's thread may be sending when the leader is lost. Sending and closing therefore use a lock, which is
- * uncontended at all other times.
+ * A stream that the member can end at any time. Only one thread at a time may send on a call or close it, but the
+ * handler's thread may be sending at that moment. Sending and closing therefore use a lock, which is uncontended at all
+ * other times.
  */
 final class LeaderBoundCall extends ForwardedCall implements CallListener {
     private final Consumer<LeaderBoundCall> onEnd;
@@ -36,27 +37,30 @@ final class LeaderBoundCall extends ForwardedCall implements CallListener {
         return this;
     }
 
-    /** Runs a task that closes the stream, and cancels the handler. Any thread may call it. */
-    void abort(Consumer<Call> closing) {
-        abort(closing, true);
-    }
-
-    private void abort(Consumer<Call> closing, boolean evenIfResponded) {
+    /**
+     * Ends the stream, after the responses that its client needs to resume it. Any thread may call this.
+     *
+     * @param closing closes the call, on its event loop
+     * @param sparesResponse true if a stream whose response has begun continues
+     */
+    void abort(Consumer<Call> closing, boolean sparesResponse) {
         call.loop().execute(() -> {
             CallListener listener = handler;
-            synchronized (this) {
-                if (listener == null || ended || responded && !evenIfResponded) {
-                    return;
-                }
-                closing.accept(this);
+            if (listener == null || Resumable.end(listener, () -> closeIfOpen(closing, false))) {
+                return;
             }
-            listener.onCancel();
+            if (closeIfOpen(closing, sparesResponse)) {
+                listener.onCancel();
+            }
         });
     }
 
-    /** Like {@link #abort(Consumer)}, but spares a stream whose response has begun. */
-    void abortIfWaiting(Consumer<Call> closing) {
-        abort(closing, false);
+    private synchronized boolean closeIfOpen(Consumer<Call> closing, boolean sparesResponse) {
+        if (ended || responded && sparesResponse) {
+            return false;
+        }
+        closing.accept(this);
+        return true;
     }
 
     @Override

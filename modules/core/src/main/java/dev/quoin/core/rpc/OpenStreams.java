@@ -8,6 +8,7 @@ import dev.quoin.api.transport.StreamHandler;
 import dev.quoin.core.memory.HeapLimit;
 import dev.quoin.core.response.EndedStream;
 import dev.quoin.core.response.RequestException;
+import dev.quoin.core.response.Resumable;
 import java.nio.ByteBuffer;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
@@ -79,7 +80,16 @@ final class OpenStreams {
         }
     }
 
-    private record Listener(CountedCall call, CallListener handler, boolean keepsRequest) implements CallListener {
+    private record Listener(CountedCall call, CallListener handler, boolean keepsRequest)
+            implements CallListener, Resumable {
+        @Override
+        public boolean end(Runnable closing) {
+            return Resumable.end(handler, () -> {
+                call.release();
+                closing.run();
+            });
+        }
+
         @Override
         public void onMessage(ByteBuffer message) {
             String refusal = keepsRequest ? call.charge(REQUEST_COPIES * message.remaining()) : null;

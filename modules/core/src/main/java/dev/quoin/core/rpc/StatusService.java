@@ -7,10 +7,9 @@ import dev.quoin.core.caller.Caller;
 import dev.quoin.core.cluster.Alarms;
 import dev.quoin.core.cluster.ClusterTable;
 import dev.quoin.core.cluster.MemberInfo;
+import dev.quoin.core.health.MemberHealth;
 import dev.quoin.core.membership.MemberRole;
 import dev.quoin.core.read.LocalState;
-import dev.quoin.core.relay.Referrals;
-import dev.quoin.core.relay.Relay;
 import dev.quoin.core.response.CallResponses;
 import dev.quoin.core.response.ResponseHeaders;
 import dev.quoin.core.store.DatabaseSize;
@@ -34,7 +33,7 @@ public final class StatusService {
     private final ResponseHeaders headers;
     private final ConsensusNode consensus;
     private final MemberRole role;
-    private final Relay relay;
+    private final MemberHealth health;
     private final MemberInfo info;
     private final LongSupplier quotaBytes;
 
@@ -42,14 +41,14 @@ public final class StatusService {
             LocalState state,
             ConsensusNode consensus,
             MemberRole role,
-            Relay relay,
+            MemberHealth health,
             MemberInfo info,
             LongSupplier quotaBytes) {
         this.store = state.store();
         this.headers = state.headers();
         this.consensus = consensus;
         this.role = role;
-        this.relay = relay;
+        this.health = health;
         this.info = info;
         this.quotaBytes = quotaBytes;
     }
@@ -80,8 +79,9 @@ public final class StatusService {
             if (leader == 0) {
                 response.addErrors(EtcdError.NO_LEADER.text());
             }
-            if (relay.isStuck()) {
-                response.addErrors(Referrals.STUCK);
+            String condition = health.condition().state().error();
+            if (!condition.isEmpty()) {
+                response.addErrors(condition);
             }
             for (AlarmMember alarm : Alarms.list(view.backend(), AlarmType.NONE)) {
                 // As in etcd's text format, an ID of 0 is omitted.

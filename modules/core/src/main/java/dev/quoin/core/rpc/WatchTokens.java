@@ -3,7 +3,7 @@ package dev.quoin.core.rpc;
 import dev.quoin.api.transport.Call;
 import dev.quoin.core.auth.identity.Authentication;
 import dev.quoin.core.auth.rules.Access;
-import dev.quoin.core.relay.Referrals;
+import dev.quoin.core.health.ClientType;
 import dev.quoin.core.response.RequestException;
 import dev.quoin.core.watch.StreamTokens;
 
@@ -26,6 +26,6 @@ public record WatchTokens(Authentication authentication) implements StreamTokens
             return State.STALE;
         }
         // An old auth revision is no reason to reopen. In a series of changes, the next JWT would be outdated too.
-        return access.isExternal() || Referrals.isPersistent(call) ? State.REPLACEABLE : State.FIXED;
+        return access.isExternal() || ClientType.isPersistent(call) ? State.REPLACEABLE : State.FIXED;
     }
 }

@@ -144,6 +144,11 @@ public final class ClientViews {
             users++;
         }
 
+        synchronized boolean tryEnter() {
+            users += closed ? 0 : 1;
+            return !closed;
+        }
+
         public synchronized void leave() {
             users--;
             usedSincePoll = true;

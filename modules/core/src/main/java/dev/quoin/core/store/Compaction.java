@@ -94,6 +94,7 @@ public final class Compaction {
                 return true;
             }
             upTo = store.compacted();
+            store.beginRemoval(upTo);
             try (Cursor rows = txn.cursor(Tables.LOG, position, LogRow.lowerBound(upTo + 1))) {
                 boolean on = rows.first();
                 int keyBytes = 0;

@@ -7,10 +7,7 @@ import java.util.List;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Reads the events of past revisions from the revision log, for watchers that are behind. Used by one thread. Closing
- * the reader closes its view.
- */
+/** Reads the events of past revisions from the revision log, for watchers that are behind. Used by one thread. */
 public final class RevisionReader implements AutoCloseable {
     /**
      * The number of bytes that each scanned row counts toward {@code maxBytes}. With this fixed cost, the limit bounds
@@ -84,7 +81,6 @@ public final class RevisionReader implements AutoCloseable {
     @Override
     public void close() {
         rows.close();
-        view.close();
     }
 
     private record OrderedEvent(int sub, Event event) {}

@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BooleanSupplier;
+import java.util.function.LongConsumer;
 
 /**
  * The MVCC store: keys and their history on a storage backend.
@@ -68,6 +69,11 @@ public final class Store {
     private volatile long compacted;
     private volatile long compactedDone;
     private volatile Scratch scratch;
+
+    /** The compaction whose removal has begun last. Written under the writer's lock, before that removal. */
+    private volatile long removing;
+
+    private volatile LongConsumer beforeRemoval = revision -> {};
 
     private Store(StorageBackend backend, Tuning tuning) {
         this.backend = backend;
@@ -131,6 +137,7 @@ public final class Store {
         writer.lock();
         commits.incrementAndGet();
         try {
+            removing = Long.MAX_VALUE;
             swap.run();
             generation++;
             pageCounts.clear();
@@ -176,6 +183,7 @@ public final class Store {
         revision = StoreMeta.REVISION.read(view, FIRST_REVISION);
         compacted = StoreMeta.COMPACTED.read(view, -1);
         compactedDone = StoreMeta.COMPACTED_DONE.read(view, -1);
+        removing = compacted;
         size.load(view, compactedDone, revision == FIRST_REVISION);
         index.load(view);
     }
@@ -400,6 +408,29 @@ public final class Store {
                         StoreMeta.COMPACTED.read(view, -1),
                         UnfinishedRevision.isMarked(view))
                 .of(this);
+    }
+
+    /**
+     * Opens a view for reading the revision log. Its compacted revision is an earlier one if the versions that the last
+     * compaction made obsolete are all still there.
+     */
+    public StoreView openHistory() {
+        StoreView view = openView();
+        // Read this after the view has been opened, so that it covers every removal that the view shows.
+        return view.completeFrom(removing);
+    }
+
+    /** Sets a listener that gets the revision of a compaction, under the writer's lock, before its first removal. */
+    public void beforeRemoval(LongConsumer listener) {
+        beforeRemoval = listener;
+    }
+
+    /** Called under the writer's lock before each step of the compaction at a revision. */
+    void beginRemoval(long upTo) {
+        if (upTo != removing) {
+            beforeRemoval.accept(upTo);
+            removing = upTo;
+        }
     }
 
     /**

@@ -10,14 +10,17 @@ import dev.quoin.core.tuning.Tuning;
 import dev.quoin.protocol.error.EtcdError;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.function.BooleanSupplier;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** The store at one point in time, or as an open transaction sees it. Used by one thread at a time. */
 public class StoreView implements AutoCloseable {
     private ReadView view;
     private final long revision;
-    private final long compacted;
+    private long compacted;
     private final boolean hasUnfinished;
     private final KvRecord probe = new KvRecord();
     private ClientViews.@Nullable Hold hold;
@@ -45,6 +48,12 @@ public class StoreView implements AutoCloseable {
     /** Lets this view of committed state use the store's caches and scratch space. */
     final StoreView of(Store owner) {
         store = owner;
+        return this;
+    }
+
+    /** Lowers the compacted revision, because no version that this revision needs has been removed. */
+    final StoreView completeFrom(long first) {
+        compacted = Math.min(compacted, first);
         return this;
     }
 
@@ -287,6 +296,19 @@ public class StoreView implements AutoCloseable {
     public final void awaitClient() {
         if (hold != null) {
             hold.leave();
+        }
+    }
+
+    /** Runs a task during which this held view cannot be revoked. Returns nothing if it has been revoked. */
+    public final <T> Optional<T> useIfHeld(Function<StoreView, T> task) {
+        ClientViews.Hold held = Objects.requireNonNull(hold);
+        if (!held.tryEnter()) {
+            return Optional.empty();
+        }
+        try {
+            return Optional.of(task.apply(this));
+        } finally {
+            held.leave();
         }
     }
 

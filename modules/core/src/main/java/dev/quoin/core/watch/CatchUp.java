@@ -209,7 +209,7 @@ final class CatchUp {
         } else if (failure != null) {
             outlet.end(member, failure);
         } else if (member.next < read.compacted()) {
-            outlet.endCompacted(member, read.compacted());
+            outlet.endCompacted(member);
         } else if (delivery != null && !member.stream().canSend()) {
             park(member);
         } else {

@@ -73,13 +73,13 @@ final class Delivery {
     }
 
     /** Splits the events into chunks of whole revisions, each of about {@code responseBytes}. */
-    List<EventChunk> chunks(long responseBytes, long compactedRevision) {
+    List<EventChunk> chunks(long responseBytes, long compactedRevision, SharedBuffers buffers) {
         List<EventChunk> known = chunks;
         if (known == null || compacted != compactedRevision) {
             compacted = compactedRevision;
             known = new ArrayList<>(1);
             for (int at = 0; at < size; at = known.getLast().to()) {
-                known.add(chunk(at, endOfChunk(at, responseBytes)));
+                known.add(chunk(at, endOfChunk(at, responseBytes), buffers));
             }
             chunks = known;
         }
@@ -101,7 +101,7 @@ final class Delivery {
     }
 
     /** Returns a subrange of the events as one chunk. */
-    EventChunk chunk(int begin, int end) {
+    EventChunk chunk(int begin, int end, SharedBuffers buffers) {
         List<ByteBuffer> parts = new ArrayList<>(1);
         long bytes = 0;
         int at = begin;
@@ -111,7 +111,7 @@ final class Delivery {
             while (next < end && isShort(at) && isShort(next) && length < GATHERED) {
                 length += encoded(next++).length;
             }
-            parts.add(next == at + 1 ? ByteBuffer.wrap(encoded(at)) : gathered(at, next, length));
+            parts.add(next == at + 1 ? buffers.share(ByteBuffer.wrap(encoded(at))) : gathered(at, next, length));
             bytes += length;
             at = next;
         }

@@ -21,10 +21,12 @@ final class EventResponses {
     private final Responses responses;
     private final WatchLimits limits;
     private final LongSupplier compacted;
+    private final SharedBuffers buffers;
     private long sent;
 
     /** Creates a sender that reads the compacted revision from {@code compacted}. */
-    EventResponses(Responses responses, WatchLimits limits, LongSupplier compacted) {
+    EventResponses(Responses responses, WatchLimits limits, LongSupplier compacted, SharedBuffers buffers) {
+        this.buffers = buffers;
         this.responses = responses;
         this.limits = limits;
         this.compacted = compacted;
@@ -47,7 +49,7 @@ final class EventResponses {
      * @return false if a revision exceeds the maximum response size; the earlier responses have been sent
      */
     boolean send(Watcher watcher, Delivery delivery, long through) {
-        List<Delivery.EventChunk> chunks = delivery.chunks(limits.responseBytes(), compacted.getAsLong());
+        List<Delivery.EventChunk> chunks = delivery.chunks(limits.responseBytes(), compacted.getAsLong(), buffers);
         for (int i = 0; i < chunks.size(); i++) {
             Delivery.EventChunk chunk = chunks.get(i);
             long revision = chunk.to() == delivery.size() ? through : delivery.revision(chunk.to() - 1);
@@ -83,7 +85,7 @@ final class EventResponses {
                 size += delivery.encoded(end++).length;
             }
             WireBuffer before = responses.beforeEvents(watcher.id(), revision, end < chunk.to());
-            sendOne(watcher, before, delivery.chunk(begin, end));
+            sendOne(watcher, before, delivery.chunk(begin, end, buffers));
             begin = end;
         }
     }

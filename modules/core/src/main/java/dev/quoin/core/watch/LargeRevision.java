@@ -3,7 +3,6 @@ package dev.quoin.core.watch;
 import dev.quoin.core.store.Change;
 import dev.quoin.core.store.Event;
 import dev.quoin.core.store.RevisionChanges;
-import dev.quoin.core.store.Store;
 import dev.quoin.core.store.StoreView;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -15,8 +14,8 @@ import org.slf4j.LoggerFactory;
 /**
  * Reads a revision that is too large for memory. The events for one watch are read from the store page by page.
  *
- * <p>The {@code watch-log} thread runs {@link #readPage}, and the hub calls the other methods between two reads. No
- * view stays open between pages. An open view would let a slow client pin the backend's memory and disk space.
+ * <p>The {@code watch-log} thread runs {@link #readPage}, and the hub calls the other methods between two reads. It
+ * keeps no view between pages, because a slow client would pin the backend's memory and disk space.
  */
 final class LargeRevision {
     private static final Logger LOG = LoggerFactory.getLogger(LargeRevision.class);
@@ -35,7 +34,7 @@ final class LargeRevision {
     private byte @Nullable [] carried;
 
     private List<ByteBuffer> pages = new ArrayList<>();
-    private long compacted = -1;
+    private boolean isCompacted;
     private @Nullable String failure;
 
     /** Creates a reader whose pages hold at most {@code pageBytes}. A larger event gets a page of its own. */
@@ -46,31 +45,35 @@ final class LargeRevision {
     }
 
     /** Reads the next page. The first call also measures all events. The first page follows the last. */
-    void readPage(Store store) {
-        try (StoreView view = store.openView()) {
-            // The compacted revision can be watched, but the versions that it replaced are gone.
-            if (view.compacted() > revision || (withPrevious && view.compacted() == revision)) {
-                compacted = view.compacted();
-                return;
-            }
-            boolean isFirst = changes == null;
-            try (RevisionChanges open =
-                    changes == null ? RevisionChanges.of(view, revision, watcher.range()) : changes) {
-                changes = open;
-                if (isFirst) {
-                    withPrevious = watcher.options().previous() && view.compacted() < revision;
-                    measure(view, open);
-                }
-                if (unread == 0) {
-                    unread = size;
-                    open.rewind();
-                }
-                fill(view, open);
-            }
+    void readPage(RetainedHistory history) {
+        try {
+            isCompacted = !history.read(revision, view -> readPage(view, history.compacted()));
         } catch (RuntimeException e) {
             LOG.error("cannot read revision {} for a watch", revision, e);
             failure = "etcdserver: cannot read past revisions: " + e.getMessage();
         }
+    }
+
+    /** Returns false if the view lacks the events. */
+    private boolean readPage(StoreView view, long lastCompaction) {
+        // The compacted revision can be watched, but the versions that it replaced are gone.
+        if (view.compacted() > revision || (withPrevious && view.compacted() == revision)) {
+            return false;
+        }
+        boolean isFirst = changes == null;
+        try (RevisionChanges open = changes == null ? RevisionChanges.of(view, revision, watcher.range()) : changes) {
+            changes = open;
+            if (isFirst) {
+                withPrevious = watcher.options().previous() && Math.max(lastCompaction, view.compacted()) < revision;
+                measure(view, open);
+            }
+            if (unread == 0) {
+                unread = size;
+                open.rewind();
+            }
+            fill(view, open);
+        }
+        return true;
     }
 
     private void measure(StoreView view, RevisionChanges all) {
@@ -148,9 +151,9 @@ final class LargeRevision {
         return taken;
     }
 
-    /** Returns the compacted revision if a compaction has removed the remaining events, otherwise -1. */
-    long compacted() {
-        return compacted;
+    /** Returns true if a compaction has removed the remaining events. */
+    boolean isCompacted() {
+        return isCompacted;
     }
 
     /** Returns why the store could not be read, or null. */

@@ -5,7 +5,6 @@ import dev.quoin.api.support.HeapAccounts;
 import dev.quoin.api.support.ResponseMemory;
 import dev.quoin.api.transport.Call;
 import dev.quoin.api.transport.StatusCode;
-import dev.quoin.core.store.Store;
 import dev.quoin.core.wire.WireBuffer;
 import dev.quoin.protocol.error.EtcdError;
 import java.nio.ByteBuffer;
@@ -36,10 +35,11 @@ final class LargeRevisionSender {
     /** The interval at which streams are checked for stalls, while other streams wait for their memory. */
     private static final long STALL_NANOS = TimeUnit.SECONDS.toNanos(2);
 
-    private final Store store;
+    private final RetainedHistory history;
     private final Watchers watchers;
     private final WatchSender outlet;
     private final Responses responses;
+    private final SharedBuffers buffers;
     private final WatchLimits limits;
     private final Agent hub;
     private final Agent logAgent;
@@ -91,19 +91,21 @@ final class LargeRevisionSender {
     }
 
     LargeRevisionSender(
-            Store store,
+            RetainedHistory history,
             Watchers watchers,
             WatchSender outlet,
             Responses responses,
+            SharedBuffers buffers,
             WatchLimits limits,
             HeapAccounts parent,
             Agent hub,
             Agent logAgent,
             Runnable wake) {
-        this.store = store;
+        this.history = history;
         this.watchers = watchers;
         this.outlet = outlet;
         this.responses = responses;
+        this.buffers = buffers;
         this.limits = limits;
         this.account = parent.open("events", collectedBytes::get);
         this.hub = hub;
@@ -113,8 +115,8 @@ final class LargeRevisionSender {
 
     /** Queues a large revision for a watch that has received all earlier events. */
     void add(Watcher watcher, long revision) {
-        watchers.setBehind(watcher, Watcher.State.AT_LARGE_REVISION);
         watcher.next = revision;
+        watchers.setBehind(watcher, Watcher.State.AT_LARGE_REVISION);
         int pageBytes = watcher.options().fragment()
                 ? limits.fragmentBytes()
                         - responses.beforeEvents(watcher.id(), revision, true).size()
@@ -172,9 +174,10 @@ final class LargeRevisionSender {
         } else if (isReady && !queue.revisions.isEmpty() && reserveMemory(queue)) {
             LargeRevision revision = queue.revisions.getFirst();
             reading = queue;
+            history.need(revision.revision());
             // The inbox refuses the task only when the hub is closing.
             logAgent.offer(() -> {
-                revision.readPage(store);
+                revision.readPage(history);
                 isPageRead = true;
                 wake.run();
             });
@@ -243,19 +246,17 @@ final class LargeRevisionSender {
         String failure = revision.failure();
         if (watcher.state == Watcher.State.CLOSED) {
             finish(queue);
-        } else if (queue.mode == Mode.STREAMED && (failure != null || revision.compacted() >= 0)) {
-            // A message is partly sent, so no other response can follow it. Fail the stream; the client learns the
-            // reason after it reconnects.
+        } else if (queue.mode == Mode.STREAMED && (failure != null || revision.isCompacted())) {
+            // A message is partly sent, so no other response can follow it. The client learns the reason after it
+            // reconnects. A compaction gets here only after the client has fallen too far behind.
             queue.revisions.clear();
-            queue.stream.fail(
-                    StatusCode.INTERNAL,
-                    failure == null ? "etcdserver: the revision was compacted while it was sent" : failure);
+            queue.stream.fail(StatusCode.INTERNAL, failure == null ? ResponseMemory.EVICTED : failure);
         } else if (failure != null) {
             finish(queue);
             outlet.end(watcher, failure);
-        } else if (revision.compacted() >= 0) {
+        } else if (revision.isCompacted()) {
             finish(queue);
-            outlet.endCompacted(watcher, revision.compacted());
+            outlet.endCompacted(watcher);
         } else if (revision.events() > 0 && !send(queue, revision)) {
             finish(queue);
             outlet.endTooLarge(watcher);
@@ -278,19 +279,19 @@ final class LargeRevisionSender {
         boolean isFragment = watcher.options().fragment() && !revision.isRead();
         WireBuffer header = responses.beforeEvents(watcher.id(), revision.revision(), isFragment);
         if (queue.mode == Mode.STREAMED) {
-            call.send(revision.takePages());
+            call.send(takePages(revision));
         } else if (revision.isRead()) {
-            call.send(withHeader(header, revision.takePages()));
+            call.send(withHeader(header, takePages(revision)));
         } else if (isFragment) {
             queue.mode = Mode.FRAGMENTS;
-            call.send(withHeader(header, revision.takePages()));
+            call.send(withHeader(header, takePages(revision)));
         } else if (queue.mode == Mode.UNDECIDED) {
             long size = header.size() + revision.size();
             boolean fits = size <= limits.maxResponseBytes();
             queue.previewedHeader = fits && call.previewLargeMessage((int) size) ? header.toByteArray() : null;
             if (queue.previewedHeader != null || (fits && call.beginLargeMessage((int) size))) {
                 queue.mode = Mode.STREAMED;
-                call.send(withHeader(header, revision.takePages()));
+                call.send(withHeader(header, takePages(revision)));
             } else {
                 queue.mode = Mode.COLLECTED;
                 return size <= Math.min(limits.maxResponseBytes(), limits.collectedBytes());
@@ -298,6 +299,12 @@ final class LargeRevisionSender {
         }
         queue.stream.isReserved = queue.mode == Mode.FRAGMENTS || queue.mode == Mode.STREAMED;
         return true;
+    }
+
+    private List<ByteBuffer> takePages(LargeRevision revision) {
+        List<ByteBuffer> pages = revision.takePages();
+        pages.replaceAll(buffers::share);
+        return pages;
     }
 
     private static List<ByteBuffer> withHeader(WireBuffer header, List<ByteBuffer> pages) {

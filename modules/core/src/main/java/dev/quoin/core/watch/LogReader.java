@@ -6,7 +6,6 @@ import dev.quoin.core.store.KeyRange;
 import dev.quoin.core.store.LogRow;
 import dev.quoin.core.store.RevisionEvents;
 import dev.quoin.core.store.RevisionReader;
-import dev.quoin.core.store.Store;
 import dev.quoin.core.store.StoreView;
 import dev.quoin.core.store.Tables;
 import java.util.ArrayList;
@@ -22,11 +21,11 @@ import org.slf4j.LoggerFactory;
 final class LogReader {
     private static final Logger LOG = LoggerFactory.getLogger(LogReader.class);
 
-    private final Store store;
+    private final RetainedHistory history;
     private final WatchLimits limits;
 
-    LogReader(Store store, WatchLimits limits) {
-        this.store = store;
+    LogReader(RetainedHistory history, WatchLimits limits) {
+        this.history = history;
         this.limits = limits;
     }
 
@@ -36,7 +35,7 @@ final class LogReader {
      * @param revisions the revisions that have matching events
      * @param through the last revision that was examined
      * @param largeFollows true if the revision after {@code through} is too large for memory
-     * @param compacted the compacted revision; earlier ones can no longer be read
+     * @param compacted the first revision that can still be read
      * @param failure the reason why the read failed, or null
      */
     record Page(
@@ -49,7 +48,7 @@ final class LogReader {
     /** Reads from a revision up to the limits of one turn. */
     Page read(long from, WatchedKeys interest, boolean previous) {
         try {
-            return readPage(from, interest, previous);
+            return history.read(from, view -> readPage(view, from, interest, previous));
         } catch (RuntimeException e) {
             // Corrupt history fails only the watches that read it, not the server.
             LOG.error("cannot read past revisions for watches, from revision {}", from, e);
@@ -63,26 +62,29 @@ final class LogReader {
      * returns no range, and leaves the error to the reader of that revision.
      */
     Set<KeyRange> untouched(long revision, List<KeyRange> ranges) {
-        Set<KeyRange> untouched = Collections.newSetFromMap(new IdentityHashMap<>());
-        try (StoreView view = store.openView()) {
-            for (KeyRange range : view.compacted() > revision ? List.<KeyRange>of() : ranges) {
-                byte[] to = range.to();
-                byte[] end = to == null ? LogRow.lowerBound(revision + 1) : LogRow.key(revision, to);
-                try (Cursor rows = view.backend().cursor(Tables.LOG, LogRow.key(revision, range.from()), end)) {
-                    if (!rows.first()) {
-                        untouched.add(range);
-                    }
-                }
-            }
-            return untouched;
+        try {
+            return history.read(revision, view -> untouched(view, revision, ranges));
         } catch (RuntimeException e) {
             LOG.debug("cannot probe revision {} for watches", revision, e);
             return Set.of();
         }
     }
 
-    private Page readPage(long from, WatchedKeys interest, boolean previous) {
-        StoreView view = store.openView();
+    private static Set<KeyRange> untouched(StoreView view, long revision, List<KeyRange> ranges) {
+        Set<KeyRange> untouched = Collections.newSetFromMap(new IdentityHashMap<>());
+        for (KeyRange range : view.compacted() > revision ? List.<KeyRange>of() : ranges) {
+            byte[] to = range.to();
+            byte[] end = to == null ? LogRow.lowerBound(revision + 1) : LogRow.key(revision, to);
+            try (Cursor rows = view.backend().cursor(Tables.LOG, LogRow.key(revision, range.from()), end)) {
+                if (!rows.first()) {
+                    untouched.add(range);
+                }
+            }
+        }
+        return untouched;
+    }
+
+    private Page readPage(StoreView view, long from, WatchedKeys interest, boolean previous) {
         long compacted = view.compacted();
         try (RevisionReader reader = new RevisionReader(view, Math.max(from, compacted), limits.largeRevisionBytes())) {
             List<SharedRevision> revisions = new ArrayList<>();

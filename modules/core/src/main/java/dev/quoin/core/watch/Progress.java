@@ -63,16 +63,13 @@ final class Progress {
     }
 
     /**
-     * Notifies the live watches of a stream that its client is about to reopen. An application may not expect a
-     * response without events, so a watch gets one only if it has asked for them, or would otherwise be canceled as
-     * compacted.
+     * Tells each watch of a stream that is about to end where to resume. A client otherwise resumes after its last
+     * event, which may be compacted by then. Before its first event, the Go client even resumes one revision early.
      */
     void sendResumePoints(WatchStream stream) {
         for (Watcher watcher : stream.watchers.values()) {
-            long sent = Math.max(ring.last(), watcher.next - 1);
-            // Until its first event, the Go client resumes a watch one revision early.
-            boolean isWanted = watcher.options().progress() || watcher.next <= store.compacted();
-            if (isWanted && watcher.state == Watcher.State.LIVE && watcher.start <= sent) {
+            long sent = Math.max(watcher.state == Watcher.State.LIVE ? ring.last() : 0, watcher.next - 1);
+            if (watcher.start <= sent && watcher.lastEvent < sent) {
                 responses.progress(stream, watcher.id(), sent);
             }
         }

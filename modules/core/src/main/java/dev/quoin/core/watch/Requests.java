@@ -108,9 +108,8 @@ final class Requests {
     }
 
     private void begin(Watcher watcher, long now) {
-        long compacted = store.compacted();
-        if (watcher.next <= now && watcher.next < compacted) {
-            outlet.endCompacted(watcher, compacted);
+        if (watcher.next <= now && watcher.next < store.compacted()) {
+            outlet.endCompacted(watcher);
         } else if (watcher.next <= ring.last()) {
             catchUp.add(watcher);
         }

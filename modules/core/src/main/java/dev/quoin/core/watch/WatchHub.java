@@ -37,6 +37,9 @@ public final class WatchHub implements AutoCloseable {
     /** While no watch is behind, the ring keeps 1/16 of its byte limit. */
     private static final int IDLE_SHARE = 16;
 
+    /** The time for which a stream that must end may finish a partly sent revision. */
+    private static final long END_TIMEOUT_NANOS = 2_000_000_000L;
+
     private static final String STALE_TOKEN = "auth: the token of this stream is no longer valid; open a new stream";
 
     private final WatchLimits limits;
@@ -46,7 +49,9 @@ public final class WatchHub implements AutoCloseable {
     private final StreamTokens tokens;
     private final RequestBudget requestBudget;
     private final Feed feed;
+    private final RetainedHistory history;
     private final Watchers watchers;
+    private final SlowStreams slow;
     private final Requests requests;
     private final LiveDispatcher live;
     private final LargeRevisionSender large;
@@ -91,15 +96,18 @@ public final class WatchHub implements AutoCloseable {
         feed = new Feed(limits.feedBatches(), limits.feedBytes(), heap.parent());
         Ring ring =
                 new Ring(limits.ringRevisions(), limits.ringBytes(), limits.ringBytes() / IDLE_SHARE, heap.parent());
-        watchers = new Watchers(store, feed, ring);
+        history = new RetainedHistory(store, logAgent, host.clock());
+        watchers = new Watchers(store, feed, ring, history);
+        slow = new SlowStreams(agent, watchers, ring, history);
         Responses responses = new Responses(headers);
-        events = new EventResponses(responses, limits, store::compacted);
+        SharedBuffers buffers = new SharedBuffers();
+        events = new EventResponses(responses, limits, store::compacted, buffers);
         WatchSender outlet = new WatchSender(store, watchers, responses, events);
         progress =
                 new Progress(agent, store, ring, responses, limits.progressInterval(), host.random("watch-progress"));
-        LogReader log = new LogReader(store, limits);
+        LogReader log = new LogReader(history, limits);
         large = new LargeRevisionSender(
-                store, watchers, outlet, responses, limits, heap.parent(), agent, logAgent, this::wake);
+                history, watchers, outlet, responses, buffers, limits, heap.parent(), agent, logAgent, this::wake);
         catchUp = new CatchUp(ring, watchers, outlet, limits, log, large, logAgent, this::wake);
         live = new LiveDispatcher(store, feed, ring, watchers, outlet, catchUp);
         requests = new Requests(
@@ -132,6 +140,7 @@ public final class WatchHub implements AutoCloseable {
      */
     public void storeReplaced() {
         feed.lose();
+        logAgent.schedule(0, history::releaseAll);
         wake();
     }
 
@@ -205,6 +214,7 @@ public final class WatchHub implements AutoCloseable {
         live.turn();
         catchUp.turn();
         progress.turn();
+        slow.turn();
         noteStats();
         Consumer<Collection<WatchStream>> viewer;
         while ((viewer = viewers.poll()) != null) {
@@ -238,24 +248,33 @@ public final class WatchHub implements AutoCloseable {
     private void serve(WatchStream stream) {
         watchers.addStream(stream);
         WatchStream.Failure failure = stream.failure();
+        Runnable closing = stream.closing();
         if (stream.isGone()) {
-            end(stream);
+            end(stream, () -> {});
         } else if (closed) {
             stop(stream);
         } else if (failure != null) {
-            end(stream);
-            stream.call().close(failure.code(), failure.message());
+            fail(stream, failure.code(), failure.message());
+        } else if (closing != null && !stream.isReserved) {
+            end(stream, () -> stream.call().loop().execute(closing));
         } else {
+            if (closing != null && stream.endTimer == null) {
+                stream.endTimer = agent.schedule(END_TIMEOUT_NANOS, () -> {
+                    end(stream, () -> stream.call().loop().execute(closing));
+                    wake();
+                });
+            }
             WatchRequest request;
             while (!stream.isReserved && (request = stream.nextRequest()) != null) {
                 if (request.hasCreateRequest() && needsNewToken(stream)) {
-                    progress.sendResumePoints(stream);
-                    end(stream);
                     // The Go client reopens a stream after this code, but not after UNAUTHENTICATED.
-                    stream.call().close(StatusCode.UNAVAILABLE, STALE_TOKEN);
+                    fail(stream, StatusCode.UNAVAILABLE, STALE_TOKEN);
                     return;
                 }
                 requests.serve(stream, request);
+            }
+            if (stream.call().isReady()) {
+                stream.idleChecks = 0;
             }
             if (stream.canSend()) {
                 catchUp.unpark(stream);
@@ -276,11 +295,21 @@ public final class WatchHub implements AutoCloseable {
     }
 
     private void stop(WatchStream stream) {
-        end(stream);
-        stream.call().close(StatusCode.UNAVAILABLE, EtcdError.STOPPED.text());
+        fail(stream, StatusCode.UNAVAILABLE, EtcdError.STOPPED.text());
     }
 
-    private void end(WatchStream stream) {
+    private void fail(WatchStream stream, StatusCode code, String text) {
+        end(stream, () -> stream.call().close(code, text));
+    }
+
+    /** Ends a stream. This is the only way, so that every client can resume the watches that have missed nothing. */
+    private void end(WatchStream stream, Runnable closing) {
+        if (stream.ended) {
+            return;
+        }
+        if (!stream.isGone() && !stream.isReserved) {
+            progress.sendResumePoints(stream);
+        }
         stream.ended = true;
         large.resume(stream);
         List.copyOf(stream.watchers.values()).forEach(watchers::remove);
@@ -288,7 +317,9 @@ public final class WatchHub implements AutoCloseable {
             stream.progressTimer.cancel();
         }
         watchers.removeStream(stream);
+        stream.dropRequests();
         open.decrementAndGet();
+        closing.run();
     }
 
     /** Ends all streams with a status that makes clients try another member, and then stops the agents. */
@@ -297,6 +328,7 @@ public final class WatchHub implements AutoCloseable {
         closed = true;
         wake();
         logAgent.close();
+        history.releaseAll();
         agent.close();
         terminated = true;
         serveSignals();

@@ -21,6 +21,7 @@ final class WatchSender {
         if (events.send(watcher, delivery, through)) {
             watcher.progressDue = false;
             watcher.next = through + 1;
+            watcher.lastEvent = delivery.last();
         } else {
             endTooLarge(watcher);
         }
@@ -29,6 +30,7 @@ final class WatchSender {
     /** Counts events that were sent to a watch without {@link #send}, such as the events of a large revision. */
     void sent(Watcher watcher, long count) {
         watcher.progressDue &= count == 0;
+        watcher.lastEvent = count == 0 ? watcher.lastEvent : watcher.next;
         events.count(count);
     }
 
@@ -38,8 +40,8 @@ final class WatchSender {
     }
 
     /** Ends a watch whose next revision has been compacted. */
-    void endCompacted(Watcher watcher, long compactRevision) {
-        responses.compacted(watcher.stream(), watcher.id(), compactRevision);
+    void endCompacted(Watcher watcher) {
+        responses.compacted(watcher.stream(), watcher.id(), store.compacted());
         watchers.remove(watcher);
     }
 

@@ -7,6 +7,7 @@ import dev.quoin.api.host.Agent;
 import dev.quoin.api.transport.Call;
 import dev.quoin.api.transport.CallListener;
 import dev.quoin.api.transport.StatusCode;
+import dev.quoin.core.response.Resumable;
 import dev.quoin.protocol.error.EtcdError;
 import dev.quoin.protocol.rpc.WatchRequest;
 import java.nio.ByteBuffer;
@@ -23,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  * hub owns all other state. To bound memory, only a few requests are accepted from a client that is not reading its
  * responses. As in etcd, a client that half-closes the stream still receives events.
  */
-final class WatchStream implements CallListener {
+final class WatchStream implements CallListener, Resumable {
     /** Unknown fields can need 50 times their encoded size on the heap. */
     private static final Parser<WatchRequest> PARSER = DiscardUnknownFieldsParser.wrap(WatchRequest.parser());
 
@@ -39,6 +40,9 @@ final class WatchStream implements CallListener {
     private final AtomicBoolean signalled = new AtomicBoolean();
     private volatile boolean gone;
     private volatile @Nullable Failure failure;
+
+    /** Closes the call, if the member has chosen to end the stream. */
+    private volatile @Nullable Runnable closing;
     /** True while a large revision is being sent. No other response may be sent meanwhile. Written by the hub. */
     volatile boolean isReserved;
 
@@ -52,6 +56,12 @@ final class WatchStream implements CallListener {
     boolean hadReplaceableToken;
     /** The number of watches that are not live. */
     int behind;
+    /** The number of consecutive checks at which a watch was behind, and the client had read nothing. */
+    int idleChecks;
+
+    /** Limits the wait for the end of a large revision before the stream is ended. */
+    Agent.@Nullable Timer endTimer;
+
     /** No live watch has a higher {@link Watcher#horizon} than this. */
     long horizon;
     /** True if the watch with the highest horizon may have ended. */
@@ -108,6 +118,21 @@ final class WatchStream implements CallListener {
     public void onCancel() {
         gone = true;
         signal();
+    }
+
+    @Override
+    public boolean end(Runnable task) {
+        if (closing == null) {
+            closing = task;
+            signal();
+        }
+        return true;
+    }
+
+    /** Returns the task that closes the call on its event loop, or null if the stream continues. */
+    @Nullable
+    Runnable closing() {
+        return closing;
     }
 
     private void signal() {

@@ -34,6 +34,9 @@ final class Watcher {
     long next;
     /** The requested start revision, or 0. */
     long start;
+    /** The revision of the last event that was sent, or 0. */
+    long lastEvent;
+
     /** The watches with the same range. */
     WatcherList peers = WatcherList.NONE;
     /** The index in {@link #peers}. */

@@ -16,6 +16,7 @@ final class Watchers {
     private final Store store;
     private final Feed feed;
     private final Ring ring;
+    private final RetainedHistory history;
     private final WatcherIndex index = new WatcherIndex();
     private final Set<WatchStream> streams = new LinkedHashSet<>();
     /** The heap size of the streams and watches. Any thread may read it. */
@@ -26,7 +27,8 @@ final class Watchers {
     private int count;
     private int slow;
 
-    Watchers(Store store, Feed feed, Ring ring) {
+    Watchers(Store store, Feed feed, Ring ring, RetainedHistory history) {
+        this.history = history;
         this.store = store;
         this.feed = feed;
         this.ring = ring;
@@ -83,6 +85,8 @@ final class Watchers {
      * @return the current revision when the watch was added
      */
     long add(Watcher watcher, long start) {
+        // Announce the need before reading the store's revisions, so that no later removal misses it.
+        history.need(start > 0 ? Math.max(start, store.compacted()) : store.revision() + 1);
         if (count++ == 0) {
             // Open the feed before reading the store's revision, so that no commit is missed. Commits after the opening
             // arrive through the feed. Commits before the opening are included in the revision that is read.
@@ -127,6 +131,7 @@ final class Watchers {
             slow++;
         }
         watcher.state = state;
+        history.need(watcher.next);
     }
 
     /** Marks a watch as having received all events that the hub has seen. */

@@ -231,8 +231,8 @@ class LargeRequestTest {
     /** Returns everything that clients can read: gets, lists, counts, the hash, and past events. */
     private static List<String> reads(Store store) {
         List<String> seen = new ArrayList<>();
-        StoreView view = store.openView();
-        try (RevisionReader events = new RevisionReader(view, view.revision(), Long.MAX_VALUE)) {
+        try (StoreView view = store.openView();
+                RevisionReader events = new RevisionReader(view, view.revision(), Long.MAX_VALUE)) {
             for (long revision = Math.max(1, view.revision() - 1); revision <= view.revision(); revision++) {
                 seen.add("count " + view.count(ALL, revision) + ", " + KeyHash.of(view, revision));
                 try (KeyScan scan = view.scan(ALL, revision)) {

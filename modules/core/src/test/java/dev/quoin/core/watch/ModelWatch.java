@@ -42,6 +42,10 @@ final class ModelWatch {
         return created;
     }
 
+    boolean beganAtPresent() {
+        return request.getStartRevision() == 0;
+    }
+
     long id() {
         return request.getWatchId();
     }
@@ -134,11 +138,6 @@ final class ModelWatch {
         assertThat(created).isTrue();
         assertThat(inFragments).isFalse();
         assertThat(missing(Long.MAX_VALUE)).isEmpty();
-    }
-
-    /** Returns true if an event that has not arrived yet precedes the compacted revision. */
-    boolean needsCompactedEvent(long compacted) {
-        return created && !missing(compacted - 1).isEmpty();
     }
 
     private List<Event> missing(long through) {

@@ -6,6 +6,7 @@ import com.google.protobuf.InvalidProtocolBufferException;
 import dev.quoin.api.transport.CallListener;
 import dev.quoin.api.transport.StatusCode;
 import dev.quoin.api.transport.StreamHandler;
+import dev.quoin.core.response.Resumable;
 import dev.quoin.protocol.method.EtcdMethods;
 import dev.quoin.protocol.rpc.WatchRequest;
 import dev.quoin.protocol.rpc.WatchResponse;
@@ -46,6 +47,11 @@ final class TestCall extends MemoryCall {
             call.listener = listener;
         }
         return call;
+    }
+
+    /** Ends the stream as a member does that cannot serve it. */
+    synchronized void memberEnds() {
+        Resumable.end(listener, () -> close(StatusCode.UNAVAILABLE, "ended"));
     }
 
     synchronized void clientSends(WatchRequest request) {
@@ -108,10 +114,6 @@ final class TestCall extends MemoryCall {
     /** Returns the number of requests that the server has not received yet. */
     synchronized int waitingRequests() {
         return toServer.size();
-    }
-
-    synchronized boolean hasIncompleteMessage() {
-        return largeMessage != null;
     }
 
     synchronized long maxUnread() {

@@ -24,7 +24,17 @@ final class ThreadsHost implements Host {
 
     @Override
     public Clock clock() {
-        throw new UnsupportedOperationException();
+        return new Clock() {
+            @Override
+            public long nanoTime() {
+                return System.nanoTime();
+            }
+
+            @Override
+            public long wallMillis() {
+                return System.currentTimeMillis();
+            }
+        };
     }
 
     @Override

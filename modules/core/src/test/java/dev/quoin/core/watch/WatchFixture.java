@@ -8,6 +8,7 @@ import dev.quoin.api.host.Meters;
 import dev.quoin.api.storage.StorageBackendContext;
 import dev.quoin.core.memory.HeapLimit;
 import dev.quoin.core.response.ResponseHeaders;
+import dev.quoin.core.store.Compaction;
 import dev.quoin.core.store.RevisionEvents;
 import dev.quoin.core.store.Store;
 import dev.quoin.core.store.StoreTxn;
@@ -139,6 +140,15 @@ final class WatchFixture {
 
     void compact(long revision) {
         apply(txn -> txn.compact(revision));
+    }
+
+    /** Compacts, and removes the compacted versions at once. */
+    void compactPhysically(long revision) {
+        compact(revision);
+        Compaction compaction = new Compaction(store, 1000, host.clock());
+        while (!compaction.step()) {
+            // Each step removes some versions.
+        }
     }
 
     TestCall stream() {

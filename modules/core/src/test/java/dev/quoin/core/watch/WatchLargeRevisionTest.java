@@ -136,32 +136,77 @@ class WatchLargeRevisionTest {
         assertThat(events(fixture.responses(narrow))).containsExactly("3 delete k0007", "4 put k0007=again");
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void compactionsDuringResponseLoseNoEvent(boolean inFragments) {
+        TestCall stream = beginDeletion(inFragments);
+
+        for (int revision = 4; revision < 8; revision++) {
+            fixture.put("later", "1");
+            fixture.compactPhysically(revision);
+        }
+
+        List<String> events = events(readAll(stream));
+        assertThat(events).hasSize(KEYS + 4).startsWith(deletions().toArray(String[]::new));
+        assertThat(stream.status()).isNull();
+    }
+
     @Test
-    void compactionDuringAStreamedResponseEndsTheStream() {
+    void compactionBeforeResponseEndsNoCurrentWatch() {
         TestCall stream = fixture.stream();
+        fixture.create(stream, key("quiet"));
         fixture.create(stream, everything().setPrevKv(true));
-        stream.slowDown(1);
+
         deleteAll(fixture);
-        fixture.settle();
         fixture.put("later", "1");
-        fixture.compact(4);
-        stream.clientReads();
-        assertThat(fixture.responses(stream)).isEmpty();
-        assertThat(stream.status()).isEqualTo(StatusCode.INTERNAL);
+        fixture.compactPhysically(4);
+        fixture.put("quiet", "2");
+
+        assertThat(events(fixture.responses(stream)))
+                .hasSize(KEYS + 3)
+                .contains("3 delete k0000", "4 put later=1", "5 put quiet=2");
+        assertThat(fixture.hub.stats().watches()).isEqualTo(2);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void clientThatStopsReadingKeepsNoCompactedData(boolean inFragments) {
+        TestCall stream = beginDeletion(inFragments);
+        fixture.put("later", "1");
+        fixture.compactPhysically(4);
+
+        fixture.simulation().runFor(Duration.ofSeconds(10));
+        stream.speedUp();
+
+        List<WatchResponse> responses = fixture.responses(stream);
+        if (inFragments) {
+            assertThat(responses.getLast().getCompactRevision()).isEqualTo(4);
+        } else {
+            assertThat(responses).isEmpty();
+            assertThat(stream.statusText()).contains("the client did not read its response");
+        }
         assertThat(fixture.hub.stats().watches()).isZero();
     }
 
     @Test
-    void compactionBetweenFragmentsCancelsTheWatch() {
-        TestCall stream = fixture.stream();
-        fixture.create(stream, everything().setPrevKv(true).setFragment(true));
-        stream.slowDown(1);
-        deleteAll(fixture);
-        fixture.settle();
+    void endOfStreamWaitsForPartlySentResponse() {
+        TestCall stream = beginDeletion(false);
         fixture.put("later", "1");
-        fixture.compact(4);
-        assertThat(readAll(stream).getLast().getCompactRevision()).isEqualTo(4);
-        assertThat(stream.status()).isNull();
+
+        stream.memberEnds();
+
+        assertThat(events(readAll(stream))).startsWith(deletions().toArray(String[]::new));
+        assertThat(stream.status()).isEqualTo(StatusCode.UNAVAILABLE);
+    }
+
+    @Test
+    void endOfStreamDoesNotWaitForClientThatStopsReading() {
+        TestCall stream = beginDeletion(false);
+
+        stream.memberEnds();
+        fixture.simulation().runFor(Duration.ofSeconds(3));
+
+        assertThat(stream.status()).isEqualTo(StatusCode.UNAVAILABLE);
     }
 
     /** Returns two streams that accept only whole messages. The memory suffices for the events of only one. */
@@ -174,6 +219,15 @@ class WatchLargeRevisionTest {
         }
         deleteAll(fixture);
         return streams;
+    }
+
+    private TestCall beginDeletion(boolean inFragments) {
+        TestCall stream = fixture.stream();
+        fixture.create(stream, everything().setPrevKv(true).setFragment(inFragments));
+        stream.slowDown(1);
+        deleteAll(fixture);
+        fixture.settle();
+        return stream;
     }
 
     @Test

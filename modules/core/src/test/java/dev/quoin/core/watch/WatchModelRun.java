@@ -3,7 +3,7 @@ package dev.quoin.core.watch;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
-import dev.quoin.api.transport.StatusCode;
+import dev.quoin.api.support.ResponseMemory;
 import dev.quoin.core.store.Compaction;
 import dev.quoin.core.store.RevisionEvents;
 import dev.quoin.core.store.StoreTxn;
@@ -41,6 +41,8 @@ final class WatchModelRun {
         private final Map<Long, ModelWatch> watches = new HashMap<>();
         private final List<Long> ids = new ArrayList<>();
         private boolean slow;
+        private long slowSince;
+        private boolean isEnding;
 
         private Client(TestCall call) {
             this.call = call;
@@ -229,13 +231,18 @@ final class WatchModelRun {
     }
 
     private void close() {
-        if (clients.size() > 4) {
+        if (clients.size() > 4 && random.nextBoolean()) {
             clients.remove(random.nextInt(clients.size())).call.clientCancels();
+        } else if (clients.size() > 4) {
+            Client client = client();
+            client.isEnding = true;
+            client.call.memberEnds();
         }
     }
 
     private void slowDown() {
         Client client = client();
+        client.slowSince = client.slow ? client.slowSince : fixture.simulation().now();
         client.slow = true;
         client.call.slowDown(1 + random.nextInt(500));
     }
@@ -267,22 +274,32 @@ final class WatchModelRun {
                 } else {
                     ModelWatch watch = client.watches.get(response.getWatchId());
                     watch.take(response, fixture.store.compacted());
+                    if (!mayHaveStalled(client) && watch.beganAtPresent()) {
+                        assertThat(response.getCompactRevision())
+                                .as("a compaction ends no watch that keeps up")
+                                .isZero();
+                    }
                     forget(client, watch);
                 }
             }
             if (client.call.status() != null) {
-                checkFailedStream(client);
+                checkEndedStream(client);
             }
         }
         clients.removeIf(client -> client.call.status() != null);
     }
 
-    /** A stream may fail only if a compaction removed the rest of a partly sent response. */
-    private void checkFailedStream(Client client) {
-        assertThat(client.call.statusText()).isEqualTo("etcdserver: the revision was compacted while it was sent");
-        assertThat(client.call.status()).isEqualTo(StatusCode.INTERNAL);
-        assertThat(client.call.hasIncompleteMessage()).isTrue();
-        assertThat(client.watches.values()).anyMatch(watch -> watch.needsCompactedEvent(fixture.store.compacted()));
+    private void checkEndedStream(Client client) {
+        if (!client.isEnding) {
+            assertThat(mayHaveStalled(client)).as(client.call.statusText()).isTrue();
+            assertThat(client.call.statusText()).isEqualTo(ResponseMemory.EVICTED);
+        }
+    }
+
+    private boolean mayHaveStalled(Client client) {
+        return client.slow
+                && fixture.simulation().now() - client.slowSince
+                        >= Duration.ofSeconds(5).toNanos();
     }
 
     private static void takeStreamProgress(Client client, long revision) {

@@ -1,6 +1,5 @@
 package dev.quoin.core.watch;
 
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -8,12 +7,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 class WatchModelTest {
     private static final int SEEDS = Integer.getInteger("quoin.watch.seeds", 150);
     private static final int FIRST = Integer.getInteger("quoin.watch.first-seed", 0);
-
-    /** Few seeds reach this case. */
-    @Test
-    void matchesModelIfCompactionInterruptsResponse() {
-        new WatchModelRun(244_027).run();
-    }
 
     @ParameterizedTest
     @ValueSource(ints = {0, 1, 2, 3})

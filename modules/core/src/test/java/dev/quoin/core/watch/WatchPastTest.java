@@ -13,6 +13,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.quoin.core.store.HistoryKey;
 import dev.quoin.core.store.Tables;
 import dev.quoin.protocol.rpc.WatchResponse;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -205,7 +206,7 @@ class WatchPastTest {
     }
 
     @Test
-    void compactionCancelsWatchBehindRing() {
+    void compactionCancelsStalledWatchBehindRing() {
         fixture = new WatchFixture(SMALL);
         TestCall slow = fixture.stream();
         fixture.create(slow, key("a"));
@@ -214,7 +215,8 @@ class WatchPastTest {
         assertThat(events(fixture.responses(slow))).isEqualTo(puts(2, 2));
         putThrough(40);
         assertThat(fixture.responses(slow)).isEmpty();
-        fixture.compact(30);
+        fixture.simulation().runFor(Duration.ofSeconds(10));
+        fixture.compactPhysically(30);
         slow.clientReads();
         assertThat(fixture.responses(slow)).singleElement().satisfies(response -> {
             assertThat(response.getCanceled()).isTrue();

@@ -164,13 +164,13 @@ class WatchProgressTest {
     /** A client resumes after the notified revision, so it would skip the events that a watch has yet to send. */
     @ParameterizedTest
     @CsvSource({
-        "live, 0, true, true",
-        "live, 0, false, false",
-        "slow, 0, true, false",
-        "replaying, 2, true, false",
-        "future, 9, true, false"
+        "live, 0, true, 5",
+        "live, 0, false, 5",
+        "slow, 0, true, 2",
+        "replaying, 2, true, 0",
+        "future, 9, true, 0"
     })
-    void staleTokenSendsResumePointOnlyToCurrentWatch(String state, long start, boolean notify, boolean expected) {
+    void resumePointPrecedesUnsentEvents(String state, long start, boolean notify, long expected) {
         fixture.token = StreamTokens.State.REPLACEABLE;
         fixture.put("a", "2");
         if (state.equals("slow") || state.equals("replaying")) {
@@ -187,7 +187,20 @@ class WatchProgressTest {
         List<WatchResponse> last = fixture.create(stream, key("b"));
 
         assertThat(fixture.hub.stats().watches()).as("the stream has ended").isZero();
-        assertThat(last).hasSize(expected ? 1 : 0).allSatisfy(response -> assertProgress(response, 0, 5));
+        assertThat(last).hasSize(expected > 0 ? 1 : 0).allSatisfy(response -> assertProgress(response, 0, expected));
+    }
+
+    @Test
+    void watchWhoseLastEventIsCurrentNeedsNoResumePoint() {
+        fixture.create(stream, key("a"));
+        fixture.create(stream, key("quiet"));
+        fixture.put("a", "2");
+        fixture.responses(stream);
+
+        stream.memberEnds();
+
+        assertThat(fixture.responses(stream)).singleElement().satisfies(response -> assertProgress(response, 1, 2));
+        assertThat(stream.statusText()).isEqualTo("ended");
     }
 
     @Test

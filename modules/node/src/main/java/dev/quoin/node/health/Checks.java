@@ -3,11 +3,11 @@ package dev.quoin.node.health;
 import dev.quoin.api.consensus.ConsensusNode;
 import dev.quoin.api.consensus.Priority;
 import dev.quoin.core.cluster.Alarms;
+import dev.quoin.core.health.Condition.State;
+import dev.quoin.core.health.MemberHealth;
 import dev.quoin.core.membership.MemberRole;
 import dev.quoin.core.membership.VolumeStatus;
 import dev.quoin.core.read.LinearizableReads;
-import dev.quoin.core.relay.Referrals;
-import dev.quoin.core.relay.Relay;
 import dev.quoin.core.store.Store;
 import dev.quoin.core.store.StoreView;
 import dev.quoin.protocol.rpc.AlarmMember;
@@ -23,7 +23,7 @@ final class Checks {
     private final ConsensusNode consensus;
     private final LinearizableReads reads;
     private final MemberRole role;
-    private final Relay relay;
+    private final MemberHealth health;
 
     /** A health check. Its result is null on success, or else a one-line reason. */
     @FunctionalInterface
@@ -32,8 +32,8 @@ final class Checks {
         void check(Executor loop, Consumer<@Nullable String> reply);
     }
 
-    Checks(Store store, ConsensusNode consensus, LinearizableReads reads, MemberRole role, Relay relay) {
-        this.relay = relay;
+    Checks(Store store, ConsensusNode consensus, LinearizableReads reads, MemberRole role, MemberHealth health) {
+        this.health = health;
         this.role = role;
         this.store = store;
         this.consensus = consensus;
@@ -57,16 +57,20 @@ final class Checks {
 
     /** Checks that a linearizable read succeeds. */
     void linearizableRead(Executor loop, Consumer<@Nullable String> reply) {
+        if (health.isStopping()) {
+            reply.accept(State.STOPPING.error());
+            return;
+        }
         String trouble = role.isAside() ? VolumeStatus.FULL : consensus.trouble();
         if (!trouble.isEmpty()) {
             reply.accept(trouble);
             return;
         }
-        // A member that has just caught up refuses calls until its relay has noticed that.
+        // A member that has just caught up refuses calls until its next check.
         reads.begin(
                 loop,
                 Priority.URGENT,
-                () -> reply.accept(relay.isStuck() ? Referrals.STUCK : readNow()),
+                () -> reply.accept(health.condition().is(State.STUCK) ? State.STUCK.error() : readNow()),
                 error -> reply.accept(error.text()));
     }
 

@@ -8,9 +8,9 @@ import dev.quoin.api.transport.PageRequest;
 import dev.quoin.api.transport.Pages;
 import dev.quoin.core.cluster.ClusterTable;
 import dev.quoin.core.cluster.MemberVersion;
+import dev.quoin.core.health.MemberHealth;
 import dev.quoin.core.membership.MemberRole;
 import dev.quoin.core.read.LinearizableReads;
-import dev.quoin.core.relay.Relay;
 import dev.quoin.core.store.Store;
 import dev.quoin.core.store.StoreView;
 import java.util.HashMap;
@@ -34,12 +34,12 @@ public final class HealthPages implements Pages {
             ConsensusNode consensus,
             LinearizableReads reads,
             MemberRole role,
-            Relay relay,
+            MemberHealth health,
             String apiVersion,
             Meters meters) {
         this.store = store;
         this.apiVersion = apiVersion;
-        checks = new Checks(store, consensus, reads, role, relay);
+        checks = new Checks(store, consensus, reads, role, health);
         pages.put("/health", new HealthPage(checks, meters));
         new CheckList("livez", meters)
                 .add("serializable_read", checks::serializableRead)

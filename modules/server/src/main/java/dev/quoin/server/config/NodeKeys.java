@@ -178,7 +178,13 @@ public final class NodeKeys {
                         "watch-progress-notify-interval",
                         ConfigType.DURATION,
                         "10m",
-                        "Interval between progress notifications to watchers that asked for them.");
+                        "Interval between progress notifications to watchers that asked for them.")
+                .key(
+                        "shutdown-delay",
+                        ConfigType.DURATION,
+                        "0s",
+                        "Time to keep serving after SIGTERM while /readyz fails, so that a load balancer can react.",
+                        ConfigRange.between("0s", "1h"));
         CompactionKeys.addTo(spec);
     }
 

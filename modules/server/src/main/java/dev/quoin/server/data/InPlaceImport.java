@@ -1,7 +1,5 @@
 package dev.quoin.server.data;
 
-import org.slf4j.LoggerFactory;
-import org.slf4j.Logger;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import dev.quoin.api.config.ConfigException;
@@ -16,6 +14,8 @@ import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Replaces etcd's files with Quoin's in the same directories. See docs/internals/formats.md.
@@ -123,7 +123,8 @@ public final class InPlaceImport {
      */
     public void vacateDatabasePath() {
         try {
-            if (!Files.exists(database) || !etcdLog(DataDirectory.logAt(dataDir)).isEmpty()) {
+            if (!Files.exists(database)
+                    || !etcdLog(DataDirectory.logAt(dataDir)).isEmpty()) {
                 return;
             }
             if (keptName() != null) {

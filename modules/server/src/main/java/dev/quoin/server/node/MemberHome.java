@@ -1,6 +1,5 @@
 package dev.quoin.server.node;
 
-import dev.quoin.server.data.InPlaceImport;
 import dev.quoin.api.config.ConfigException;
 import dev.quoin.core.cluster.InitialMembers;
 import dev.quoin.node.start.BootstrapPlan;
@@ -10,6 +9,7 @@ import dev.quoin.server.data.DataDirectory;
 import dev.quoin.server.data.DiskReserve;
 import dev.quoin.server.data.DurableDirectories;
 import dev.quoin.server.data.EtcdGuardFile;
+import dev.quoin.server.data.InPlaceImport;
 import dev.quoin.server.data.MemberFile;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -8,6 +8,7 @@ import dev.quoin.api.config.MemoryPart;
 import dev.quoin.api.consensus.ConsensusContext;
 import dev.quoin.api.consensus.ConsensusNode;
 import dev.quoin.api.consensus.ConsensusProvider;
+import dev.quoin.api.consensus.Membership;
 import dev.quoin.api.consensus.StateMachine;
 import dev.quoin.api.host.Host;
 import dev.quoin.api.host.KnobSettings;
@@ -428,6 +429,12 @@ final class NodeAssembly implements AutoCloseable {
         return memberId;
     }
 
+    /** Returns true if clients could use another member instead of this one. */
+    boolean hasOtherMembers() {
+        Membership members = node.consensus().membership();
+        return members.voters().size() + members.learners().size() > 1;
+    }
+
     Node node() {
         return node;
     }
@@ -476,6 +483,7 @@ final class NodeAssembly implements AutoCloseable {
     public void close() {
         disk.close();
         handOver();
+        node.endStreams();
         transports.forEach(serving -> serving.transport().stop(STOP_GRACE));
         opened.close();
     }

@@ -24,6 +24,7 @@ import dev.quoin.server.plugin.PluginCatalog;
 import dev.quoin.server.plugin.PluginDirectories;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -139,7 +140,8 @@ public final class NodeProcess {
                     repair = repair(forced, signal);
                     continue;
                 }
-                Ending ending = serve(node, signal, repair == null ? null : repair.state);
+                Duration delay = settings.node().duration("shutdown-delay");
+                Ending ending = serve(node, signal, delay, repair == null ? null : repair.state);
                 if (ending != Ending.REPAIR) {
                     return ending == Ending.REMOVED;
                 }
@@ -163,7 +165,7 @@ public final class NodeProcess {
         REPAIR
     }
 
-    private static Ending serve(NodeAssembly node, StopSignal signal, @Nullable RepairState repair) {
+    private static Ending serve(NodeAssembly node, StopSignal signal, Duration delay, @Nullable RepairState repair) {
         CompletableFuture<Void> ready = new CompletableFuture<>();
         CompletableFuture<Void> removed = new CompletableFuture<>();
         CompletableFuture<String> diverged = new CompletableFuture<>();
@@ -181,6 +183,14 @@ public final class NodeProcess {
             ServiceManager.ready();
         }
         awaitAny(removed, diverged, refused, signal.received());
+        if (!addresses.isEmpty() && signal.isTermination() && delay.isPositive() && node.hasOtherMembers()) {
+            LOG.atInfo().addKeyValue("delay", delay).log("received signal; failing health checks before shutting down");
+            ServiceManager.stopping();
+            node.node().beginStop();
+            CompletableFuture<Void> passed =
+                    new CompletableFuture<Void>().completeOnTimeout(null, delay.toNanos(), TimeUnit.NANOSECONDS);
+            awaitAny(removed, diverged, refused, passed);
+        }
         if (refused.isDone()) {
             DataVerdicts.requireRepair(refused.join(), repair);
             return Ending.REPAIR;

@@ -82,6 +82,11 @@ final class StopSignal {
         return received;
     }
 
+    /** Returns true if SIGTERM has arrived. */
+    boolean isTermination() {
+        return received.isDone() && received.join().name().equals("TERM");
+    }
+
     /** Waits for a signal and returns its name as etcd logs it. */
     String await() {
         return received.join().name().equals("INT") ? "interrupt" : "terminated";

@@ -4,6 +4,7 @@ import dev.quoin.api.transport.Call;
 import dev.quoin.api.transport.CallListener;
 import dev.quoin.api.transport.StreamHandler;
 import dev.quoin.core.response.CallResponses;
+import dev.quoin.core.response.Resumable;
 import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 
@@ -11,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * A stream that is passed to its handler only after the caller's login has been applied. Until then, the stream
  * receives no messages, because the handler has not requested any. Used on the call's event loop.
  */
-public final class DeferredStream implements CallListener {
+public final class DeferredStream implements CallListener, Resumable {
     private final Call call;
     private final StreamHandler handler;
     private @Nullable CallListener opened;
@@ -42,6 +43,11 @@ public final class DeferredStream implements CallListener {
             // The transport is not the caller, so it cannot end the stream.
             CallResponses.fail(call, e);
         }
+    }
+
+    @Override
+    public boolean end(Runnable closing) {
+        return Resumable.end(opened, closing);
     }
 
     @Override

@@ -33,21 +33,19 @@ public record MethodRules(Guard guard, CallKind kind, StreamKind stream, Set<Tra
         STRICT_ADMIN
     }
 
-    /** Classifies a stream by what happens to it on a member that cannot follow the cluster. */
+    /** Classifies a stream by what it needs from the cluster. */
     public enum StreamKind {
-        /** Is refused while the member is stuck. Also the value for unary methods. */
+        /** Needs no new entries. Also the value for unary methods. */
         PLAIN,
-        /**
-         * Waits until the member has applied the writes that it relayed. Once it has begun, it needs no more entries.
-         */
+        /** Needs the current state, but no more entries once it has begun. */
         READ,
-        /** Like {@link #READ}, but works on a stuck member if no leader is within reach. */
+        /** Like {@link #READ}, but an old state is better than none if no leader is within reach. */
         BACKUP,
-        /** Ends when the member gets stuck or stays isolated. */
+        /** Needs every new entry. */
         EVENTS,
         /** Like {@link #EVENTS}, and clients reopen it by themselves. */
         WATCH,
-        /** Ends when the member gets stuck or is isolated. */
+        /** Needs the leader. */
         RENEWALS
     }
 
@@ -56,11 +54,7 @@ public record MethodRules(Guard guard, CallKind kind, StreamKind stream, Set<Tra
         /** The handler has its own decoder, and must not pay for a second pass. */
         OWN_DECODER,
         /** A learner serves the requests that do not need the cluster. */
-        ON_LEARNER,
-        /** Fails while the member cannot follow the cluster. */
-        FAILS_IF_STUCK,
-        /** Fails while the member stores nothing, because {@code etcdctl endpoint health} relies on it. */
-        FAILS_IF_STALLED
+        ON_LEARNER
     }
 
     /** Returns the rules for a gRPC path, or null if it is unknown. */
@@ -85,7 +79,7 @@ public record MethodRules(Guard guard, CallKind kind, StreamKind stream, Set<Tra
             case LEASE_TIME_TO_LIVE, LEASE_LEASES, MEMBER_LIST -> unary(Guard.USER, CallKind.READ);
             case LEASE_KEEP_ALIVE -> streaming(Guard.HANDLER, StreamKind.RENEWALS);
             case MEMBER_ADD, MEMBER_REMOVE, MEMBER_UPDATE -> unary(Guard.ADMIN, CallKind.WRITE);
-            case MAINTENANCE_ALARM -> unary(Guard.USER, CallKind.WRITE, Trait.FAILS_IF_STALLED);
+            case MAINTENANCE_ALARM -> unary(Guard.USER, CallKind.WRITE);
             case MAINTENANCE_STATUS -> unary(Guard.USER, CallKind.LOCAL, Trait.ON_LEARNER);
             case MAINTENANCE_DEFRAGMENT, MAINTENANCE_HASH, MAINTENANCE_HASH_KV, QUOTAS_LIST, WATCHERS_LIST ->
                 unary(Guard.LOCAL_ADMIN, CallKind.LOCAL);
@@ -102,7 +96,7 @@ public record MethodRules(Guard guard, CallKind kind, StreamKind stream, Set<Tra
             case ELECTION_PROCLAIM, ELECTION_RESIGN, LOCK_UNLOCK -> unary(Guard.HANDLER, CallKind.WRITE);
             case ELECTION_LEADER -> unary(Guard.HANDLER, CallKind.READ);
             case ELECTION_OBSERVE -> streaming(Guard.HANDLER, StreamKind.EVENTS);
-            case HEALTH_CHECK -> unary(Guard.PUBLIC, CallKind.LOCAL, Trait.FAILS_IF_STUCK);
+            case HEALTH_CHECK -> unary(Guard.PUBLIC, CallKind.LOCAL);
             case HEALTH_LIST -> unary(Guard.PUBLIC, CallKind.LOCAL);
             case HEALTH_WATCH, REFLECTION, REFLECTION_ALPHA -> streaming(Guard.PUBLIC, StreamKind.PLAIN);
             case QUOTAS_SET, QUOTAS_REMOVE -> unary(Guard.ADMIN, CallKind.WRITE);

@@ -20,6 +20,9 @@ final class StreamingCall extends GrpcCall {
     /** The same for a streamed range or a snapshot while memory is plentiful. Larger steps cost less CPU. */
     private static final long BULK_READY_BYTES = 2 << 20;
 
+    /** With more holders of an event, their copies in the connections' queues would be too large together. */
+    private static final int FEW_HOLDERS = 8;
+
     private final StreamHandler handler;
     private final boolean oneRequest;
 
@@ -30,6 +33,9 @@ final class StreamingCall extends GrpcCall {
 
     /** Null until the call has many unsent bytes, or has to wait for memory. */
     private volatile @Nullable UnreadBytes unread;
+
+    /** Null until the call has sent a large event. Written by the sending thread. */
+    private volatile @Nullable SharedEvents shared;
 
     private volatile ResponseMemory.@Nullable Share smallWaiter;
     private volatile boolean gone;
@@ -196,16 +202,42 @@ final class StreamingCall extends GrpcCall {
             drop(message);
             return;
         }
+        SharedEvents.Message events = isWatch && SharedEvents.hasAny(message) ? shared().submit(message) : null;
         backlog.add(MessageMemory.PREFIX + size(message));
+        boolean isCrowded = events != null && retain(events) > FEW_HOLDERS;
         // Charge the message before it reaches the loop, so that the sender sees congestion before its next stream.
         if (unread != null || backlog.bytes() >= UnreadBytes.THRESHOLD) {
             unread().update();
         }
         if (queue().isCurrent()) {
-            sendOnLoop(message);
+            sendOnLoop(message, events, isCrowded);
         } else {
-            queue().execute(() -> sendOnLoop(message));
+            queue().execute(() -> sendOnLoop(message, events, isCrowded));
         }
+    }
+
+    private SharedEvents shared() {
+        SharedEvents known = shared;
+        if (known == null) {
+            known = new SharedEvents();
+            shared = known;
+        }
+        return known;
+    }
+
+    private int retain(SharedEvents.Message events) {
+        int holders = 0;
+        for (byte[] buffer : events.arrays) {
+            holders = Math.max(holders, unread().retain(buffer));
+        }
+        return holders;
+    }
+
+    private long ownBytes() {
+        SharedEvents events = shared;
+        // Read in this order, so that a concurrent send is not counted as this call's own.
+        long all = backlog.bytes();
+        return events == null ? all : all - events.unsentBytes();
     }
 
     /** Returns true for a stream whose messages are off the heap. */
@@ -219,7 +251,7 @@ final class StreamingCall extends GrpcCall {
             if (known == null) {
                 known = new UnreadBytes(
                         isBulk() ? service().responses() : service().events(),
-                        backlog::bytes,
+                        this::ownBytes,
                         this::evict,
                         () -> notifyReady(true));
                 unread = known;
@@ -233,6 +265,10 @@ final class StreamingCall extends GrpcCall {
 
     private void noteProgress() {
         UnreadBytes known = unread;
+        SharedEvents events = shared;
+        if (known != null && events != null) {
+            events.drainedTo(pendingBytes(), known::release);
+        }
         if (known != null) {
             known.progress();
         }
@@ -252,7 +288,7 @@ final class StreamingCall extends GrpcCall {
         }
     }
 
-    private void sendOnLoop(Object message) {
+    private void sendOnLoop(Object message, SharedEvents.@Nullable Message events, boolean isCrowded) {
         if (isOver()) {
             drop(message);
             return;
@@ -266,6 +302,16 @@ final class StreamingCall extends GrpcCall {
             respond(message);
         }
         responseBytes += size;
+        SharedEvents tracked = shared;
+        if (tracked != null) {
+            tracked.grown(pendingBytes() - before);
+            if (events != null) {
+                tracked.queued(events);
+            }
+        }
+        if (isCrowded) {
+            connection().writeInSmallSteps();
+        }
         notifyReady(backlog.queued(size, pendingBytes() - before) || isBulk() && backlog.isEmpty());
         if (pendingBytes() == 0) {
             noteProgress();

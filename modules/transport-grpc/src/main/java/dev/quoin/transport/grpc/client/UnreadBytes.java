@@ -23,7 +23,9 @@ final class UnreadBytes {
 
     private long rounded() {
         long bytes = unsent.getAsLong();
-        return charged == 0 && bytes < THRESHOLD ? 0 : Math.ceilDiv(bytes, ChunkPool.SIZE) * ChunkPool.SIZE;
+        return bytes <= 0 || charged == 0 && bytes < THRESHOLD
+                ? 0
+                : Math.ceilDiv(bytes, ChunkPool.SIZE) * ChunkPool.SIZE;
     }
 
     /** Called after the number of unsent bytes has changed. */
@@ -37,6 +39,15 @@ final class UnreadBytes {
     void progress() {
         share.touch();
         update();
+    }
+
+    /** Charges a buffer that the unsent bytes do not include, and returns the number of its holders. */
+    int retain(byte[] buffer) {
+        return share.retain(buffer);
+    }
+
+    void release(byte[] buffer) {
+        share.release(buffer);
     }
 
     boolean mayGrow() {

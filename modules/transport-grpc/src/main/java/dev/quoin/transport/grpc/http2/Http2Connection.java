@@ -68,6 +68,7 @@ public final class Http2Connection extends ByteToMessageDecoder implements Flush
 
     private boolean reading;
     private boolean awaitsSocket;
+    private boolean writesSmallSteps;
     private boolean touched;
     private boolean closing;
     private boolean narrow;
@@ -399,22 +400,31 @@ public final class Http2Connection extends ByteToMessageDecoder implements Flush
     @Override
     public void flush() {
         boolean isPacing = sender.pacedBytes() > 0;
-        if (!awaitsSocket) {
-            pump();
-        }
-        touched = false;
-        output.flush();
-        if (isPacing
-                && !awaitsSocket
-                && channel().bytesBeforeUnwritable() < channel().config().getWriteBufferHighWaterMark()) {
+        boolean hasMore;
+        do {
+            hasMore = !awaitsSocket && pump();
+            touched = false;
+            output.flush();
+        } while (hasMore && isChannelEmpty());
+        if ((isPacing || hasMore) && !awaitsSocket && !isChannelEmpty()) {
             awaitSocket();
         }
+        writesSmallSteps &= sender.queuedBytes() > 0;
         opener.flushed(this);
     }
 
-    private void pump() {
+    private boolean isChannelEmpty() {
+        return channel().bytesBeforeUnwritable() >= channel().config().getWriteBufferHighWaterMark();
+    }
+
+    /** Copies little output into the channel at a time, until the streams have sent all that they have queued. */
+    public void writeInSmallSteps() {
+        writesSmallSteps = true;
+    }
+
+    private boolean pump() {
         try {
-            sender.pump();
+            return sender.pump(writesSmallSteps ? 2 * FrameOutput.MAX_FRAME : Long.MAX_VALUE);
         } catch (RuntimeException | Error e) {
             // A frame may be incomplete, so the client would misread whatever follows.
             abort();

@@ -94,14 +94,15 @@ final class SendScheduler {
         waiting.add(stream);
     }
 
-    /** Writes as much as the windows and the channel allow. */
-    void pump() {
-        while (connectionWindow > 0 && channel.isWritable()) {
-            Http2Stream stream = waiting.poll();
-            if (stream == null) {
-                return;
+    /** Writes as much as the windows and the channel allow. Returns true if it stopped at {@code maxBytes} instead. */
+    boolean pump(long maxBytes) {
+        long before = sentBytes;
+        while (connectionWindow > 0 && channel.isWritable() && !waiting.isEmpty()) {
+            if (sentBytes - before >= maxBytes) {
+                return true;
             }
-            stream.takeTurn();
+            waiting.remove().takeTurn();
         }
+        return false;
     }
 }

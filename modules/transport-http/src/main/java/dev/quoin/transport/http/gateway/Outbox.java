@@ -96,6 +96,9 @@ final class Outbox {
     private final ResponseMemory.Share memory;
     private final Queue<Object> queue = new ConcurrentLinkedQueue<>();
     private final AtomicLong unsent = new AtomicLong();
+    /** The part of {@link #unsent} that is in large events, which other calls may hold too. */
+    private final AtomicLong shared = new AtomicLong();
+
     /** The bytes that the handler has allocated but not sent yet. */
     private final AtomicLong lent = new AtomicLong();
 
@@ -127,7 +130,8 @@ final class Outbox {
         loop = head.exchange().connection().loop();
         isBulk = !isUrgent && !ResponseMemory.pauses(head.method().path());
         budget = head.responses();
-        memory = budget.share(() -> unsent.get() + lent.get(), () -> loop.execute(owner::evicted), this::schedule);
+        memory = budget.share(
+                () -> unsent.get() - shared.get() + lent.get(), () -> loop.execute(owner::evicted), this::schedule);
         memory.awaitsClient(false);
     }
 
@@ -166,9 +170,19 @@ final class Outbox {
         }
         missing -= size;
         lent.set(0);
+        for (ByteBuffer part : parts) {
+            if (isShared(part)) {
+                shared.addAndGet(part.remaining());
+                memory.retain(part.array());
+            }
+        }
         unsent.addAndGet(size);
         enqueue(parts);
         memory.update();
+    }
+
+    private boolean isShared(ByteBuffer part) {
+        return !isBulk && ResponseMemory.isShareable(part);
     }
 
     private void enqueue(List<ByteBuffer> parts) {
@@ -283,6 +297,10 @@ final class Outbox {
         }
         if (!piece.hasRemaining()) {
             unsent.addAndGet(pass == Pass.MEASURE ? 0 : -piece.capacity());
+            if (pass != Pass.MEASURE && isShared(piece.clear())) {
+                shared.addAndGet(-piece.capacity());
+                memory.release(piece.array());
+            }
             piece = ByteBuffer.allocate(0);
             memory.progress();
         }

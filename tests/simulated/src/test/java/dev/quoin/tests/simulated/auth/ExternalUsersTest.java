@@ -289,12 +289,17 @@ class ExternalUsersTest {
     }
 
     @Test
-    void watchThatCanResumeGetsNoUnrequestedProgress() {
+    void watchWithoutEventsLearnsWhereToResume() throws Exception {
         RecordedCall stream = watch(root, true, 0);
         runFor(31);
         addWatch(stream, 0);
         assertThat(stream.status()).isEqualTo(StatusCode.UNAVAILABLE);
-        assertThat(stream.messages()).hasSize(1);
+        assertThat(stream.messages()).hasSize(2);
+        // Without this response, the Go client would resume at the revision before the watch began.
+        WatchResponse last = WatchResponse.parseFrom(stream.messages().getLast());
+        assertThat(last)
+                .isEqualTo(
+                        WatchResponse.newBuilder().setHeader(last.getHeader()).build());
     }
 
     @ParameterizedTest
@@ -408,6 +413,7 @@ class ExternalUsersTest {
         member.log().trouble = "the disk hangs";
         member.log().lead(0);
         member.log().holdBarriers();
+        runFor(1);
         RecordedCall stream = call("quoin-session-new", EtcdMethods.WATCH, WatchRequest.getDefaultInstance());
         assertThat(stream.status()).isEqualTo(StatusCode.UNAVAILABLE);
         assertThat(stream.wasUnprocessed()).isTrue();
@@ -521,6 +527,7 @@ class ExternalUsersTest {
         member.log().isolated = true;
         member.log().lead(0);
         member.log().holdBarriers();
+        runFor(1);
         Map<String, String> headers = Map.of("token", "quoin-session-new", "hasleader", "true");
         RecordedCall put = member.call(EtcdMethods.KV_PUT, PUT, headers);
         assertThat(put.wasSentAway()).isTrue();

@@ -125,6 +125,7 @@ final class DeferringMember implements AutoCloseable {
         member.log().lead(2);
         member.host.simulation().runUntilIdle();
         member.log().trouble = "the disk hangs";
+        member.host.simulation().runFor(Duration.ofMillis(300));
         call(member, root, EtcdMethods.KV_PUT, "{'key':'aw=='}");
         member.log().trouble = "";
         return root;

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Empty;
 import com.google.protobuf.Message;
+import dev.quoin.core.fixture.RecordedCall;
 import dev.quoin.core.membership.ClusterOptions;
 import dev.quoin.protocol.method.EtcdMethods;
 import dev.quoin.protocol.rpc.LeaseKeepAliveRequest;
@@ -14,7 +15,6 @@ import dev.quoin.protocol.rpc.WatchCreateRequest;
 import dev.quoin.protocol.rpc.WatchRequest;
 import dev.quoin.tests.simulated.fixture.SimulatedCluster;
 import dev.quoin.tests.simulated.fixture.SimulatedCluster.Machine;
-import dev.quoin.core.fixture.RecordedCall;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -97,15 +97,19 @@ class ClientOutcomesTest {
         observe("stopped applying", 2000, Incident::stopApplying);
         observe("stopped applying", 6000, Incident::stopApplying);
         observe("full volume", 15_000, Incident::fill);
-        observe("full volume and hung log", 6000, incident -> incident.fill().run(15_000).hangLog());
+        observe(
+                "full volume and hung log",
+                6000,
+                incident -> incident.fill().run(15_000).hangLog());
         observe("no other member runs", 2500, Incident::killOthers);
         observe("no other member runs", 6000, Incident::killOthers);
         for (int millis : List.of(2500, 6400, 11_400)) {
             observe("isolated", millis, Incident::isolate);
         }
-        observe("stopped applying, then isolated", 2500, incident -> incident.stopApplying()
-                .run(6000)
-                .isolate());
+        observe(
+                "stopped applying, then isolated",
+                2500,
+                incident -> incident.stopApplying().run(6000).isolate());
 
         if (Boolean.getBoolean("quoin.page.write")) {
             Files.writeString(TRANSCRIPT, transcript);

@@ -98,7 +98,8 @@ class MemberRolesTest {
                 replica.call(EtcdMethods.MAINTENANCE_STATUS, StatusRequest.getDefaultInstance())
                         .response());
         assertThat(status.getLeader()).isZero();
-        assertThat(status.getErrorsList()).containsExactly("etcdserver: no leader");
+        assertThat(status.getErrorsList())
+                .containsExactly("etcdserver: no leader", "etcdserver: this member is isolated from the cluster");
         assertThat(replica.metric("quoin_cluster_voters")).isEqualTo(1);
     }
 

@@ -8,11 +8,11 @@ import com.google.protobuf.Empty;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.Message;
 import dev.quoin.api.transport.StatusCode;
+import dev.quoin.consensus.sharedlog.runtime.SharedLogEngineProvider;
 import dev.quoin.core.fixture.RecordedCall;
+import dev.quoin.core.health.Referrals;
 import dev.quoin.core.maintenance.StoreOptions;
 import dev.quoin.core.membership.ClusterOptions;
-import dev.quoin.core.relay.Referrals;
-import dev.quoin.core.relay.Relay;
 import dev.quoin.protocol.lock.LockRequest;
 import dev.quoin.protocol.method.EtcdMethods;
 import dev.quoin.protocol.rpc.AlarmRequest;
@@ -22,6 +22,7 @@ import dev.quoin.protocol.rpc.AuthUserAddRequest;
 import dev.quoin.protocol.rpc.AuthUserGrantRoleRequest;
 import dev.quoin.protocol.rpc.AuthenticateRequest;
 import dev.quoin.protocol.rpc.AuthenticateResponse;
+import dev.quoin.protocol.rpc.CompactionRequest;
 import dev.quoin.protocol.rpc.LeaseGrantRequest;
 import dev.quoin.protocol.rpc.LeaseKeepAliveRequest;
 import dev.quoin.protocol.rpc.LeaseRevokeRequest;
@@ -37,6 +38,7 @@ import dev.quoin.protocol.rpc.WatchCreateRequest;
 import dev.quoin.protocol.rpc.WatchRequest;
 import dev.quoin.protocol.rpc.WatchResponse;
 import dev.quoin.testkit.host.SimDisk;
+import dev.quoin.testkit.log.SimulatedLog;
 import dev.quoin.tests.simulated.fixture.SimulatedCluster;
 import dev.quoin.tests.simulated.fixture.SimulatedCluster.Machine;
 import java.io.IOException;
@@ -248,6 +250,120 @@ class SickMemberTest {
         assertThat(watch.wasSentAway()).isTrue();
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"isolated", "stuck", "stopped"})
+    void quietWatchThatIsOlderThanTheCompactionResumesElsewhere(String state) throws Exception {
+        leader.put("key", "before the watch").response();
+        cluster.run(Duration.ofSeconds(1));
+        RecordedCall watch = follower.begin(EtcdMethods.WATCH, WATCH, Map.of());
+        cluster.run(Duration.ofSeconds(1));
+        leader.put("other", "").response();
+        leader.put("other", "").response();
+        leader.call(
+                        EtcdMethods.KV_COMPACT,
+                        CompactionRequest.newBuilder().setRevision(4).build())
+                .response();
+        cluster.run(Duration.ofSeconds(1));
+
+        switch (state) {
+            case "isolated" -> isolate(follower);
+            case "stuck" -> makeStuck();
+            default -> follower.node().endStreams();
+        }
+        cluster.runUntil("the end of the stream", watch::isEnded);
+
+        assertThat(watch.status()).isEqualTo(StatusCode.UNAVAILABLE);
+        long last =
+                WatchResponse.parseFrom(watch.messages().getLast()).getHeader().getRevision();
+        RecordedCall resumed = leader.begin(
+                EtcdMethods.WATCH,
+                WatchRequest.newBuilder()
+                        .setCreateRequest(WATCH.getCreateRequest().toBuilder().setStartRevision(last + 1))
+                        .build(),
+                Map.of());
+        leader.put("key", "after the fault").response();
+        cluster.runUntil("a second response", () -> resumed.messages().size() > 1);
+        assertThat(WatchResponse.parseFrom(resumed.messages().get(1)).getEventsList())
+                .extracting(event -> event.getKv().getValue().toStringUtf8())
+                .containsExactly("after the fault");
+    }
+
+    /** The follower applies entries every 3 s, so it never stalls, but it falls further and further behind. */
+    @Test
+    void followerThatTrailsWithoutStallingEndsItsStreams() {
+        RecordedCall watch = follower.begin(EtcdMethods.WATCH, WATCH, Map.of());
+        for (int round = 0; round < 10 && !watch.isEnded(); round++) {
+            Runnable resume = follower.process().suspend("raft-apply"::equals);
+            for (int i = 0; i < 10; i++) {
+                leader.put("ballast", "x".repeat(1 << 20)).response();
+                cluster.run(Duration.ofMillis(300));
+            }
+            assertThat(follower.metric("quoin_member_stalled{cause=\"apply\"}")).isZero();
+            long applied = follower.status().appliedIndex();
+            resume.run();
+            cluster.runUntil("progress", () -> follower.status().appliedIndex() > applied);
+        }
+
+        assertThat(watch.text()).isEqualTo(Referrals.STUCK);
+        cluster.run(Duration.ofSeconds(2));
+        assertThat(follower.metric("quoin_member_condition{state=\"healthy\"}")).isOne();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void hungMemberOfSharedLogEndsItsStreams(boolean onLeader) {
+        SimulatedCluster shared = new SimulatedCluster(3, ClusterOptions.DEFAULT);
+        shared.engine = SimulatedLog.apart(shared.simulation, Duration.ZERO).under(new SharedLogEngineProvider());
+        Machine hung =
+                onLeader ? shared.start().leader() : shared.start().followers().getFirst();
+        Machine other = shared.followers().getLast();
+        RecordedCall watch = hung.begin(EtcdMethods.WATCH, WATCH, Map.of());
+        shared.run(Duration.ofSeconds(2));
+
+        Runnable resume = hung.process().suspend("shared-log-apply"::equals);
+        for (int i = 0; i < 100 && !watch.isEnded(); i++) {
+            other.begin(EtcdMethods.KV_PUT, PUT, Map.of());
+            shared.run(Duration.ofMillis(200));
+        }
+
+        assertThat(watch.text()).isEqualTo(Referrals.STUCK);
+        assertThat(hung.metric("quoin_member_condition{state=\"stuck\"}")).isOne();
+        assertThat(hung.put("key", "").wasUnprocessed()).isTrue();
+        resume.run();
+        shared.run(Duration.ofSeconds(5));
+        assertThat(hung.put("key", "").isOk()).isTrue();
+    }
+
+    @Test
+    void stoppingMemberServesButAvoidsLeadership() {
+        leader.node().beginStop();
+        cluster.run(Duration.ofMillis(500));
+        Machine next = cluster.leader();
+        assertThat(next).isNotSameAs(leader);
+
+        next.call(
+                        EtcdMethods.MAINTENANCE_MOVE_LEADER,
+                        MoveLeaderRequest.newBuilder().setTargetID(leader.id()).build())
+                .response();
+        cluster.run(Duration.ofSeconds(2));
+
+        assertThat(cluster.leader()).isNotSameAs(leader);
+        assertThat(leader.put("key", "").isOk()).isTrue();
+        assertThat(leader.call(EtcdMethods.HEALTH_CHECK, Empty.getDefaultInstance())
+                        .isOk())
+                .isFalse();
+    }
+
+    @Test
+    void membersThatStopTogetherKeepTheirLeader() {
+        long term = leader.status().term();
+
+        cluster.machines.forEach(machine -> machine.node().beginStop());
+        cluster.run(Duration.ofSeconds(5));
+
+        assertThat(leader.status().term()).isEqualTo(term);
+    }
+
     @Test
     void stalledMemberRelaysLargeResponsesUntilItHasRecovered() throws Exception {
         stall();
@@ -359,12 +475,12 @@ class SickMemberTest {
             logins.add(refusal(EtcdMethods.AUTHENTICATE, AuthenticateRequest.getDefaultInstance(), "same"));
             assertThat(refusal(EtcdMethods.WATCH, WATCH, "new" + i)).isEqualTo(Referrals.STUCK);
             assertThat(refusal(EtcdMethods.AUTHENTICATE, AuthenticateRequest.getDefaultInstance(), "new" + i))
-                    .isEqualTo(Relay.TRY_ELSEWHERE);
+                    .isEqualTo(Referrals.TRY_ELSEWHERE);
             cluster.run(Duration.ofMillis(400));
         }
 
         assertThat(watches).startsWith(Referrals.STUCK).endsWith("etcdserver: no leader");
-        assertThat(logins).startsWith(Relay.TRY_ELSEWHERE).endsWith("etcdserver: no leader");
+        assertThat(logins).startsWith(Referrals.TRY_ELSEWHERE).endsWith("etcdserver: no leader");
     }
 
     private String refusal(EtcdMethods method, Message request, String token) {
@@ -383,7 +499,7 @@ class SickMemberTest {
         assertThat(follower.call(EtcdMethods.KV_RANGE_STREAM, GET).wasUnprocessed())
                 .isTrue();
         assertThat(follower.call(EtcdMethods.KV_RANGE_STREAM, STALE_GET).isOk()).isTrue();
-        assertThat(put.text()).isEqualTo(Relay.TRY_ELSEWHERE);
+        assertThat(put.text()).isEqualTo(Referrals.TRY_ELSEWHERE);
     }
 
     @Test

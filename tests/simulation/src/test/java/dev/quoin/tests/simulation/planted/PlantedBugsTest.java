@@ -306,7 +306,7 @@ class PlantedBugsTest {
     void stuckMemberKeepsServing() {
         find(
                 PlantedBug.of("a member that applies nothing keeps relaying writes and renewing leases")
-                        .inCore("relay/Relay", "return route.isStuck();", "return false;"),
+                        .inCore("health/MemberHealth", "isBehind || hasTrouble && role.isAside()", "false"),
                 Scenario.FAULTY_MEMBER,
                 "delivers no events");
     }

@@ -10,6 +10,7 @@ const NAMES = new Set([
   "etcd_mvcc_db_total_size_in_bytes",
   "etcd_mvcc_db_total_size_in_use_in_bytes",
   "etcd_server_quota_backend_bytes",
+  "quoin_member_condition",
   "quoin_store_disk_bytes",
   "quoin_tls_certificate_not_after_seconds",
   "quoin_election_begun_seconds",
@@ -24,10 +25,11 @@ export const hex = (id) => BigInt.asUintN(64, id).toString(16);
 
 /**
  * @typedef {{id: bigint, name: string, learner: boolean, here: boolean, clientUrls: string[], silent: string,
- *   leads: boolean, version: string, term: number | null, applied: number, size: number, inUse: number, quota: number,
+ *   condition: string, leads: boolean, version: string, term: number | null, applied: number, size: number, inUse: number, quota: number,
  *   certificates: {listener: string, until: Date}[], election: {time: Date, reason: string} | null,
  *   prefixes: {prefix: string, requests: number}[], backup: {time: number, revision: number, base: number} | null}} Member
  *   silent: the reason why the member is unreachable, or empty
+ *   condition: the state of a member that is not healthy, or empty
  */
 
 /**
@@ -46,7 +48,7 @@ export async function cluster() {
 /** @param {any} member @param {boolean} here @param {any} status @returns {Promise<Member>} */
 async function asked(member, here, status) {
   const base = { ...member, here, silent: "", leads: member.id === status.leader, election: null, certificates: [], prefixes: [] };
-  const unknown = { version: "", term: null, applied: 0, size: 0, inUse: 0, quota: 0, backup: null };
+  const unknown = { condition: "", version: "", term: null, applied: 0, size: 0, inUse: 0, quota: 0, backup: null };
   if (!member.name) return { ...base, ...unknown, silent: "never started" };
   const at = here ? "" : `member/${hex(member.id)}/`;
   try {
@@ -76,7 +78,9 @@ function told(figures) {
   const all = (/** @type {string} */ name) => figures.filter((one) => one.name === name);
   const value = (/** @type {string} */ name) => all(name)[0]?.value ?? 0;
   const election = all("quoin_election_begun_seconds").sort((one, other) => other.value - one.value)[0];
+  const state = all("quoin_member_condition").find((one) => one.value > 0)?.labels.state ?? "";
   return {
+    condition: state === "healthy" ? "" : state,
     version: all("etcd_server_version")[0]?.labels.server_version ?? "",
     applied: value("etcd_server_proposals_applied_total"),
     // etcd and earlier releases report the size of their files under etcd's name.

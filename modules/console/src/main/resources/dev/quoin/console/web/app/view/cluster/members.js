@@ -47,7 +47,10 @@ class Members extends Part {
     const behind = newest - member.applied;
     return html`<tr>
       ${name}
-      <td><span class="state ${member.leads ? "good" : ""}">${state}</span></td>
+      <td>
+        <span class="state ${member.leads ? "good" : ""}">${state}</span>
+        ${member.condition ? html`<span class="state bad">${member.condition}</span>` : nothing}
+      </td>
       <td>${member.version}</td>
       <td class="number">${member.term ?? "?"}</td>
       <td class="number">${behind ? `${number(behind)} entries` : "-"}</td>

@@ -1,0 +1,19 @@
+package dev.quoin.core.health;
+
+/** Reports how far the other members have come. {@link MemberHealth} calls it on its own agent. */
+public interface PeerProgress {
+    /** Asks the other members again if that is due. An impaired member needs frequent reports. */
+    void poll(boolean isImpaired);
+
+    /** Returns the highest index that a healthy member is known to have applied or committed. */
+    long appliedIndex();
+
+    /** Returns true if a healthy member has reported within the time that an election takes. */
+    boolean isCurrent();
+
+    /** Returns true if another member leads or may soon lead, and could serve relayed calls. */
+    boolean mayRelay();
+
+    /** Like {@link #mayRelay}, but false if no leader has accepted relayed calls for longer than an election takes. */
+    boolean isLeaderWithinReach();
+}

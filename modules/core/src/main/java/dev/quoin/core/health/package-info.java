@@ -1,0 +1,5 @@
+/** The condition of a member, and the rules that decide what each call gets in each condition. */
+@NullMarked
+package dev.quoin.core.health;
+
+import org.jspecify.annotations.NullMarked;
