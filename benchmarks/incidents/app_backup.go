@@ -12,12 +12,12 @@ import (
 
 const backupInterval = 10 * time.Second
 
-// backUp downloads a snapshot as a new client. Nothing compacts the feed, so a current snapshot has all its values.
+// backUp downloads a snapshot as a new client. A current snapshot has all values that are not compacted.
 func (i *instance) backUp(ctx context.Context) error {
 	ctx, cancel := context.WithTimeout(ctx, backupInterval)
 	defer cancel()
 	timeout := i.trial.cluster.opts.progressTimeout
-	recent, old := i.feed.olderThan(maxLag), i.feed.olderThan(timeout)
+	recent, old := i.feed.retainedOlderThan(maxLag), i.feed.retainedOlderThan(timeout)
 	etcd, err := i.dial(ctx, administrator, i.endpoints)
 	if err != nil {
 		return err

@@ -21,6 +21,8 @@ const (
 		"contexts":[{"name":"local","context":{"cluster":"local","user":"local"}}]}`
 	// managerBackoff is the kubelet's first delay before it restarts a container.
 	managerBackoff = 10 * time.Second
+
+	reconcilePollInterval = 500 * time.Millisecond
 )
 
 // startControlPlane starts two nodes in kubeadm's layout: each manager knows one API server, which knows one member.
@@ -86,6 +88,6 @@ func (a *apiServer) reconcile(ctx context.Context, change int) error {
 			return err
 		}
 		method, body = http.MethodGet, ""
-		time.Sleep(feedInterval)
+		time.Sleep(reconcilePollInterval)
 	}
 }

@@ -23,7 +23,7 @@ func startEtcd3Applications(t *trial, name string) error {
 // "error TEXT".
 func startLibrary(t *trial, name string, command *exec.Cmd, reconnectDelay time.Duration) error {
 	replicas := map[[2]string]*replica{}
-	for _, layout := range layouts {
+	for _, layout := range t.available(layouts) {
 		command.Args = append(command.Args, layout+"="+strings.Join(t.endpoints[layout], ","))
 		for _, application := range []string{"cache", "lock"} {
 			p := t.track(name+"-"+application, layout)

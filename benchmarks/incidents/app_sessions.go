@@ -86,7 +86,7 @@ func (i *instance) hold(ctx context.Context, mutex *concurrency.Mutex) error {
 // startElection starts a candidate in each layout. The one on the sick member is elected first.
 func startElection(t *trial, name string) error {
 	p := t.track(name, layoutLeader)
-	for _, layout := range layouts {
+	for _, layout := range t.available(layouts) {
 		go func() {
 			if layout != layoutSick {
 				p.await(time.Time{}, time.Now().Add(t.cluster.opts.progressTimeout))
@@ -110,7 +110,7 @@ func (i *instance) lead(ctx context.Context) error {
 	return fmt.Errorf("the leader stepped down: %w", i.follow(session.Ctx(), following{}))
 }
 
-// register keeps a key alive. A renewal is progress if a client of a healthy member then finds the key.
+// register keeps a key alive. A renewal is progress if the feed's client then finds the key.
 func (i *instance) register(ctx context.Context) error {
 	id, err := i.grant(ctx)
 	if err != nil {
@@ -128,7 +128,7 @@ func (i *instance) register(ctx context.Context) error {
 	}
 	for range renewals {
 		call, cancel := context.WithTimeout(ctx, callTimeout)
-		found, err := i.trial.healthy.admin.Get(call, key)
+		found, err := i.feed.etcd.Get(call, key)
 		cancel()
 		if err == nil && found.Count == 0 {
 			err = errors.New("the lease was renewed, but its key is missing")

@@ -3,6 +3,7 @@ package main
 import (
 	"context"
 	"net"
+	"slices"
 	"time"
 
 	clientv3 "go.etcd.io/etcd/client/v3"
@@ -25,6 +26,12 @@ type application struct {
 
 func (a application) String() string { return a.name }
 
+// usesGoClient returns true if the application's library hides a reconnection. The others report it as an error.
+func (a application) usesGoClient() bool {
+	return a.name == probeApplication ||
+		slices.ContainsFunc(goApplications, func(other application) bool { return other.name == a.name })
+}
+
 var goApplications = []application{
 	{"cache", inLayouts(layouts, retryInterval, connected((*instance).cache))},
 	{"stream-cache", inLayouts(layouts, retryInterval, connected((*instance).streamCache))},
@@ -35,9 +42,12 @@ var goApplications = []application{
 	{"election", startElection},
 	{"registration", inLayouts(layouts, retryInterval, connected((*instance).register))},
 	{"backup", inLayouts([]string{layoutBalancer, layoutSick}, backupInterval, (*instance).backUp)},
+	{"quiet", startQuietClients},
+	{"health-checks", startHealthChecks},
 }
 
 var otherApplications = []application{
+	{probeApplication, startProbe},
 	{"gateway", startGatewayApplications},
 	{"jetcd", startJetcdApplications},
 	{"etcd3", startEtcd3Applications},
@@ -59,14 +69,14 @@ type instance struct {
 type attempt func(*instance, context.Context) error
 
 func (t *trial) newInstance(layout string, p *progress) *instance {
-	return &instance{
-		replica: replica{feed: t.feed, progress: p}, trial: t, endpoints: t.endpoints[layout], host: newClientHost(),
-	}
+	host := newClientHost()
+	t.sources.add(host, t.endpoints[layout])
+	return &instance{replica: replica{feed: t.feed, progress: p}, trial: t, endpoints: t.endpoints[layout], host: host}
 }
 
 func inLayouts(layouts []string, interval time.Duration, work attempt) func(*trial, string) error {
 	return func(t *trial, name string) error {
-		for _, layout := range layouts {
+		for _, layout := range t.available(layouts) {
 			go t.newInstance(layout, t.track(name, layout)).repeat(interval, work)
 		}
 		return nil
@@ -96,7 +106,10 @@ func every(ctx context.Context, interval time.Duration, action func()) {
 func (i *instance) dial(ctx context.Context, user identity, endpoints []string) (*clientv3.Client, error) {
 	config := i.trial.cluster.clientConfig(user, endpoints...)
 	config.DialTimeout, config.DialOptions = callTimeout, reconnectWithin(3*time.Second)
-	config.DialKeepAliveTime, config.DialKeepAliveTimeout = 10*time.Second, 3*time.Second
+	// A quiet client keeps the longer default. If it left a briefly paused member, its watch would fail on any store.
+	if !i.progress.quiet {
+		config.DialKeepAliveTime, config.DialKeepAliveTimeout = 10*time.Second, 3*time.Second
+	}
 	config.DialOptions = append(config.DialOptions,
 		grpc.WithContextDialer(func(ctx context.Context, address string) (net.Conn, error) {
 			return i.host.DialContext(ctx, "tcp", address)
@@ -108,17 +121,25 @@ func (i *instance) dial(ctx context.Context, user identity, endpoints []string) 
 	return etcd, err
 }
 
-// connected gives all attempts of an instance the same client. A client of all members learns of the healthy ones only
-// after it has opened its streams. Otherwise chance would decide whether the incident affects them.
+// connect creates the instance's client. A client of all members learns of the healthy ones only after it has opened
+// its streams. Otherwise chance would decide whether the incident affects them.
+func (i *instance) connect() error {
+	etcd, err := i.dial(i.trial.ctx, i.trial.cluster.user(), i.endpoints[:1])
+	if err != nil {
+		return err
+	}
+	i.etcd = etcd
+	context.AfterFunc(i.trial.started, func() { etcd.SetEndpoints(i.endpoints...) })
+	return nil
+}
+
+// connected gives all attempts of an instance the same client.
 func connected(work attempt) attempt {
 	return func(i *instance, ctx context.Context) error {
 		if i.etcd == nil {
-			etcd, err := i.dial(i.trial.ctx, i.trial.cluster.user(), i.endpoints[:1])
-			if err != nil {
+			if err := i.connect(); err != nil {
 				return err
 			}
-			i.etcd = etcd
-			context.AfterFunc(i.trial.started, func() { etcd.SetEndpoints(i.endpoints...) })
 		}
 		return work(i, ctx)
 	}

@@ -11,15 +11,21 @@ import (
 
 const healthInterval = 2 * time.Second
 
-// startBalancer returns the URL of a TCP load balancer. It sends a new connection to the preferred member while that
-// member passes /readyz, and otherwise to the others in turn. Like HAProxy by default, it leaves open connections alone.
-func startBalancer(ctx, started context.Context, c *cluster, preferred *member) (string, error) {
+// A balancer is a TCP load balancer. It sends a new connection to the preferred member while that member passes
+// /readyz, and otherwise to the others in turn. Like HAProxy by default, it leaves open connections alone.
+type balancer struct {
+	url string
+	// down is true if the preferred member has failed its last check.
+	down atomic.Bool
+}
+
+func startBalancer(ctx, started context.Context, c *cluster, preferred *member) (*balancer, error) {
 	listener, err := net.Listen("tcp", "127.0.0.1:0")
 	if err != nil {
-		return "", err
+		return nil, err
 	}
 	context.AfterFunc(ctx, func() { listener.Close() })
-	var down atomic.Bool
+	b := &balancer{url: preferred.scheme + listener.Addr().String()}
 	prober := &http.Client{
 		Timeout: healthInterval, Transport: &http.Transport{TLSClientConfig: c.certificates["unnamed"].Clone()},
 	}
@@ -31,7 +37,7 @@ func startBalancer(ctx, started context.Context, c *cluster, preferred *member) 
 			_, _ = io.Copy(io.Discard, response.Body)
 			response.Body.Close()
 		}
-		down.Store(err != nil || response.StatusCode != http.StatusOK)
+		b.down.Store(err != nil || response.StatusCode != http.StatusOK)
 	})
 	others, host := c.others(preferred), newClientHost()
 	go func() {
@@ -41,13 +47,13 @@ func startBalancer(ctx, started context.Context, c *cluster, preferred *member) 
 				return
 			}
 			target := preferred
-			if down.Load() {
+			if b.down.Load() {
 				target = others[turn%len(others)]
 			}
 			go forward(host, connection, target)
 		}
 	}()
-	return preferred.scheme + listener.Addr().String(), nil
+	return b, nil
 }
 
 func forward(host *net.Dialer, client net.Conn, target *member) {

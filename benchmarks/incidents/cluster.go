@@ -55,6 +55,8 @@ type cluster struct {
 	members []*member
 	// database holds the log. It is nil with Raft.
 	database *database
+	// delayedPrograms get a shutdown delay.
+	delayedPrograms []string
 	// leader and term are those of the last successful probe.
 	leader *member
 	term   uint64
@@ -150,6 +152,12 @@ func (c *cluster) startMember(m *member) (err error) {
 		"--initial-advertise-peer-urls="+m.peerURL(),
 		"--initial-cluster="+strings.Join(peers, ","))
 	command.Args = append(command.Args, c.securityFlags()...)
+	if c.opts.haproxy != "" {
+		command.Args = append(command.Args, "--listen-metrics-urls=http://"+m.host.address+":"+metricsPort)
+	}
+	if slices.Contains(c.delayedPrograms, m.program) {
+		command.Args = append(command.Args, shutdownDelayFlag+"="+shutdownDelay.String())
+	}
 	if c.database != nil {
 		command.Args = append(command.Args, c.database.flags...)
 	}

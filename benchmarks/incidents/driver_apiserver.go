@@ -15,9 +15,7 @@ import (
 	"net/http"
 	"os"
 	"os/exec"
-	"strconv"
 	"strings"
-	"sync/atomic"
 	"syscall"
 )
 
@@ -34,11 +32,8 @@ func startAPIServer(c *cluster) (driver, error) {
 	return newAPIServer(c, "apiserver", c.members)
 }
 
-// lastPort numbers the listeners in the sandbox's network namespace.
-var lastPort atomic.Int32
-
 func newAPIServer(c *cluster, name string, members []*member) (*apiServer, error) {
-	port := strconv.Itoa(6442 + int(lastPort.Add(1)))
+	port := newPort()
 	// The server signs its own certificate, and is reachable only in the sandbox.
 	transport := &http.Transport{TLSClientConfig: &tls.Config{InsecureSkipVerify: true}, ForceAttemptHTTP2: true}
 	a := &apiServer{client: &http.Client{Transport: transport}, url: "https://127.0.0.1:" + port, token: rand.Text()}

@@ -12,7 +12,7 @@ import (
 const (
 	feedPrefix    = "/feed/"
 	feedKey       = feedPrefix + "key"
-	feedInterval  = 500 * time.Millisecond
+	feedInterval  = 100 * time.Millisecond
 	burstInterval = 4 * time.Millisecond
 	// Data is current if it has every update that is older than maxLag.
 	maxLag = 5 * time.Second
@@ -22,8 +22,11 @@ const (
 type feed struct {
 	etcd *clientv3.Client
 
-	mutex   sync.Mutex // guards updates, whose versions and times ascend
+	mutex sync.Mutex // guards the fields below
+	// updates have ascending versions and times.
 	updates []update
+	// retained is the oldest update that no compaction will remove.
+	retained update
 }
 
 type update struct {
@@ -65,6 +68,25 @@ func (f *feed) olderThan(age time.Duration) update {
 		}
 	}
 	return update{}
+}
+
+// markRetained declares that compactions may remove the updates before the last one.
+func (f *feed) markRetained() {
+	last := f.olderThan(0)
+	f.mutex.Lock()
+	defer f.mutex.Unlock()
+	f.retained = last
+}
+
+// retainedOlderThan is like olderThan, but returns a later update instead of one that may be compacted.
+func (f *feed) retainedOlderThan(age time.Duration) update {
+	found := f.olderThan(age)
+	f.mutex.Lock()
+	defer f.mutex.Unlock()
+	if found.version < f.retained.version {
+		return f.retained
+	}
+	return found
 }
 
 // burst fills the replication buffers of a sick member. The puts are sequential, so each is a separate log append.

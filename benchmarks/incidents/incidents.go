@@ -9,6 +9,7 @@ import (
 	"os/exec"
 	"regexp"
 	"slices"
+	"strings"
 	"sync"
 	"syscall"
 	"time"
@@ -29,16 +30,28 @@ type incident struct {
 }
 
 func (in incident) String() string { return in.name }
+func (in incident) kind() string   { return kindOf(in.name) }
+
+// kindOf returns the name of an incident without the role of its member.
+func kindOf(name string) string {
+	return strings.TrimPrefix(strings.TrimPrefix(name, "leader-"), "follower-")
+}
 
 const (
 	noIncident       = "none"
 	postgresFailover = "postgres-failover"
+	rollingRestart   = "rolling-restart"
 )
 
 var incidentsAndNone = append([]incident{{noIncident, follower, func(*fault) error { return nil }}}, incidents...)
 
-// applicationIncidents adds an incident that needs a cluster of its own, and that etcd cannot run.
-var applicationIncidents = slices.Concat(incidentsAndNone, []incident{{postgresFailover, leader, (*fault).failOver}})
+// applicationIncidents adds the incidents that need a cluster of their own. etcd cannot run the first one.
+var applicationIncidents = slices.Concat(incidentsAndNone, []incident{
+	{postgresFailover, leader, (*fault).failOver},
+	{"quorum-loss", follower, (*fault).freezeOthers},
+	{rollingRestart, leader, (*fault).restartAll},
+	{"follower-starved", follower, (*fault).starve},
+})
 
 var incidents = []incident{
 	{"transfer", leader, (*fault).transfer},
@@ -59,6 +72,7 @@ var incidents = []incident{
 
 const (
 	promotions   = 3
+	quorumLoss   = 7 * time.Second
 	flapInterval = 300 * time.Millisecond
 	// The ballast is 24 MiB, which exceeds the space that a Quoin member reserves for a full volume.
 	ballastWrites   = 96
@@ -77,6 +91,10 @@ type fault struct {
 	lasting bool
 	// stopped is set if the member's process did not run.
 	stopped bool
+	// affectsAll is set if the other members had a fault too.
+	affectsAll bool
+	// checkInService succeeds if a member is ready, and the load balancers use it. Only a trial sets it.
+	checkInService func(context.Context, *member) error
 	// warning is set if the fault may have had no effect.
 	warning string
 }
@@ -128,6 +146,18 @@ func (f *fault) freeze() error {
 	}
 	f.awaitEnd()
 	return f.sick.process.Signal(syscall.SIGCONT)
+}
+
+// freezeOthers leaves the member without peers for a fixed time, and then ends the incident.
+func (f *fault) freezeOthers() error {
+	f.stopped, f.affectsAll = true, true
+	peers := f.cluster.others(f.sick)
+	if err := errors.Join(peers[0].process.Signal(syscall.SIGSTOP), peers[1].process.Signal(syscall.SIGSTOP)); err != nil {
+		return err
+	}
+	f.end = time.Now().Add(quorumLoss)
+	f.awaitEnd()
+	return errors.Join(peers[0].process.Signal(syscall.SIGCONT), peers[1].process.Signal(syscall.SIGCONT))
 }
 
 func (f *fault) isolate() error {

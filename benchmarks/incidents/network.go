@@ -3,6 +3,7 @@ package main
 import (
 	"fmt"
 	"net"
+	"strconv"
 	"sync/atomic"
 )
 
@@ -24,6 +25,11 @@ func newHost(path string, clusterIndex, memberIndex int) (host, error) {
 		nsenter --net="$1" sh -ec "ip address add $3.2/24 dev $2p; ip link set $2p up; ip route add default via $3.1"`,
 		h.namespace, fmt.Sprintf("c%dm%d", clusterIndex, memberIndex), subnet)
 }
+
+var lastPort atomic.Int32
+
+// newPort returns a port for a listener in the sandbox's network namespace.
+func newPort() string { return strconv.Itoa(6442 + int(lastPort.Add(1))) }
 
 var clientCount atomic.Uint32
 

@@ -38,6 +38,9 @@ type options struct {
 	applications                                []application
 	seed, jobs, burst, streams                  int
 	incidentDuration, tokenTTL, progressTimeout time.Duration
+	// haproxy is the path of the program, or empty if its layout is skipped.
+	haproxy        string
+	expectedErrors *expectedErrors
 }
 
 var storeName = regexp.MustCompile(`^\w[\w.-]*$`)
@@ -81,7 +84,8 @@ func (o *options) incidentsFlags(flags *flag.FlagSet) func() error {
 
 func (o *options) applicationsFlags(flags *flag.FlagSet) func() error {
 	o.tls, o.tokenTTL, o.timeLimit = true, 20*time.Second, 4*time.Hour
-	selected := flags.String("incident", joinNames(incidentsAndNone), "`list` of incidents, which may include "+postgresFailover)
+	defaults := slices.DeleteFunc(slices.Clone(applicationIncidents), func(in incident) bool { return in.name == postgresFailover })
+	selected := flags.String("incident", joinNames(defaults), "`list` of incidents, which may include "+postgresFailover)
 	names := flags.String("application", "go",
 		"`list` of "+joinNames(otherApplications)+", and go or some of "+joinNames(goApplications))
 	flags.IntVar(&o.rounds, "rounds", 1, "number of runs of each incident")
@@ -89,7 +93,9 @@ func (o *options) applicationsFlags(flags *flag.FlagSet) func() error {
 	flags.IntVar(&o.jobs, "jobs", 1, "number of clusters that run at the same time")
 	flags.IntVar(&o.burst, "burst", 1000, "number of additional puts at the start of an incident")
 	flags.DurationVar(&o.incidentDuration, "incident-duration", 2*time.Minute, "length of an incident")
-	flags.DurationVar(&o.progressTimeout, "progress-timeout", 30*time.Second, "longest accepted time without progress")
+	flags.DurationVar(&o.warmup, "warmup", 2*time.Second, "time for which the applications run before an incident")
+	flags.DurationVar(&o.progressTimeout, "progress-timeout", 30*time.Second,
+		"longest accepted time without progress, which also limits the recovery after an incident")
 	return func() (err error) {
 		switch {
 		case o.seed < 0 || o.burst < 0:
@@ -98,15 +104,26 @@ func (o *options) applicationsFlags(flags *flag.FlagSet) func() error {
 			return errors.New("--jobs must be at least 1")
 		case o.incidentDuration < time.Second || o.incidentDuration > time.Hour:
 			return errors.New("--incident-duration must be from 1s to 1h")
-		case o.progressTimeout < 2*backupInterval:
-			return fmt.Errorf("--progress-timeout must be at least %v", 2*backupInterval)
+		case o.warmup < time.Second || o.warmup > 5*time.Minute:
+			return errors.New("--warmup must be from 1s to 5m")
+		case o.progressTimeout < 2*callTimeout:
+			return fmt.Errorf("--progress-timeout must be at least %v", 2*callTimeout)
 		}
 		if o.incidents, err = choose("incident", *selected, applicationIncidents); err != nil {
 			return err
 		}
 		o.clients = splitDistinct(*names)
 		list := regexp.MustCompile(`\bgo\b`).ReplaceAllString(*names, joinNames(goApplications))
-		o.applications, err = choose("application", list, slices.Concat(goApplications, otherApplications))
+		if o.applications, err = choose("application", list, slices.Concat(goApplications, otherApplications)); err != nil {
+			return err
+		}
+		if slices.Contains(splitDistinct(list), "backup") && o.progressTimeout < 2*backupInterval {
+			return fmt.Errorf("--progress-timeout must be at least %v for the application backup", 2*backupInterval)
+		}
+		if o.haproxy, err = findHAProxy(); err != nil {
+			return err
+		}
+		o.expectedErrors, err = loadExpectedErrors(repositoryFile("."))
 		return err
 	}
 }

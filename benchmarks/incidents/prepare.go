@@ -10,6 +10,8 @@ import (
 
 func driverFile(name string) string { return filepath.Join(os.Getenv("INCIDENTS_DRIVERS"), name) }
 
+func repositoryFile(name string) string { return driverFile(filepath.Join("../../..", name)) }
+
 // prepare downloads and builds the libraries and the plugin that the options need, because the sandbox has no network.
 func prepare(opts *options) error {
 	var steps [][]string

@@ -20,10 +20,14 @@ type progress struct {
 	application, layout string
 	// reconnectDelay is the longest time for which the library may leave a stopped member alone after its return.
 	reconnectDelay time.Duration
+	// A quiet application succeeds once before the incident, and once after its release.
+	quiet bool
+	// errorFree is true if the incident must cause no error at all.
+	errorFree bool
 
-	mutex      sync.Mutex // guards the fields below
-	events     []event
-	violations []string
+	mutex    sync.Mutex // guards the fields below
+	events   []event
+	findings []finding
 }
 
 // An event without an error is a success.
@@ -38,11 +42,13 @@ func (p *progress) report(err error) {
 	p.events = append(p.events, event{time.Now(), err})
 }
 
-func (p *progress) violatef(format string, arguments ...any) {
+func (p *progress) violatef(format string, arguments ...any) { p.findf("unsafe", format, arguments...) }
+
+func (p *progress) findf(kind, format string, arguments ...any) {
 	p.mutex.Lock()
 	defer p.mutex.Unlock()
-	if len(p.violations) < maxViolations {
-		p.violations = append(p.violations, fmt.Sprintf(format, arguments...))
+	if len(p.findings) < maxViolations {
+		p.findings = append(p.findings, finding{kind, fmt.Sprintf(format, arguments...)})
 	}
 }
 
@@ -65,11 +71,20 @@ type timeline struct {
 	timeout                      time.Duration
 	// faulty is false if no member has a fault. stopped is true if the sick member's process did not run.
 	faulty, stopped bool
+	// affectsAll is true if the member of the layout "healthy" had a fault too.
+	affectsAll bool
+	// released is the time at which the quiet applications got their events.
+	released time.Time
+}
+
+// knowsOnlySick returns true if the application has no other member to turn to.
+func (p *progress) knowsOnlySick(t timeline) bool {
+	return p.layout == layoutSick || t.affectsAll && p.layout == layoutHealthy
 }
 
 // recoveryStart returns the time from which the application must work, even if it knows only the sick member.
 func (p *progress) recoveryStart(t timeline) time.Time {
-	if t.stopped && p.layout == layoutSick {
+	if t.stopped && p.knowsOnlySick(t) {
 		return t.healed.Add(p.reconnectDelay)
 	}
 	return t.healed
@@ -95,7 +110,7 @@ func (p *progress) judge(t timeline) *applicationResult {
 		LongestSilence: longestGap(p.events, t.start, t.end, true).Milliseconds(),
 	}
 	mustWork, mustReport := t.start, t.start
-	if t.faulty && p.layout == layoutSick {
+	if t.faulty && p.knowsOnlySick(t) {
 		mustWork = p.recoveryStart(t)
 		if t.stopped {
 			mustReport = mustWork
@@ -122,15 +137,33 @@ func (p *progress) judge(t timeline) *applicationResult {
 			}
 		}
 	}
-	if silence := longestGap(p.events, mustReport, t.end, true); silence > t.timeout {
+	if p.quiet {
+		p.judgeWait(t, r)
+	} else if silence := longestGap(p.events, mustReport, t.end, true); silence > t.timeout {
 		r.findf("hang", "neither progress nor an error for %.0f s", silence.Seconds())
 	} else if pause := longestGap(p.events, mustWork, t.end, false); pause > t.timeout {
 		r.findf("stall", "no progress for %.0f s; the last error is: %v", pause.Seconds(), last)
 	} else if len(late) > max(toleratedErrors, lateAttempts*toleratedErrorPercent/100) {
 		r.findf("errors", "%d of %d attempts failed after the first %v, such as: %v", len(late), lateAttempts, t.timeout, late[0])
 	}
-	for _, violation := range p.violations {
-		r.findf("unsafe", "%s", violation)
+	if p.errorFree && r.Failed > 0 {
+		r.findf("errors", "no attempt may fail, but %d did, such as: %v", r.Failed, last)
 	}
+	r.Findings = append(r.Findings, p.findings...)
 	return r
+}
+
+// judgeWait checks a quiet application, whose pause begins at its release. The caller holds the mutex.
+func (p *progress) judgeWait(t timeline, r *applicationResult) {
+	if !slices.ContainsFunc(p.events, func(e event) bool { return e.err == nil && e.at.Before(t.start) }) {
+		r.findf("hang", "the client did not begin to wait before the incident")
+	}
+	served := t.end
+	if i := slices.IndexFunc(p.events, func(e event) bool { return e.err == nil && e.at.After(t.released) }); i >= 0 {
+		served = p.events[i].at
+	} else {
+		r.findf("hang", "the client still waits %.0f s after its release", t.end.Sub(t.released).Seconds())
+	}
+	r.LongestPause = served.Sub(t.released).Milliseconds()
+	r.LongestSilence = r.LongestPause
 }

@@ -32,7 +32,10 @@ func TestJudgeClassifiesHistories(t *testing.T) {
 				p.events = append(p.events, event{at(i).Add(time.Millisecond), map[rune]error{'x': errors.New("x")}[symbol]})
 			}
 		}
-		times := timeline{at(0), at(10), at(10), at(len(c.history)), 3 * time.Second, c.faulty, c.stopped}
+		times := timeline{
+			start: at(0), repaired: at(10), healed: at(10), end: at(len(c.history)),
+			timeout: 3 * time.Second, faulty: c.faulty, stopped: c.stopped,
+		}
 		got := ""
 		for _, f := range p.judge(times).Findings {
 			got += f.Kind

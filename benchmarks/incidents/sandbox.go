@@ -13,7 +13,7 @@ import (
 
 // The inner shell is the first process of private mount, network and PID namespaces. When it exits, the kernel kills
 // their processes, and removes their mounts and devices. A process that waits for a frozen volume cannot be killed, so
-// the shell thaws the volumes first.
+// the shell thaws the volumes first. The outer shell removes the files and the cgroups.
 const supervisor = `
 unshare --mount --net --pid --fork --mount-proc sh -c '
   ip link set lo up && ip route add local 10.99.0.0/16 dev lo && echo 1 >/proc/sys/net/ipv4/ip_forward || exit 2
@@ -25,6 +25,7 @@ unshare --mount --net --pid --fork --mount-proc sh -c '
   exit $status' sh "$@"
 status=$?
 rm -rf "$INCIDENTS_SANDBOX"
+rmdir /sys/fs/cgroup/"${INCIDENTS_SANDBOX##*/}"-* /sys/fs/cgroup/cpu/"${INCIDENTS_SANDBOX##*/}"-* 2>/dev/null
 exit $status`
 
 // sandboxDirectory returns the temporary directory of the sandbox, or "" outside a sandbox.

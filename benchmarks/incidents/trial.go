@@ -6,20 +6,24 @@ import (
 	"fmt"
 	"slices"
 	"sync"
+	"sync/atomic"
 	"time"
+
+	clientv3 "go.etcd.io/etcd/client/v3"
 )
 
 // A layout names the endpoints that a client knows.
 const (
 	layoutAll      = "all"
 	layoutBalancer = "balancer"
+	layoutHAProxy  = "haproxy"
 	layoutHealthy  = "healthy"
 	layoutSick     = "sick"
 	// layoutLeader stands for whichever instance of a replicated application is elected.
 	layoutLeader = "elected"
 )
 
-var layouts = []string{layoutAll, layoutBalancer, layoutHealthy, layoutSick}
+var layouts = []string{layoutAll, layoutBalancer, layoutHAProxy, layoutHealthy, layoutSick}
 
 // A trial runs the applications through one incident on a new cluster. Only the goroutine that runs it changes it.
 type trial struct {
@@ -33,7 +37,16 @@ type trial struct {
 	tracked       []*progress
 	libraries     []*process
 	// started is canceled after all applications have opened their streams, and before the incident.
-	started context.Context
+	started  context.Context
+	balancer *balancer
+	// haproxy is nil if the program is missing.
+	haproxy *haproxy
+	// releases end the waits of the quiet clients. Each may be repeated after an error.
+	releases []func(context.Context) error
+
+	// The applications also use these fields, which are safe for concurrent use.
+	sources  sourceList
+	released atomic.Bool
 }
 
 // setUpMutex keeps concurrent trials from overloading the machine by starting their processes together.
@@ -43,6 +56,11 @@ func (t *trial) track(application, layout string) *progress {
 	p := &progress{application: application, layout: layout}
 	t.tracked = append(t.tracked, p)
 	return p
+}
+
+// available returns those of the layouts that the trial has.
+func (t *trial) available(wanted []string) []string {
+	return slices.DeleteFunc(slices.Clone(wanted), func(layout string) bool { return t.endpoints[layout] == nil })
 }
 
 func runTrial(s store, in incident, round int, opts *options) *trialResult {
@@ -72,6 +90,7 @@ func (t *trial) setUp(round int) (err error) {
 			return err
 		}
 	}
+	errorFree := t.incident.name == rollingRestart && c.enableShutdownDelay()
 	if err = c.start(); err != nil {
 		return err
 	}
@@ -85,24 +104,19 @@ func (t *trial) setUp(round int) (err error) {
 	started, markStarted := context.WithCancel(t.ctx)
 	defer markStarted()
 	t.started = started
-	balancer, err := startBalancer(t.ctx, started, c, t.sick)
-	if err != nil {
+	if err = t.startLayouts(); err != nil {
 		return err
 	}
-	t.endpoints = map[string][]string{
-		layoutAll:      clientURLs(slices.Insert(c.others(t.sick), 0, t.sick)),
-		layoutBalancer: {balancer},
-		layoutHealthy:  {t.healthy.clientURL()},
-		layoutSick:     {t.sick.clientURL()},
-	}
-	t.feed = &feed{etcd: t.healthy.admin}
-	if err = poll(readyTimeout, t.feed.write); err != nil {
+	if err = t.startFeed(); err != nil {
 		return err
 	}
-	go t.feed.run(t.ctx, t.track("writer", layoutHealthy))
 	for _, a := range c.opts.applications {
+		first := len(t.tracked)
 		if err = a.start(t, a.name); err != nil {
 			return fmt.Errorf("%s: %w", a.name, err)
+		}
+		for _, p := range t.tracked[first:] {
+			p.errorFree = errorFree && a.usesGoClient() && slices.Contains(failoverLayouts, p.layout)
 		}
 	}
 	unlock()
@@ -111,8 +125,13 @@ func (t *trial) setUp(round int) (err error) {
 	for _, p := range t.tracked {
 		p.await(time.Time{}, deadline)
 	}
+	if len(t.releases) > 0 {
+		if err = t.startCompactions(); err != nil {
+			return fmt.Errorf("cannot compact: %w", err)
+		}
+	}
 	markStarted()
-	time.Sleep(2 * beforeIncident)
+	time.Sleep(c.opts.warmup)
 	// The load of the start may have caused an election.
 	return poll(readyTimeout, func(ctx context.Context) error {
 		if err := c.probe(ctx); err != nil {
@@ -120,6 +139,47 @@ func (t *trial) setUp(round int) (err error) {
 		}
 		return c.assignRole(ctx, t.sick, t.incident.role)
 	})
+}
+
+func (t *trial) startLayouts() (err error) {
+	c := t.cluster
+	if t.balancer, err = startBalancer(t.ctx, t.started, c, t.sick); err != nil {
+		return err
+	}
+	t.endpoints = map[string][]string{
+		layoutAll:      clientURLs(slices.Insert(c.others(t.sick), 0, t.sick)),
+		layoutBalancer: {t.balancer.url},
+		layoutHealthy:  {t.healthy.clientURL()},
+		layoutSick:     {t.sick.clientURL()},
+	}
+	if c.opts.haproxy != "" {
+		if t.haproxy, err = startHAProxy(c); err != nil {
+			return err
+		}
+		t.endpoints[layoutHAProxy] = []string{t.haproxy.url}
+	}
+	return nil
+}
+
+func (t *trial) startFeed() error {
+	t.feed = &feed{etcd: t.healthy.admin}
+	layout := layoutHealthy
+	// If the feed stopped with one member, that would look like a pause of all applications.
+	if t.incident.name == rollingRestart {
+		config := t.cluster.clientConfig(administrator, t.endpoints[layoutAll]...)
+		config.DialOptions = reconnectWithin(200 * time.Millisecond)
+		etcd, err := clientv3.New(config)
+		if err != nil {
+			return err
+		}
+		context.AfterFunc(t.ctx, func() { etcd.Close() })
+		t.feed.etcd, layout = etcd, layoutAll
+	}
+	if err := poll(readyTimeout, t.feed.write); err != nil {
+		return err
+	}
+	go t.feed.run(t.ctx, t.track("writer", layout))
+	return nil
 }
 
 func (t *trial) run(result *trialResult) (err error) {
@@ -134,11 +194,12 @@ func (t *trial) run(result *trialResult) (err error) {
 	faulty := t.incident.name != noIncident && t.incident.name != postgresFailover
 	times := timeline{start: time.Now(), timeout: c.opts.progressTimeout, faulty: faulty}
 	f := &fault{cluster: c, sick: t.sick, end: times.start.Add(c.opts.incidentDuration), lasting: true}
+	f.checkInService = t.checkInService
 	go t.feed.burst(t.ctx, c.opts.burst)
 	if err := t.incident.inject(f); err != nil {
 		return err
 	}
-	times.stopped = f.stopped || t.sick.process.hasExited()
+	times.stopped, times.affectsAll = f.stopped || t.sick.process.hasExited(), f.affectsAll
 	err = c.heal()
 	if err != nil {
 		err = fmt.Errorf("the cluster does not heal: %w", err)
@@ -148,6 +209,7 @@ func (t *trial) run(result *trialResult) (err error) {
 	result.MachineCPU = meter.percent()
 	// Every application must succeed once more, so that a hang at the end of the incident is noticed.
 	since := time.Now()
+	times.released, err = since, errors.Join(err, t.releaseQuietClients())
 	for _, p := range t.tracked {
 		p.await(since, since.Add(p.recoveryStart(times).Sub(times.healed)+times.timeout))
 	}

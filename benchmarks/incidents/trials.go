@@ -68,6 +68,9 @@ type trials struct {
 }
 
 func (t *trials) measure() error {
+	if t.opts.haproxy == "" {
+		log.Printf("the layout %s is skipped, because the program haproxy is not on the PATH", layoutHAProxy)
+	}
 	var running sync.WaitGroup
 	jobs := make(chan struct{}, t.opts.jobs)
 	for round := 1; round <= t.opts.rounds; round++ {
@@ -89,6 +92,7 @@ func (t *trials) add(r *trialResult) {
 	t.mutex.Lock()
 	defer t.mutex.Unlock()
 	t.results = append(t.results, r)
+	t.opts.expectedErrors.judge(t.results)
 	log.Printf("%s: %s", r.title(), cmp.Or(r.Incomplete, "finished"))
 	if r.Incomplete != "" {
 		t.err = errors.Join(t.err, errors.New(r.title()+" is incomplete"))
@@ -110,6 +114,9 @@ func (t *trials) print() (violations int) {
 		fmt.Printf("| %s | %d | %d | %d s | %d%% |\n", r.title(), r.Elections, r.Exits, r.ProcessCPU/1000, r.MachineCPU)
 	}
 	fmt.Println()
+	if lines := t.opts.expectedErrors.unlisted(t.results); len(lines) > 0 {
+		fmt.Printf("etcd gave errors that %s lacks:\n\n%s\n\n", etcdErrorsFile, strings.Join(lines, "\n"))
+	}
 	for _, r := range t.results {
 		if r.Warning != "" {
 			fmt.Printf("Warning: %s: %s\n", r.title(), r.Warning)
@@ -181,5 +188,9 @@ func worstOf(rounds []*applicationResult) string {
 			}
 		}
 	}
-	return fmt.Sprintf("%.1f / %d%s", float64(pause)/1000, failed, kinds)
+	decimals := 1
+	if strings.HasPrefix(rounds[0].Application, probeApplication) {
+		decimals = 2
+	}
+	return fmt.Sprintf("%.*f / %d%s", decimals, float64(pause)/1000, failed, kinds)
 }

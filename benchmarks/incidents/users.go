@@ -102,7 +102,7 @@ func (c *cluster) startDirectory() error {
 	err := errors.Join(
 		os.WriteFile(file, fmt.Appendf(nil, directoryConfiguration, data), 0o600),
 		shell(`mkdir "$1"; slapd -Tadd -f "$2" -l "$3"`,
-			data, file, driverFile("../../../examples/auth-ldap/src/test/resources/directory.ldif")))
+			data, file, repositoryFile("examples/auth-ldap/src/test/resources/directory.ldif")))
 	for _, m := range c.members {
 		if err == nil {
 			_, err = c.spawn("slapd", exec.Command("nsenter", "--net="+m.host.namespace,

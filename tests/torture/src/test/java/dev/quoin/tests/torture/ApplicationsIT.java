@@ -19,7 +19,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Runs short forms of {@code benchmarks/bench applications} and {@code streams}. The property
- * {@code quoin.applications.seed} chooses the applications' authentication; the default gives simple tokens.
+ * {@code quoin.applications.seed} chooses the applications' authentication; the default gives simple tokens during
+ * the hung disk, and JWTs during the loss of quorum.
  */
 @Tag("gate")
 class ApplicationsIT {
@@ -41,6 +42,15 @@ class ApplicationsIT {
                 bench("applications", "--incident=follower-hung-disk", "--incident-duration=50s", "--seed=" + SEED);
 
         assertThat(report).contains("| follower-hung-disk | mutex |", "No violation.");
+    }
+
+    /** The watches and lock waiters are older than the last compaction, and their member has no peers for 7 s. */
+    @Test
+    void quietClientsSurviveBriefLossOfQuorum() {
+        String report =
+                bench("applications", "--incident=quorum-loss", "--application=quiet", "--burst=0", "--seed=" + SEED);
+
+        assertThat(report).contains("| quorum-loss | quiet-watch |", "| quorum-loss | quiet-lock |", "No violation.");
     }
 
     @Test
