@@ -124,10 +124,10 @@ final class NativeTls {
 
     @SuppressWarnings("restricted")
     private static MethodHandle link(ElfSymbols symbols) throws IOException {
-        long anchor = SymbolLookup.loaderLookup().findOrThrow(ANCHOR).address();
-        long base = anchor - function(symbols, ANCHOR).address();
+        ElfSymbols.Symbol anchor = function(symbols, ANCHOR);
+        long base = SymbolLookup.loaderLookup().findOrThrow(ANCHOR).address() - anchor.address();
         // The anchor is checked first, because the other address may be unmapped if the file is another build.
-        requireLoaded(base, function(symbols, ANCHOR));
+        requireLoaded(base, anchor);
         MemorySegment setter = requireLoaded(base, function(symbols, SET_ALGORITHMS));
         return Linker.nativeLinker()
                 .downcallHandle(setter, FunctionDescriptor.of(JAVA_INT, JAVA_LONG, JAVA_LONG, JAVA_LONG));

@@ -33,9 +33,8 @@ import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
 import org.bouncycastle.util.io.pem.PemObject;
 
 /**
- * Generates a P-256 key and a self-signed certificate. etcd uses the P-521 curve instead, but BoringSSL neither offers
- * nor accepts P-521. P-521 also takes 10 times as much CPU time as P-256. The choice of curve makes no difference to
- * clients.
+ * Generates a P-256 key and a self-signed certificate. etcd uses the P-521 curve instead, which takes 10 times as much
+ * CPU time. The choice of curve makes no difference to clients.
  */
 final class CertificateMaker {
     private static final Duration YEAR = Duration.ofDays(365);

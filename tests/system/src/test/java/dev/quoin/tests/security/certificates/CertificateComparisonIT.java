@@ -62,13 +62,13 @@ class CertificateComparisonIT {
         cases = CertificateCase.generate(directory, SEED, CASES);
     }
 
-    /** One CA that needs Java's TLS makes a member use it for all clients, so those CAs get their own member. */
+    /** The cases are divided between the two TLS libraries, by the key type of their CA. */
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void admitsTheSameClientsAndPeers(boolean javaTls) throws IOException {
         List<CertificateCase> group = group(CASES, javaTls);
         try (TlsMembers theirs = single(etcd.server(), group);
-                TlsMembers ours = single(quoin, group)) {
+                TlsMembers ours = single(quoin, group).flag("--net-native-tls", String.valueOf(!javaTls))) {
             theirs.start();
             ours.start();
             for (CertificateCase one : group) {
@@ -92,7 +92,7 @@ class CertificateComparisonIT {
     void loadsTheRenewalsThatWorkOnEtcd(boolean javaTls) throws IOException {
         List<CertificateCase> group = group(Trait.values().length, javaTls);
         try (TlsMembers theirs = single(etcd.server(), group);
-                TlsMembers ours = single(quoin, group)) {
+                TlsMembers ours = single(quoin, group).flag("--net-native-tls", String.valueOf(!javaTls))) {
             theirs.start();
             ours.start();
             for (CertificateCase one : group) {
@@ -186,7 +186,7 @@ class CertificateComparisonIT {
     private static List<CertificateCase> group(int first, boolean javaTls) {
         return cases.stream()
                 .limit(first)
-                .filter(one -> one.hierarchy().trusted.keyType.needsJavaTls() == javaTls)
+                .filter(one -> one.hierarchy().trusted.keyType.isUnusual() == javaTls)
                 .toList();
     }
 

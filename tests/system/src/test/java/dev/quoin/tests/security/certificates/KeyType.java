@@ -26,7 +26,7 @@ enum KeyType {
         this.bits = bits;
     }
 
-    boolean needsJavaTls() {
+    boolean isUnusual() {
         return this == P_521 || algorithm.startsWith("Ed");
     }
 

@@ -121,9 +121,7 @@ final class Template {
 
     boolean needsJavaTls() {
         Extension usage = extensions.get(Extension.keyUsage);
-        return keyType.needsJavaTls()
-                || (usage != null
-                        && !KeyUsage.getInstance(usage.getParsedValue()).hasUsages(KeyUsage.digitalSignature));
+        return usage != null && !KeyUsage.getInstance(usage.getParsedValue()).hasUsages(KeyUsage.digitalSignature);
     }
 
     /** Returns the signed certificate in PEM format. */

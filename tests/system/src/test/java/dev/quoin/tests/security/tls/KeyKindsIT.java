@@ -22,9 +22,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Tests a cluster of three members. Each member has a different key type, which its certificates use on both the client
@@ -50,11 +50,10 @@ class KeyKindsIT {
         return KeyPairGenerator.getInstance(kind).generateKeyPair();
     }
 
-    @BeforeEach
-    void start() throws Exception {
+    private void start(String version) throws Exception {
         Files.writeString(directory.resolve("ca.crt"), authority.pem());
         for (int i = 0; i < KINDS.size(); i++) {
-            add("m" + i, KINDS.get(i));
+            add("m" + i, KINDS.get(i), version);
         }
         members.launch().awaitReady(START);
     }
@@ -64,9 +63,9 @@ class KeyKindsIT {
         members.close();
     }
 
-    private void add(String name, String kind) throws IOException, GeneralSecurityException {
+    private void add(String name, String kind, String version) throws IOException, GeneralSecurityException {
         authority.certificate(name).hosts("127.0.0.1").with(keys(kind)).issue().write(directory, name);
-        NodeSpec spec = members.add(name, directory.resolve("data-" + name));
+        NodeSpec spec = members.add(name, directory.resolve("data-" + name)).flag("--tls-max-version", version);
         for (String side : List.of("--", "--peer-")) {
             spec.flag(side + "cert-file", directory.resolve(name + ".crt").toString())
                     .flag(side + "key-file", directory.resolve(name + ".key").toString())
@@ -75,25 +74,35 @@ class KeyKindsIT {
         }
     }
 
-    @Test
-    void everyMemberAcceptsEveryClientKeyType() throws Exception {
+    @ParameterizedTest
+    @ValueSource(strings = {"TLS1.2", "TLS1.3"})
+    void everyMemberAcceptsEveryClientKeyType(String version) throws Exception {
         assumeTrue(Peer.find().isPresent(), Peer.missing());
+        start(version);
         Map<String, String> refused = new LinkedHashMap<>();
         for (String kind : List.of("P-256", "P-384", "P-521", "Ed25519", "RSA")) {
             authority.certificate("client").with(keys(kind)).issue().write(directory, "client");
             for (int i = 0; i < KINDS.size(); i++) {
-                CommandResult put = put(i);
+                CommandResult put = put(Peer.require().etcdctl(), i);
                 if (put.exitCode() != 0) {
                     refused.put(kind + " by " + KINDS.get(i), put.errors());
                 }
             }
+            // The first two members use the native library.
+            CommandResult put = put(ServerProgram.underTest().executable().resolveSibling("quoinctl"), 1);
+            if (put.exitCode() != 0) {
+                refused.put(kind + " from quoinctl", put.errors());
+            }
         }
         assertThat(refused).isEmpty();
+        for (int i = 0; i < KINDS.size(); i++) {
+            assertThat(members.node(i).log().soFar()).noneMatch(line -> line.contains("tls: "));
+        }
     }
 
-    private CommandResult put(int member) {
+    private CommandResult put(Path program, int member) {
         return new Command(List.of(
-                        Peer.require().etcdctl().toString(),
+                        program.toString(),
                         "--endpoints="
                                 + SecureMembers.secure(
                                         members.node(member).ports().clientUrl()),
