@@ -91,7 +91,7 @@ public record NetOptions(int eventLoops, boolean nativeIo, boolean nativeTls, Li
                         EVENT_LOOPS,
                         ConfigType.INTEGER,
                         "0",
-                        "Number of client I/O threads; 0 for one per processor.",
+                        "Number of client I/O threads; 0 to choose by processors and memory.",
                         ConfigRange.between("0", "1024"))
                 .key(NATIVE_IO, ConfigType.FLAG, "true", "Use epoll instead of Java's selectors if it is available.")
                 .key(

@@ -21,7 +21,7 @@ final class Loops implements AutoCloseable {
     /**
      * Starts the event loops.
      *
-     * @param threads the number of threads, or 0 for one per processor
+     * @param threads the number of threads, or 0 for the default
      */
     Loops(int threads) {
         int wanted = Descriptors.reserveEventLoops(threads);

@@ -24,7 +24,13 @@ record Settings(ConfigValues values) {
 
     static ConfigSpec spec() {
         return ConfigSpec.builder()
-                .key(LOOPS, ConfigType.INTEGER, "0", "Number of I/O threads; 0 for one per processor.", "0", "1024")
+                .key(
+                        LOOPS,
+                        ConfigType.INTEGER,
+                        "0",
+                        "Number of I/O threads; 0 to choose by processors and memory.",
+                        "0",
+                        "1024")
                 .key(WINDOW, ConfigType.BYTES, "1MiB", "HTTP/2 receive window per stream.", "65535", MAX_VALUE)
                 .key(MAX_HEADERS, ConfigType.BYTES, "256KiB", "Maximum size of the request headers.", "1024", MAX_VALUE)
                 .key(
