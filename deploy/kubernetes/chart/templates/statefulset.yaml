@@ -87,7 +87,7 @@ spec:
             {{- if not (contains "-shutdown-delay" (join " " .Values.flags)) }}
             # A stopping member serves until the service no longer uses it. Earlier images ignore this variable.
             - name: ETCD_SHUTDOWN_DELAY
-              value: {{ .Values.shutdownDelay | default "5s" | quote }}
+              value: {{ ternary "5s" (toString .Values.shutdownDelay) (kindIs "invalid" .Values.shutdownDelay) | quote }}
             {{- end }}
             {{- $backup := .Values.backup | default dict }}
             {{- if include "quoin.hasBackup" . }}

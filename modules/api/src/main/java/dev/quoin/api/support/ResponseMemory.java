@@ -8,6 +8,7 @@ import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
@@ -27,7 +28,8 @@ import java.util.function.LongSupplier;
  *   <li>Above the {@link #ceiling}, usually 300% of the limit, calls are evicted immediately, longest stall first.
  * </ol>
  *
- * <p>A large buffer that several calls {@linkplain Share#retain retain} counts once.
+ * <p>A large buffer that several calls {@linkplain Share#retain retain} counts once. Such calls are not evicted while
+ * all that they hold fits in the limit.
  *
  * <p>The only holder is evicted only if other calls wait, so a single response may exceed the limit. Callbacks run
  * without the lock, on any thread, and must not block.
@@ -194,7 +196,9 @@ public final class ResponseMemory {
     private void evict(long target, long stallNanos, int keep, Since since, List<Runnable> callbacks) {
         record Stall(Share share, long nanos) {}
         long now = System.nanoTime();
+        boolean sparesSharers = sharersBytes() <= limit;
         List<Stall> stalls = holders.stream()
+                .filter(share -> !(sparesSharers && share.onlyShares()))
                 .map(share -> new Stall(share, now - since.of(share, now)))
                 .sorted(Comparator.comparingLong(Stall::nanos)
                         .thenComparingLong(stall -> now - stall.share().shrunk)
@@ -212,6 +216,18 @@ public final class ResponseMemory {
                 callbacks.add(share.evict);
             }
         }
+    }
+
+    /** Returns the bytes that evicting all calls that {@linkplain Share#onlyShares only share} could free. */
+    private long sharersBytes() {
+        long bytes = 0;
+        for (Map.Entry<byte[], Integer> buffer : references.entrySet()) {
+            bytes += buffer.getValue() > 1 ? buffer.getKey().length : 0;
+        }
+        for (Share share : holders) {
+            bytes += share.onlyShares() ? share.counted : 0;
+        }
+        return bytes;
     }
 
     /** Returns the time from which the stall of a call is measured. */
@@ -314,6 +330,13 @@ public final class ResponseMemory {
                     shrunk = System.nanoTime();
                 }
             });
+        }
+
+        /** Returns true if evicting this call alone would free almost nothing. */
+        private boolean onlyShares() {
+            return counted < SHAREABLE
+                    && !retained.isEmpty()
+                    && retained.stream().allMatch(buffer -> references.getOrDefault(buffer, 0) > 1);
         }
 
         private void dereference(byte[] buffer) {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
@@ -31,6 +32,25 @@ final class ResponseMemoryTest {
         last.close();
         assertThat(memory.used()).isZero();
         assertThat(evicted).isEmpty();
+    }
+
+    @Test
+    void callsThatShareOneBufferOutlastThoseThatFillTheBudget() {
+        byte[] event = new byte[(int) LIMIT / 2];
+        List<String> evicted = new CopyOnWriteArrayList<>();
+        List<ResponseMemory.Share> shares = new ArrayList<>();
+        for (int i = 0; i < 10; i++) {
+            shares.add(memory.share(() -> 0, () -> evicted.add("sharer"), () -> {}));
+            shares.getLast().retain(event);
+        }
+
+        for (int i = 0; i < 4; i++) {
+            shares.add(memory.share(() -> LIMIT, () -> evicted.add("owner"), () -> {}));
+            shares.getLast().update();
+        }
+
+        assertThat(evicted).containsOnly("owner");
+        shares.forEach(ResponseMemory.Share::close);
     }
 
     @Test

@@ -6,6 +6,7 @@ import com.google.protobuf.Parser;
 import dev.quoin.api.internal.RareBranch;
 import dev.quoin.api.transport.Call;
 import dev.quoin.api.transport.StatusCode;
+import dev.quoin.core.health.Referrals;
 import dev.quoin.core.response.CallResponses;
 import dev.quoin.protocol.error.EtcdError;
 import dev.quoin.protocol.method.EtcdMethods;
@@ -177,6 +178,9 @@ final class Contender {
             if (LocalApi.isOverloaded(response)) {
                 // Retrying at once would be a busy loop.
                 fail(StatusCode.RESOURCE_EXHAUSTED, response.getCancelReason());
+            } else if (response.getCancelReason().equals(EtcdError.STOPPED.text())) {
+                boolean mayRetry = contenders.invitesRetry(Referrals.TRY_ELSEWHERE);
+                fail(StatusCode.UNAVAILABLE, mayRetry ? Referrals.TRY_ELSEWHERE : response.getCancelReason());
             } else if (response.getEventsCount() > 0 || response.getCanceled()) {
                 stopWatching.run();
                 findPredecessor();

@@ -39,6 +39,9 @@ public final class CallTable {
     }
 
     public static Action decide(Condition condition, Stage stage, CallType call, ClientType client) {
+        if (condition.isStopping() && (call == CallType.HEALTH_CHECK || call == CallType.HEALTH_WATCH)) {
+            return STOP;
+        }
         if (stage == Stage.OPEN) {
             return forOpenStream(condition, call, client);
         }
@@ -49,12 +52,11 @@ public final class CallTable {
             return withoutLeader(condition, call, client);
         }
         return switch (condition.state()) {
-            case HEALTHY, LEADERLESS -> whileHealthy(call);
-            case STOPPING -> call == CallType.HEALTH_CHECK ? STOP : whileHealthy(call);
+            case HEALTHY, STOPPING, LEADERLESS -> whileHealthy(call);
             case IMPAIRED -> whileImpaired(condition, call);
             case ISOLATED -> whileIsolated(condition, call, client);
             case STUCK -> whileStuck(condition, call, client);
-            case STOPPED -> call == CallType.HEALTH_CHECK || isEndless(call) ? STOP : whileHealthy(call);
+            case STOPPED -> isEndless(call) ? STOP : whileHealthy(call);
         };
     }
 
@@ -69,13 +71,14 @@ public final class CallTable {
             case ALARM_LIST -> condition.hidesStall() ? FAIL : SERVE;
             case IDENTIFICATION -> condition.hidesStall() ? REFER : SERVE;
             case LOCAL, HEALTH_CHECK, UNRELAYED -> SERVE;
-            case PLAIN_STREAM, RANGE_STREAM, SNAPSHOT, OBSERVE, WATCH, RENEWALS -> SERVE;
+            case HEALTH_WATCH, PLAIN_STREAM, RANGE_STREAM, SNAPSHOT, OBSERVE, WATCH, RENEWALS -> SERVE;
         };
     }
 
     private static Action whileIsolated(Condition condition, CallType call, ClientType client) {
         return switch (call) {
-            case LOCAL, HEALTH_CHECK, ALARM_LIST, SERIALIZABLE_READ, PLAIN_STREAM, SNAPSHOT -> whileHealthy(call);
+            case LOCAL, HEALTH_CHECK, ALARM_LIST, SERIALIZABLE_READ, HEALTH_WATCH, PLAIN_STREAM, SNAPSHOT ->
+                whileHealthy(call);
             // A persistent client without another member still outlasts a short isolation.
             case RELAYABLE, FIRST_LOGIN, REPEATED_LOGIN, UNRELAYED, IDENTIFICATION ->
                 leavesIsolation(condition, client) ? REFER : DRAIN_AND_SERVE;
@@ -109,7 +112,7 @@ public final class CallTable {
             case WATCH -> staysStuck && client.requiresLeader() ? REFER_TWICE : REFER;
             case SNAPSHOT -> condition.othersServe() ? REFER : SERVE;
             case RELAYABLE, FIRST_LOGIN, UNRELAYED, IDENTIFICATION -> REFER;
-            case PLAIN_STREAM, RANGE_STREAM, OBSERVE, RENEWALS -> REFER;
+            case HEALTH_WATCH, PLAIN_STREAM, RANGE_STREAM, OBSERVE, RENEWALS -> REFER;
         };
     }
 

@@ -20,6 +20,8 @@ public enum CallType {
     UNRELAYED,
     /** The read barrier that identifies an external user, before the user's call is admitted. */
     IDENTIFICATION,
+    /** A stream of the gRPC health service. Clients take its end for a failed check. */
+    HEALTH_WATCH,
     /** A stream that needs no new entries. */
     PLAIN_STREAM,
     RANGE_STREAM,
@@ -47,7 +49,7 @@ public enum CallType {
 
     boolean needsCluster() {
         return switch (this) {
-            case LOCAL, HEALTH_CHECK, ALARM_LIST, SERIALIZABLE_READ, PLAIN_STREAM, SNAPSHOT -> false;
+            case LOCAL, HEALTH_CHECK, ALARM_LIST, SERIALIZABLE_READ, HEALTH_WATCH, PLAIN_STREAM, SNAPSHOT -> false;
             case RELAYABLE, FIRST_LOGIN, REPEATED_LOGIN, UNRELAYED, IDENTIFICATION -> true;
             case RANGE_STREAM, OBSERVE, WATCH, RENEWALS -> true;
         };

@@ -9,12 +9,14 @@ import java.util.Locale;
  * @param leader whether the member knows a leader
  * @param hidesStall true if the member stores nothing, while relayed calls make it look healthy
  * @param othersServe true if another member is known to have a newer state, or a leader is within reach
+ * @param isStopping true if the member is stopping or stopped, even if its state is a worse one
  */
-public record Condition(State state, int checks, Leader leader, boolean hidesStall, boolean othersServe) {
+public record Condition(
+        State state, int checks, Leader leader, boolean hidesStall, boolean othersServe, boolean isStopping) {
     /** The number of checks in each election timeout, unless the member is healthy. */
     static final int CHECKS_PER_TIMEOUT = 10;
 
-    static final Condition HEALTHY = new Condition(State.HEALTHY, 0, Leader.KNOWN, false, false);
+    static final Condition HEALTHY = new Condition(State.HEALTHY, 0, Leader.KNOWN, false, false, false);
 
     /** The states of a member. If several apply, the member is in the last of them. */
     public enum State {
@@ -63,7 +65,7 @@ public record Condition(State state, int checks, Leader leader, boolean hidesSta
 
     /** Returns true if the member may have to end open streams. */
     public boolean endsStreams() {
-        return leader == Leader.LOST || state.compareTo(State.ISOLATED) >= 0;
+        return isStopping || leader == Leader.LOST || state.compareTo(State.ISOLATED) >= 0;
     }
 
     /** Returns true if the state has lasted for at least this many election timeouts. */
@@ -79,6 +81,7 @@ public record Condition(State state, int checks, Leader leader, boolean hidesSta
     Condition withLeader(boolean isKnown) {
         return isKnown == (leader == Leader.KNOWN)
                 ? this
-                : new Condition(state, checks, isKnown ? Leader.KNOWN : Leader.MISSING, hidesStall, othersServe);
+                : new Condition(
+                        state, checks, isKnown ? Leader.KNOWN : Leader.MISSING, hidesStall, othersServe, isStopping);
     }
 }

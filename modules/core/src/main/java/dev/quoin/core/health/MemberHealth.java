@@ -145,7 +145,8 @@ public final class MemberHealth {
                 condition.is(state) ? saturatedIncrement(condition.checks()) : 0,
                 hasLeader ? Leader.KNOWN : isLeaderLost() ? Leader.LOST : Leader.MISSING,
                 hasTrouble && peers.mayRelay(),
-                isBehind || peers.isLeaderWithinReach());
+                isBehind || peers.isLeaderWithinReach(),
+                isStopping());
     }
 
     private boolean isLeaderLost() {

@@ -34,7 +34,8 @@ public final class Referrals {
 
     private static void refer(CallType type, Call call) {
         switch (type) {
-            case PLAIN_STREAM, OBSERVE, WATCH, RENEWALS -> drainAndFail(call, StatusCode.UNAVAILABLE, STUCK);
+            case HEALTH_WATCH, PLAIN_STREAM, OBSERVE, WATCH, RENEWALS ->
+                drainAndFail(call, StatusCode.UNAVAILABLE, STUCK);
             // After UNAVAILABLE, etcd's Go client would ask for the snapshot again without end.
             case SNAPSHOT -> drainAndFail(call, StatusCode.FAILED_PRECONDITION, STUCK);
             // No etcd library repeats a streamed range, but gRPC itself does.

@@ -83,6 +83,7 @@ public final class ReadQueues {
         sorts = new ReadQueue(readers, permits.apply(() -> max / 2), sorting);
         hugeSorts = new ReadQueue(readers, permits.apply(() -> max * 3 / 4), sorting);
         downloads = new ReadQueue(readers, permits.apply(() -> ClientViews.MAX_DOWNLOADS), downloading);
+        views.checkWaitingDownloadsWith(downloads.permits()::hasWaiters);
     }
 
     /** Returns the queue of the snapshot downloads. */

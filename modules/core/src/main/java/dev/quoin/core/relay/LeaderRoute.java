@@ -139,8 +139,8 @@ final class LeaderRoute implements PeerProgress {
     }
 
     private void ask(ConsensusStatus status) {
-        if (hasLogTrouble()) {
-            // A member that cannot read the log does not know the current leader.
+        if (hasLogTrouble() || status.leader() && !context.consensus().needsQuorum()) {
+            // A member that cannot read the log does not know the current leader, and even the leader can trail.
             status.membership().voters().stream()
                     .filter(id -> id != context.id())
                     .sorted()

@@ -154,7 +154,7 @@ public final class CallAdmission {
         return switch (kind) {
             case LOCAL ->
                 switch (method) {
-                    case HEALTH_CHECK -> CallType.HEALTH_CHECK;
+                    case HEALTH_CHECK, HEALTH_LIST -> CallType.HEALTH_CHECK;
                     case MAINTENANCE_ALARM -> CallType.ALARM_LIST;
                     default -> CallType.LOCAL;
                 };
@@ -207,7 +207,7 @@ public final class CallAdmission {
         StreamHandler current =
                 call -> needsBarrier(kind) ? authorizer.openAfterBarrier(call, handler) : handler.open(call);
         StreamHandler counted = call -> open.open(call, current, method.kind() == MethodKind.SERVER_STREAM);
-        CallType type = CallType.of(kind);
+        CallType type = method == EtcdMethods.HEALTH_WATCH ? CallType.HEALTH_WATCH : CallType.of(kind);
         return call -> {
             if (role.isRestricted(consensus.status()) && !rules.has(Trait.ON_LEARNER)) {
                 return EndedStream.with(call, EtcdError.NOT_SUPPORTED_FOR_LEARNER);

@@ -6,12 +6,14 @@ import dev.quoin.api.storage.StorageStats;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Limits the views that stay open for as long as a client wants: those of long reads and of snapshot downloads.
- * Thread-safe.
+ * Limits the views that stay open for as long as a client wants: those of long reads, of snapshot downloads, and of
+ * watches that are behind a compaction. Thread-safe.
  *
  * <p>All other views are short-lived or belong to a background task, so their number is bounded by the number of
  * threads. They fit in {@link StorageBackend#RESERVED_VIEWS}, and therefore never fail with {@code BUSY}.
@@ -37,9 +39,17 @@ public final class ClientViews {
     private final StorageBackend backend;
     private final Set<Hold> holds = new HashSet<>();
     private final Set<Hold> downloads = new HashSet<>();
+    private final Set<Hold> history = new HashSet<>();
+
+    private volatile BooleanSupplier isDownloadWaiting = () -> false;
 
     ClientViews(StorageBackend backend) {
         this.backend = backend;
+    }
+
+    /** Sets the check for a snapshot download that waits for its turn. Only then do stalled downloads give way. */
+    public void checkWaitingDownloadsWith(BooleanSupplier check) {
+        isDownloadWaiting = check;
     }
 
     /**
@@ -50,6 +60,22 @@ public final class ClientViews {
      */
     Hold hold(int users, Runnable release) {
         return admit(new Hold(users, release), false);
+    }
+
+    /**
+     * Registers a view that keeps compacted revisions for watches. The first one may use a reserved view, because lists
+     * wait for views and would take every free one. Further ones leave enough views to the lists.
+     */
+    Hold holdForWatches(Runnable release) {
+        Hold hold = new Hold(0, release);
+        synchronized (this) {
+            if (history.isEmpty() || hasAmpleCapacity()) {
+                history.add(hold);
+                return hold;
+            }
+        }
+        hold.close();
+        return hold;
     }
 
     /** Registers the view of a snapshot download, like {@link #hold}. */
@@ -80,20 +106,21 @@ public final class ClientViews {
 
     /** Returns true if many more views can be held before any is revoked to make space. */
     public synchronized boolean hasAmpleCapacity() {
-        return holds.size() + MIN_VIEWS < capacity() / 2;
+        return holds.size() + history.size() + MIN_VIEWS < capacity() / 2;
     }
 
     private synchronized boolean isExhausted() {
-        return holds.size() >= capacity();
+        return holds.size() + Math.max(0, history.size() - 1) >= capacity();
     }
 
     /** Revokes stalled views if they are in the way. Called by one thread, at least once a second. */
     public void poll(long now, boolean isVolumeFull) {
         List<Hold> open;
         Set<Hold> blockingDownloads;
+        boolean downloadWaits = isDownloadWaiting.getAsBoolean();
         synchronized (this) {
-            open = List.copyOf(holds);
-            blockingDownloads = downloads.size() < MAX_DOWNLOADS ? Set.of() : Set.copyOf(downloads);
+            open = Stream.concat(holds.stream(), history.stream()).toList();
+            blockingDownloads = downloadWaits ? Set.copyOf(downloads) : Set.of();
         }
         if (open.isEmpty()) {
             return;
@@ -187,6 +214,7 @@ public final class ClientViews {
                     synchronized (ClientViews.this) {
                         holds.remove(this);
                         downloads.remove(this);
+                        history.remove(this);
                     }
                 }
             }

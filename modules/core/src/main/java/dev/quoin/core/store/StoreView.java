@@ -289,6 +289,13 @@ public class StoreView implements AutoCloseable {
         return hold.isOpen();
     }
 
+    /** Like {@link #holdForClient}, for an unused view that watches read at their own pace. */
+    public final boolean holdForWatches(ClientViews limits) {
+        hold = limits.holdForWatches(view::close);
+        view = new RevocableView(view, hold);
+        return hold.isOpen();
+    }
+
     /**
      * Reports that the client sets the pace from now on. Until then, a held view only waits for this member's threads,
      * and never counts as stalled. Called at most once.

@@ -104,22 +104,25 @@ final class Delivery {
     EventChunk chunk(int begin, int end, SharedBuffers buffers) {
         List<ByteBuffer> parts = new ArrayList<>(1);
         long bytes = 0;
+        for (int i = begin; i < end; i++) {
+            bytes += encoded(i).length;
+        }
+        // The transports charge each watcher for the small parts of a large response, but only once for a large part.
+        int shortBelow = bytes < 2 * GATHERED ? SHARED_FROM : GATHERED;
         int at = begin;
         while (at < end) {
             int length = encoded(at).length;
             int next = at + 1;
-            while (next < end && isShort(at) && isShort(next) && length < GATHERED) {
+            while (next < end
+                    && encoded(at).length < shortBelow
+                    && encoded(next).length < shortBelow
+                    && length < GATHERED) {
                 length += encoded(next++).length;
             }
-            parts.add(next == at + 1 ? buffers.share(ByteBuffer.wrap(encoded(at))) : gathered(at, next, length));
-            bytes += length;
+            parts.add(buffers.share(next == at + 1 ? ByteBuffer.wrap(encoded(at)) : gathered(at, next, length)));
             at = next;
         }
         return new EventChunk(begin, end, bytes, parts);
-    }
-
-    private boolean isShort(int index) {
-        return encoded(index).length < SHARED_FROM;
     }
 
     private ByteBuffer gathered(int begin, int end, int length) {

@@ -75,11 +75,10 @@ final class RetainedHistory {
             return;
         }
         StoreView view = store.openHistory();
-        if (!view.holdForClient(store.clientViews())) {
+        if (!view.holdForWatches(store.clientViews())) {
             view.close();
             return;
         }
-        view.awaitClient();
         Retained retained = new Retained(view, through, clock.nanoTime());
         views.add(retained);
         reader.schedule(0, () -> {

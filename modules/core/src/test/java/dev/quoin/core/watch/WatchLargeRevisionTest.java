@@ -151,8 +151,14 @@ class WatchLargeRevisionTest {
         assertThat(stream.status()).isNull();
     }
 
-    @Test
-    void compactionBeforeResponseEndsNoCurrentWatch() {
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void compactionBeforeResponseEndsNoCurrentWatch(boolean listsHoldAllViews) {
+        int lists = listsHoldAllViews ? fixture.store.clientViews().capacity() : 0;
+        for (int i = 0; i < lists; i++) {
+            assertThat(fixture.store.openView().holdForClient(fixture.store.clientViews()))
+                    .isTrue();
+        }
         TestCall stream = fixture.stream();
         fixture.create(stream, key("quiet"));
         fixture.create(stream, everything().setPrevKv(true));

@@ -91,6 +91,8 @@ final class NodeAssembly implements AutoCloseable {
      */
     private static final Duration STOP_GRACE = Duration.ofMillis(300);
 
+    private static final long MAX_STOP_GRACE_MILLIS = 5000;
+
     /** Timeout for the leadership transfer. A healthy cluster needs a few milliseconds. */
     private static final long HAND_OVER_MILLIS = 700;
 
@@ -118,6 +120,8 @@ final class NodeAssembly implements AutoCloseable {
     private final Pages pages;
     private final ClientTransports clients;
     private final List<ClientTransports.Serving> transports;
+
+    private Duration stopGrace = STOP_GRACE;
 
     private NodeAssembly(
             NodeOptions options,
@@ -429,6 +433,12 @@ final class NodeAssembly implements AutoCloseable {
         return memberId;
     }
 
+    /** Announces the shutdown. An operator who accepts a delay also wants slow requests to finish at its end. */
+    void beginStop(Duration delay) {
+        stopGrace = Duration.ofMillis(Math.clamp(delay.toMillis(), STOP_GRACE.toMillis(), MAX_STOP_GRACE_MILLIS));
+        node.beginStop();
+    }
+
     /** Returns true if clients could use another member instead of this one. */
     boolean hasOtherMembers() {
         Membership members = node.consensus().membership();
@@ -484,7 +494,7 @@ final class NodeAssembly implements AutoCloseable {
         disk.close();
         handOver();
         node.endStreams();
-        transports.forEach(serving -> serving.transport().stop(STOP_GRACE));
+        transports.forEach(serving -> serving.transport().stop(stopGrace));
         opened.close();
     }
 

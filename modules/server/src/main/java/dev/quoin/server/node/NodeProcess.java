@@ -184,9 +184,11 @@ public final class NodeProcess {
         }
         awaitAny(removed, diverged, refused, signal.received());
         if (!addresses.isEmpty() && signal.isTermination() && delay.isPositive() && node.hasOtherMembers()) {
-            LOG.atInfo().addKeyValue("delay", delay).log("received signal; failing health checks before shutting down");
+            LOG.atInfo()
+                    .addKeyValue("delay", delay.toMillis() + "ms")
+                    .log("received signal; failing health checks before shutting down");
             ServiceManager.stopping();
-            node.node().beginStop();
+            node.beginStop(delay);
             CompletableFuture<Void> passed =
                     new CompletableFuture<Void>().completeOnTimeout(null, delay.toNanos(), TimeUnit.NANOSECONDS);
             awaitAny(removed, diverged, refused, passed);

@@ -103,6 +103,8 @@ class ClientOutcomesTest {
                 incident -> incident.fill().run(15_000).hangLog());
         observe("no other member runs", 2500, Incident::killOthers);
         observe("no other member runs", 6000, Incident::killOthers);
+        observe("stopping", 1000, Incident::beginStop);
+        observe("stopped", 1000, Incident::stop);
         for (int millis : List.of(2500, 6400, 11_400)) {
             observe("isolated", millis, Incident::isolate);
         }
@@ -188,6 +190,16 @@ class ClientOutcomesTest {
             for (int i = 0; i < 20; i++) {
                 leader.put("ballast", "x".repeat(1 << 20)).response();
             }
+            return this;
+        }
+
+        Incident beginStop() {
+            member.node().beginStop();
+            return this;
+        }
+
+        Incident stop() {
+            member.node().endStreams();
             return this;
         }
 

@@ -418,6 +418,21 @@ class SickMemberTest {
     }
 
     @Test
+    void lockWaiterOnStoppedMemberRetriesElsewhere() {
+        LockRequest.Builder lock = LockRequest.newBuilder().setName(KEY);
+        leader.call(EtcdMethods.LOCK_LOCK, lock.setLease(grant(1)).build()).response();
+        RecordedCall waiter =
+                follower.begin(EtcdMethods.LOCK_LOCK, lock.setLease(grant(2)).build(), Map.of());
+        cluster.run(Duration.ofSeconds(5));
+
+        follower.node().endStreams();
+        cluster.run(Duration.ofMillis(100));
+
+        assertThat(waiter.status()).isEqualTo(StatusCode.UNAVAILABLE);
+        assertThat(waiter.text()).isEqualTo(Referrals.TRY_ELSEWHERE);
+    }
+
+    @Test
     void lockWaiterThatIsolationEndedLeavesNoKey() {
         LockRequest.Builder lock = LockRequest.newBuilder().setName(KEY);
         leader.call(EtcdMethods.LOCK_LOCK, lock.setLease(grant(1)).build()).response();

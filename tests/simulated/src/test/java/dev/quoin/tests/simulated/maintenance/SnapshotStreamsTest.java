@@ -37,6 +37,23 @@ class SnapshotStreamsTest {
     }
 
     @Test
+    void pausedDownloadsContinueIfNoOtherWaits() {
+        try (NodeFixture fixture = new NodeFixture()) {
+            List<RecordedCall> paused = new ArrayList<>();
+            for (int i = 0; i < MAX; i++) {
+                paused.add(open(fixture));
+                paused.getLast().ready(false);
+            }
+            fixture.host.simulation().runFor(Duration.ofSeconds(10));
+
+            paused.forEach(call -> call.ready(true));
+
+            fixture.run("the end of the snapshots", () -> paused.stream().allMatch(RecordedCall::isEnded));
+            assertThat(paused).allMatch(RecordedCall::isOk);
+        }
+    }
+
+    @Test
     void stalledDownloadsDoNotAddUp() {
         try (NodeFixture fixture = new NodeFixture()) {
             for (int i = 0; i < 5 * MAX; i++) {

@@ -9,6 +9,7 @@ import dev.quoin.protocol.rpc.CompactionRequest;
 import dev.quoin.protocol.rpc.DeleteRangeRequest;
 import dev.quoin.protocol.rpc.PutRequest;
 import dev.quoin.protocol.rpc.PutResponse;
+import dev.quoin.protocol.rpc.TxnRequest;
 import dev.quoin.protocol.rpc.WatchCreateRequest;
 import dev.quoin.protocol.rpc.WatchRequest;
 import dev.quoin.protocol.rpc.WatchResponse;
@@ -25,9 +26,9 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests that watches that read their events get all of them, however large they are. */
@@ -47,18 +48,24 @@ class LargeEventsIT {
         clients.forEach(ApiClient::close);
     }
 
-    @Test
-    void watchersThatPauseShareTheMemoryOfTheirEvent() {
+    @ParameterizedTest
+    @CsvSource({"1, 2300000", "16, 50000"})
+    void watchersThatPauseShareTheMemoryOfTheirEvents(int keys, int bytes) {
         try (Node node = spec().flag("--max-request-bytes", "3000000").start();
                 ApiClient writer = node.client()) {
-            put(writer, "k", 2_300_000);
+            TxnRequest.Builder change = TxnRequest.newBuilder();
+            for (int i = 0; i < keys; i++) {
+                change.addSuccessBuilder().setRequestPut(put("k" + i, bytes));
+            }
+            writer.call(EtcdMethods.KV_TXN, change.build(), Message.class);
             List<Watch> watches = new ArrayList<>();
             for (int i = 0; i < WATCHERS; i++) {
-                watches.add(new Watch(node, WatchCreateRequest.newBuilder().setKey(PREFIX), 2));
+                watches.add(new Watch(
+                        node, WatchCreateRequest.newBuilder().setKey(PREFIX).setRangeEnd(END), 2 * keys));
             }
 
-            put(writer, "k", 2_300_000);
-            put(writer, "k", 2_300_000);
+            writer.call(EtcdMethods.KV_TXN, change.build(), Message.class);
+            writer.call(EtcdMethods.KV_TXN, change.build(), Message.class);
 
             for (List<Watch> half :
                     List.of(watches.subList(0, WATCHERS / 2), watches.subList(WATCHERS / 2, WATCHERS))) {
@@ -105,12 +112,15 @@ class LargeEventsIT {
         return NodeSpec.of(ServerProgram.underTest(), directory).flag("--memory", "224MiB");
     }
 
-    private static long put(ApiClient client, String key, int bytes) {
-        PutRequest put = PutRequest.newBuilder()
+    private static PutRequest put(String key, int bytes) {
+        return PutRequest.newBuilder()
                 .setKey(ByteString.copyFromUtf8(key))
                 .setValue(ByteString.copyFrom(new byte[bytes]))
                 .build();
-        return client.call(EtcdMethods.KV_PUT, put, PutResponse.class)
+    }
+
+    private static long put(ApiClient client, String key, int bytes) {
+        return client.call(EtcdMethods.KV_PUT, put(key, bytes), PutResponse.class)
                 .getHeader()
                 .getRevision();
     }
