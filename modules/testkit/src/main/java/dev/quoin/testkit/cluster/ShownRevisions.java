@@ -132,6 +132,8 @@ final class ShownRevisions {
                 Objects.requireNonNull(member.processKey()),
                 status.term(),
                 leader.running().status().membership(),
+                // The leader declines a removed member's calls as soon as its store has the removal, before the sync.
+                leader.storedMembership(),
                 world.root.headers(),
                 world.checks.ledger.store().auth().version());
     }
