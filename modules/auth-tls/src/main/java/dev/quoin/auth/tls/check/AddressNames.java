@@ -1,5 +1,6 @@
 package dev.quoin.auth.tls.check;
 
+import java.util.regex.Pattern;
 import java.io.IOException;
 import java.net.Inet4Address;
 import java.net.InetAddress;
@@ -28,6 +29,7 @@ import javax.naming.directory.InitialDirContext;
  */
 @SuppressWarnings("BanJNDI")
 record AddressNames(Path hosts, String nameServers) {
+    private static final Pattern SPACE = Pattern.compile("\\s+");
     private static final String TYPE = "PTR";
     /** Timeout of the first attempt, in milliseconds. It doubles for the second attempt. */
     private static final String TIMEOUT = "1000";
@@ -38,17 +40,20 @@ record AddressNames(Path hosts, String nameServers) {
         return new AddressNames(Path.of(System.getProperty("jdk.net.hosts.file", "/etc/hosts")), "");
     }
 
-    /** Returns true if any name of the address matches. Names are in lower case, without a trailing dot. Blocks. */
+    /**
+     * Returns true if any name that the resolver has for the address matches. Names are in lower case, without a
+     * trailing dot. Blocks while the name server is silent.
+     */
     boolean anyMatch(InetAddress address, Predicate<String> fits) {
-        return inHosts(address).anyMatch(fits)
-                || fits.test(plain(address.getCanonicalHostName()))
+        return fits.test(plain(address.getCanonicalHostName()))
                 || inDns(address).stream().anyMatch(fits);
     }
 
-    private Stream<String> inHosts(InetAddress address) {
+    /** Returns the names of the address in the hosts file, without using the network. */
+    Stream<String> inHosts(InetAddress address) {
         try {
             return Files.readAllLines(hosts, StandardCharsets.ISO_8859_1).stream()
-                    .map(line -> line.replaceFirst("#.*", "").strip().split("\\s+"))
+                    .map(line -> SPACE.split(line.split("#", 2)[0].strip()))
                     .filter(words -> isFor(words[0], address))
                     .flatMap(words -> Arrays.stream(words).skip(1))
                     .map(AddressNames::plain);

@@ -1,5 +1,8 @@
 package dev.quoin.auth.tls.check;
 
+import dev.quoin.api.host.Clock;
+import org.slf4j.LoggerFactory;
+import org.slf4j.Logger;
 import dev.quoin.api.host.Agent;
 import dev.quoin.api.host.Host;
 import dev.quoin.api.support.HostNames;
@@ -15,7 +18,7 @@ import java.util.concurrent.CompletionStage;
 /**
  * Checks the remote address of a connection against the hosts in its certificate, as etcd does. The certificate must
  * contain the address itself, a DNS name that resolves to the address, or a name that a reverse lookup of the address
- * returns. Lookups run on a dedicated thread. Thread-safe.
+ * returns. The hosts file is read first, by the caller, so a silent name server delays no member that is listed there. DNS lookups run on a dedicated thread. Thread-safe.
  */
 public final class RemoteAddressCheck implements AutoCloseable {
     /**
@@ -24,6 +27,12 @@ public final class RemoteAddressCheck implements AutoCloseable {
      */
     private static final int MAX_WAITING = 256;
 
+    /** A lookup that takes longer has probably waited for a silent name server. */
+    private static final long SLOW_NANOS = 2_000_000_000L;
+
+    private static final Logger LOG = LoggerFactory.getLogger(RemoteAddressCheck.class);
+
+    private final Clock clock;
     private final Agent lookups;
 
     private final AddressNames addresses;
@@ -35,6 +44,7 @@ public final class RemoteAddressCheck implements AutoCloseable {
 
     RemoteAddressCheck(Host host, AddressNames addresses) {
         this.addresses = addresses;
+        clock = host.clock();
         lookups = host.startAgent("tls-lookup", MAX_WAITING, () -> {});
     }
 
@@ -48,8 +58,11 @@ public final class RemoteAddressCheck implements AutoCloseable {
             return refused(
                     "x509: certificate is valid for " + texts(hosts.addresses()) + ", not " + remote.getHostAddress());
         }
+        if (addresses.inHosts(remote).anyMatch(own -> covers(hosts.names(), own))) {
+            return CompletableFuture.completedFuture(Optional.empty());
+        }
         CompletableFuture<Optional<String>> result = new CompletableFuture<>();
-        if (!lookups.offer(() -> result.complete(lookUp(hosts.names(), remote)))) {
+        if (!lookups.offer(() -> result.complete(timedLookUp(hosts.names(), remote)))) {
             return refused("too many pending DNS lookups");
         }
         return result;
@@ -59,29 +72,44 @@ public final class RemoteAddressCheck implements AutoCloseable {
         return CompletableFuture.completedFuture(Optional.of(why));
     }
 
+    /** Names DNS as the cause of a delay, because the remote member only sees a timeout. */
+    private Optional<String> timedLookUp(List<String> names, InetAddress remote) {
+        long start = clock.nanoTime();
+        Optional<String> refusal = lookUp(names, remote);
+        long nanos = clock.nanoTime() - start;
+        if (nanos > SLOW_NANOS) {
+            LOG.atWarn()
+                    .addKeyValue("remote-addr", remote.getHostAddress())
+                    .addKeyValue("dns-names", names)
+                    .addKeyValue("took", nanos / 1_000_000 + "ms")
+                    .log("slow DNS lookups delay a connection; check the name server, or add the address with one of"
+                            + " its certificate's names to /etc/hosts");
+        }
+        return refusal;
+    }
+
     private Optional<String> lookUp(List<String> names, InetAddress remote) {
+        String failure = "";
         for (String name : names) {
-            if (!name.startsWith("*.") && leadsTo(name, remote)) {
-                return Optional.empty();
+            try {
+                if (!name.startsWith("*.")
+                        && Arrays.asList(InetAddress.getAllByName(name)).contains(remote)) {
+                    return Optional.empty();
+                }
+            } catch (UnknownHostException e) {
+                failure = " (DNS lookup failed: " + e.getMessage() + ")";
             }
         }
-        if (addresses.anyMatch(remote, own -> names.stream().anyMatch(name -> covers(name, own)))) {
+        if (addresses.anyMatch(remote, own -> covers(names, own))) {
             return Optional.empty();
         }
         return Optional.of("tls: \"" + remote.getHostAddress() + "\" does not match any of DNSNames [\""
-                + String.join("\" \"", names) + "\"]");
+                + String.join("\" \"", names) + "\"]" + failure);
     }
 
-    private static boolean covers(String name, String own) {
-        return name.equals(own) || (name.startsWith("*.") && own.endsWith(name.substring(1)));
-    }
-
-    private static boolean leadsTo(String name, InetAddress remote) {
-        try {
-            return Arrays.asList(InetAddress.getAllByName(name)).contains(remote);
-        } catch (UnknownHostException e) {
-            return false;
-        }
+    private static boolean covers(List<String> names, String own) {
+        return names.stream()
+                .anyMatch(name -> name.equals(own) || (name.startsWith("*.") && own.endsWith(name.substring(1))));
     }
 
     private static String texts(List<InetAddress> addresses) {

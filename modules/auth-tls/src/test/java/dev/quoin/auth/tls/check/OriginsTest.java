@@ -50,8 +50,9 @@ final class OriginsTest {
     void rejectsOtherHostsWithGoErrorMessages() {
         assertThat(asked("192.0.2.1", "::1"))
                 .contains("x509: certificate is valid for 192.0.2.1, 0:0:0:0:0:0:0:1, not 127.0.0.1");
-        assertThat(asked("nobody.invalid", "*.else.invalid"))
-                .contains("tls: \"127.0.0.1\" does not match any of DNSNames [\"nobody.invalid\" \"*.else.invalid\"]");
+        assertThat(asked("nobody.invalid", "*.else.invalid").orElseThrow())
+                .startsWith("tls: \"127.0.0.1\" does not match any of DNSNames [\"nobody.invalid\" \"*.else.invalid\"]"
+                        + " (DNS lookup failed: nobody.invalid");
     }
 
     /** A pod that belongs to two Kubernetes services has two names, which DNS returns in varying order. */
@@ -79,9 +80,21 @@ final class OriginsTest {
         assertThat(asked(asking, "*.else.test")).isPresent();
     }
 
+    /** The simulation does not run the lookup thread here, as if it were waiting for a silent name server. */
+    @Test
+    void hostsFileDoesNotWaitForDnsLookups() throws Exception {
+        Path hosts = Files.writeString(directory.resolve("hosts"), "# comment\n\n192.0.2.1\tnode.invalid\n");
+        RemoteAddressCheck asking = new RemoteAddressCheck(host, new AddressNames(hosts, "dns://127.0.0.1:1"));
+        var certificate = authority.certificate("m").hosts("service.invalid", "node.invalid").issue().certificate();
+
+        assertThat(asking.check(certificate, InetAddress.ofLiteral("192.0.2.2")).toCompletableFuture()).isNotDone();
+        assertThat(asking.check(certificate, InetAddress.ofLiteral("192.0.2.1")).toCompletableFuture())
+                .isCompletedWithValue(Optional.empty());
+    }
+
     @Test
     void rejectsLookupsIfQueueIsFull() {
-        var certificate = authority.certificate("m").hosts("localhost").issue().certificate();
+        var certificate = authority.certificate("m").hosts("m.invalid").issue().certificate();
         CompletableFuture<Optional<String>> last = new CompletableFuture<>();
         for (int i = 0; i < 1_000; i++) {
             last = origins.check(certificate, InetAddress.ofLiteral("127.0.0.1"))
