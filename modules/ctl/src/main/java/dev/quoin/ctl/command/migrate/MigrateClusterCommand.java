@@ -18,6 +18,10 @@ import java.util.concurrent.TimeUnit;
 public final class MigrateClusterCommand {
     private static final long POLL_SECONDS = 1;
 
+    private static final String FILE_READERS = """
+            First turn off every tool that reads etcd's files. A job that copies member/snap/db will fail, and
+            Gardener's etcd-backup-restore deletes a data directory that it does not recognize.""";
+
     private MigrateClusterCommand() {}
 
     public static Command command() {
@@ -87,6 +91,10 @@ public final class MigrateClusterCommand {
             if (next == null) {
                 run.out().println("All members are " + wanted.text + ".");
                 return;
+            }
+            if (wanted == Program.QUOIN) {
+                run.out().println();
+                run.out().println(FILE_READERS);
             }
             Supervisor.Commands commands = wanted == Program.QUOIN
                     ? supervisor.toQuoin(discardV2 ? " --discard-v2-keys" : "")
