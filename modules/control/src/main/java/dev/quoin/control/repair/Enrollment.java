@@ -1,5 +1,6 @@
 package dev.quoin.control.repair;
 
+import java.util.function.BiPredicate;
 import dev.quoin.api.host.Agent;
 import dev.quoin.api.host.Clock;
 import dev.quoin.api.host.Host;
@@ -47,14 +48,18 @@ public final class Enrollment implements AutoCloseable {
 
     private final Clock clock;
     private final PeerTransport transport;
-    private final Applicant applicant;
+    private final Applicant configured;
+    private final BiPredicate<List<String>, List<String>> equal;
     private final Supplier<@Nullable String> obstacle;
-    private final RepairRequest request;
+    private final long newId;
     private final Agent agent;
     private final CompletableFuture<Verdict> result = new CompletableFuture<>();
 
     /** Stays true once set, so that a member that has lost its data never reports that it is new. */
     private volatile boolean existed;
+
+    /** The configured applicant, with the URLs that the last lists have registered for it. */
+    private Applicant applicant;
 
     /** The members in the last lists. The initial cluster may be out of date. */
     private List<KnownMember> learned = List.of();
@@ -73,15 +78,17 @@ public final class Enrollment implements AutoCloseable {
      *
      * @param transport a transport without an identity, which has not been started; close it after this object
      * @param obstacle returns a local reason why a repair must not begin now, or null
+     * @param equal compares lists of peer URLs whose texts differ; it may block
      */
-    public Enrollment(Host host, PeerTransport transport, Applicant applicant, Supplier<@Nullable String> obstacle) {
+    public Enrollment(Host host, PeerTransport transport, Applicant applicant, Supplier<@Nullable String> obstacle,
+            BiPredicate<List<String>, List<String>> equal) {
         this.clock = host.clock();
         this.transport = transport;
         this.applicant = applicant;
+        this.configured = applicant;
+        this.equal = equal;
         this.obstacle = obstacle;
-        long newId = host.random("member-id").nextLong(1, Long.MAX_VALUE);
-        long formerId = applicant.former() == null ? 0 : applicant.former().memberId();
-        request = new RepairRequest(newId, formerId, applicant.peerUrls(), applicant.reason());
+        newId = host.random("member-id").nextLong(1, Long.MAX_VALUE);
         heardLeaderAt = clock.nanoTime();
         agent = host.startAgent("enrollment", INBOX, () -> {});
         agent.offer(this::poll);
@@ -96,11 +103,17 @@ public final class Enrollment implements AutoCloseable {
         Stream<KnownMember> peers = Stream.concat(learned.stream(), applicant.others().stream());
         askAll(peers.flatMap(peer -> PeerDirectory.urls(peer).stream()), MembersRpc::query, lists -> {
             responses = lists;
+            applicant = configured.withRegisteredUrls(evidence(null, null).lists().values(), equal);
             askAll(members(), VersionRpc::query, reported -> {
                 versions = reported;
                 act(evidence(null, obstacle.get()));
             });
         });
+    }
+
+    private RepairRequest request() {
+        MemberIdentity former = applicant.former();
+        return new RepairRequest(newId, former == null ? 0 : former.memberId(), applicant.peerUrls(), applicant.reason());
     }
 
     private Stream<URI> members() {
@@ -122,7 +135,7 @@ public final class Enrollment implements AutoCloseable {
                     .toList();
         }
         switch (AdmissionRules.decide(round)) {
-            case Verdict.Repair _ -> askAll(members(), request::send, this::onRepairResponses);
+            case Verdict.Repair _ -> askAll(members(), request()::send, this::onRepairResponses);
             case Verdict.Wait wait when wait.cause() == Verdict.Cause.DUPLICATE_PROCESS -> standBy(wait.reason());
             case Verdict.Wait wait -> retry(wait);
             case Verdict verdict -> result.complete(verdict);

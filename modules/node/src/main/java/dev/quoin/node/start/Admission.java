@@ -1,5 +1,6 @@
 package dev.quoin.node.start;
 
+import java.util.function.BiPredicate;
 import dev.quoin.api.config.ConfigException;
 import dev.quoin.api.consensus.Bootstrap;
 import dev.quoin.api.host.Host;
@@ -32,8 +33,10 @@ public final class Admission implements AutoCloseable {
      *
      * @param transports supplies a transport without an identity; this class closes it
      * @param repair the state of automatic repair, or null if it is off
+     * @param equal compares lists of peer URLs whose texts differ; it may block
      */
-    public Admission(Applicant applicant, Host host, Supplier<PeerTransport> transports, @Nullable RepairState repair) {
+    public Admission(Applicant applicant, Host host, Supplier<PeerTransport> transports, @Nullable RepairState repair,
+            BiPredicate<List<String>, List<String>> equal) {
         this.applicant = applicant;
         if (applicant.others().isEmpty()) {
             // There is no peer to ask, and opening a transport would delay the start.
@@ -44,7 +47,7 @@ public final class Admission implements AutoCloseable {
         transport = transports.get();
         try {
             enrollment = new Enrollment(
-                    host, transport, applicant, () -> repair == null ? null : repair.files.lackOfSpace());
+                    host, transport, applicant, () -> repair == null ? null : repair.files.lackOfSpace(), equal);
             result = enrollment.result();
         } catch (RuntimeException | Error e) {
             transport.close();

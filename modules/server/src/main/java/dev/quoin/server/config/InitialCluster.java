@@ -6,7 +6,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
@@ -40,20 +39,22 @@ public record InitialCluster(Map<String, List<URI>> members, String token) {
     }
 
     /**
-     * Checks the member list for a new cluster. The named member must be listed with exactly its advertised URLs, and
-     * no URL may be duplicated.
+     * Checks the member list for a new cluster. The named member must be listed with URLs that are equal to its
+     * advertised ones, and no URL may be duplicated.
      */
-    public void checkNew(String name, List<URI> advertised) {
+    public void checkNew(String name, List<URI> advertised, UrlEquality equality) {
         List<URI> own = own(name);
-        missing(
-                own,
-                advertised,
-                u -> "--initial-cluster has " + name + "=" + u + " but missing from --initial-advertise-peer-urls="
-                        + join(advertised));
-        missing(
-                advertised,
-                own,
-                u -> "--initial-advertise-peer-urls has " + u + " but missing from --initial-cluster=" + this);
+        URI unadvertised = equality.missing(own, advertised);
+        if (unadvertised != null) {
+            throw new ConfigException("--initial-cluster has " + name + "=" + unadvertised
+                    + " but missing from --initial-advertise-peer-urls=" + join(advertised)
+                    + equality.lookupFailures());
+        }
+        URI unlisted = equality.missing(advertised, own);
+        if (unlisted != null) {
+            throw new ConfigException("--initial-advertise-peer-urls has " + unlisted
+                    + " but missing from --initial-cluster=" + this + equality.lookupFailures());
+        }
         checkDuplicates();
     }
 
@@ -81,12 +82,6 @@ public record InitialCluster(Map<String, List<URI>> members, String token) {
         if (hasDuplicates()) {
             throw new ConfigException("initial cluster " + this + " has duplicate url");
         }
-    }
-
-    private static void missing(List<URI> from, List<URI> in, Function<URI, String> message) {
-        from.stream().filter(url -> !in.contains(url)).findFirst().ifPresent(url -> {
-            throw new ConfigException(message.apply(url));
-        });
     }
 
     private static String join(List<URI> urls) {

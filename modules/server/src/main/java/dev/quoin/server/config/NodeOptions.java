@@ -240,12 +240,12 @@ public record NodeOptions(
      *
      * @throws ConfigException naming the conflict
      */
-    public void checkBootstrap() {
+    public void checkBootstrap(UrlEquality equality) {
         // Discovery has already matched this member's advertised URLs by address.
         if (joining.existing || joining.source != null) {
             joining.cluster.checkJoin(identity.name);
         } else {
-            joining.cluster.checkNew(identity.name, urls.advertisePeer());
+            joining.cluster.checkNew(identity.name, urls.advertisePeer(), equality);
         }
     }
 

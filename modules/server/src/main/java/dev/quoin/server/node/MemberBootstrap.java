@@ -1,5 +1,7 @@
 package dev.quoin.server.node;
 
+import dev.quoin.api.config.ConfigException;
+import dev.quoin.server.config.UrlEquality;
 import dev.quoin.api.host.Host;
 import dev.quoin.api.peer.PeerTransport;
 import dev.quoin.control.admission.Applicant;
@@ -37,13 +39,14 @@ record MemberBootstrap(
     }
 
     BootstrapPlan plan(Applicant applicant) {
+        UrlEquality equality = UrlEquality.retrying();
         if (repair == null || applicant.state() == State.NEW) {
-            options.checkBootstrap();
+            options.checkBootstrap(equality);
         }
         // A member without peers does not wait, so a signal need not interrupt it.
         CompletableFuture<?> stop =
                 repair == null || applicant.others().isEmpty() ? new CompletableFuture<>() : repair.stopSignal;
-        Admission admission = new Admission(applicant, host, transports, repairState());
+        Admission admission = new Admission(applicant, host, transports, repairState(), equality::areEqualTexts);
         try (admission) {
             CompletableFuture.anyOf(admission.result(), stop).join();
             if (stop.isDone()) {
@@ -52,7 +55,13 @@ record MemberBootstrap(
         } catch (CompletionException e) {
             throw e.getCause() instanceof RuntimeException cause ? cause : e;
         }
-        return admission.plan();
+        try {
+            return admission.plan();
+        } catch (ConfigException e) {
+            throw equality.lookupFailures().isEmpty()
+                    ? e
+                    : new ConfigException(e.getMessage() + equality.lookupFailures());
+        }
     }
 
     private @Nullable RepairState repairState() {

@@ -1,5 +1,6 @@
 package dev.quoin.server.node;
 
+import dev.quoin.server.config.UrlEquality;
 import dev.quoin.api.auth.AuthContext;
 import dev.quoin.api.auth.Authenticator;
 import dev.quoin.api.config.ConfigException;
@@ -28,7 +29,7 @@ import java.util.Optional;
 
 /**
  * Runs the startup checks in the same order and with the same messages as a real start. It reads the configured files
- * and the data directory, but does not write to them or use the network. It also completes TLS handshakes in memory,
+ * and the data directory, but does not write to them. It uses the network only to resolve peer URLs whose texts differ. It also completes TLS handshakes in memory,
  * which a start omits to save time.
  */
 final class StartCheck {
@@ -111,7 +112,7 @@ final class StartCheck {
             MemberHome.requireSame(options, member.get());
         } else {
             MemberHome.requireNoFormerMember(options);
-            options.checkBootstrap();
+            options.checkBootstrap(UrlEquality.withoutRetries());
         }
         Path log = options.identity().walDir();
         if (log != null) {

@@ -1,5 +1,6 @@
 package dev.quoin.server.node;
 
+import dev.quoin.server.config.UrlEquality;
 import dev.quoin.api.auth.Authenticator;
 import dev.quoin.api.auth.TlsMaterial;
 import dev.quoin.api.config.ConfigException;
@@ -126,7 +127,8 @@ final class StartupImport {
         if (members.size() == 1 || urls.isEmpty() || urls.stream().anyMatch(url -> isVerifiable(url, tls))) {
             return;
         }
-        if (urls.stream().anyMatch(advertised::contains)) {
+        UrlEquality equality = UrlEquality.withoutRetries();
+        if (urls.stream().anyMatch(url -> equality.missing(List.of(url), advertised) == null)) {
             LOG.atWarn()
                     .addKeyValue("urls", urls)
                     .log("the peer certificate fits no registered URL; unless a proxy terminates TLS there,"

@@ -129,7 +129,7 @@ class NodeOptionsTest {
     void rejectsInvalidBootstrapOptions(String arguments, String message) {
         NodeOptions options = options(arguments);
         assertThatExceptionOfType(ConfigException.class)
-                .isThrownBy(options::checkBootstrap)
+                .isThrownBy(() -> options.checkBootstrap(UrlEquality.withoutRetries()))
                 .withMessageContaining(message);
     }
 
@@ -137,14 +137,14 @@ class NodeOptionsTest {
     void aClusterMayHaveSeveralMembers() {
         NodeOptions options =
                 options("--initial-cluster=default=http://localhost:2380,b=http://localhost:3,a=http://localhost:4");
-        options.checkBootstrap();
+        options.checkBootstrap(UrlEquality.withoutRetries());
         assertThat(options.joining().cluster().members())
                 .containsOnlyKeys("default", "a", "b")
                 .containsEntry("a", List.of(URI.create("http://localhost:4")))
                 .containsEntry("b", List.of(URI.create("http://localhost:3")));
         // A joining member is identified by the URLs with which it was added.
         options("--initial-cluster-state=existing --initial-cluster=default=http://localhost:9")
-                .checkBootstrap();
+                .checkBootstrap(UrlEquality.withoutRetries());
     }
 
     @Test

@@ -213,7 +213,7 @@ class SettingsTest {
                           http://127.0.0.1:1,
                           http://127.0.0.1:2
                         """)).node());
-        options.checkBootstrap();
+        options.checkBootstrap(UrlEquality.withoutRetries());
         assertThat(options.joining().cluster()).hasToString("m1=http://10.0.0.1:2380,m2=http://10.0.0.2:2380");
         assertThat(options.urls().metrics()).hasSize(2);
     }

@@ -1,5 +1,6 @@
 package dev.quoin.server.utl;
 
+import dev.quoin.server.config.UrlEquality;
 import dev.quoin.api.consensus.ConsensusCapability;
 import dev.quoin.api.consensus.ConsensusProvider;
 import dev.quoin.api.consensus.LogSeed;
@@ -52,7 +53,7 @@ record NewCluster(InitialMembers founders, MemberIdentity identity, Path dataDir
         String cluster = given.text("initial-cluster");
         InitialCluster initial =
                 InitialCluster.parse(cluster.isEmpty() ? name + "=http://localhost:2380" : cluster, token);
-        initial.checkNew(name, Urls.parse("initial-advertise-peer-urls", given.texts("initial-advertise-peer-urls")));
+        initial.checkNew(name, Urls.parse("initial-advertise-peer-urls", given.texts("initial-advertise-peer-urls")), UrlEquality.retrying());
         InitialMembers founders = new InitialMembers(initial.texts(), token);
         Path dataDir = Objects.requireNonNullElse(given.path("data-dir"), Path.of(name + ".quoin"));
         return new NewCluster(founders, founders.identity(name), dataDir, bumpRevision);

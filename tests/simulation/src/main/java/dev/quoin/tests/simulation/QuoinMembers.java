@@ -320,7 +320,7 @@ public final class QuoinMembers implements MemberFactory {
                 state,
                 null,
                 "the disk is empty");
-        return new Enrollment(host, transport, applicant, () -> null).result();
+        return new Enrollment(host, transport, applicant, () -> null, List::equals).result();
     }
 
     @Override
