@@ -1,5 +1,10 @@
 package dev.quoin.api.support;
 
+import java.util.Locale;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
 import java.net.InetAddress;
 import java.net.Socket;
 import java.security.GeneralSecurityException;
@@ -37,33 +42,82 @@ import org.jspecify.annotations.Nullable;
  * signatures and host names in the common name.
  */
 public final class EtcdTrust extends X509ExtendedTrustManager {
+    /** Is part of the message of each refusal that {@link #acceptingLegacy} would waive. */
+    public static final String LEGACY_REMEDY = "this form is outdated: issue it again, or set --tls-accept-legacy";
+
     private static final String SERVER_AUTH = "1.3.6.1.5.5.7.3.1";
     private static final String CLIENT_AUTH = "1.3.6.1.5.5.7.3.2";
     private static final String UNKNOWN_AUTHORITY = "x509: certificate signed by unknown authority";
     private static final int MAX_INTERMEDIATES = 10;
+    private static final int MAX_WARNINGS = 1000;
+
+    /** Matches the most specific common name in RFC 2253 form, if it has only the characters of a host name. */
+    private static final Pattern COMMON_NAME = Pattern.compile("(?:(?!CN=)(?:\\\\.|[^\\\\,+])*+[,+])*+CN=([\\w.*-]+)(?:[,+].*)?");
 
     private final List<X509Certificate> authorities;
 
+    /** Receives the warnings about outdated forms, or is null if those are refused. */
+    private final @Nullable Consumer<String> legacyWarnings;
+
+    private final Set<X500Principal> warned = ConcurrentHashMap.newKeySet();
+
     /** Trusts the given certificates, and those that they have certified. */
     public EtcdTrust(List<X509Certificate> authorities) {
+        this(authorities, null);
+    }
+
+    private EtcdTrust(List<X509Certificate> authorities, @Nullable Consumer<String> legacyWarnings) {
         this.authorities = List.copyOf(authorities);
+        this.legacyWarnings = legacyWarnings;
+    }
+
+    /**
+     * Returns a trust manager that also accepts outdated forms that etcd refuses, such as SHA-1 signatures and a host
+     * name in the common name. Signatures, validity periods, key usages, path lengths and name constraints still apply.
+     *
+     * @param warnings receives one line for each subject with an outdated certificate; any thread may call it
+     */
+    public static EtcdTrust acceptingLegacy(List<X509Certificate> authorities, Consumer<String> warnings) {
+        return new EtcdTrust(authorities, warnings);
     }
 
     private void verify(X509Certificate[] chain, String purpose) throws CertificateException {
+        verify(chain, purpose, null, null);
+    }
+
+    /** Also verifies the server's name if the connection asks for endpoint identification, as the JDK does. */
+    private void verify(
+            X509Certificate[] chain, String purpose, @Nullable SSLParameters connection, @Nullable String peer)
+            throws CertificateException {
         if (chain.length == 0) {
             throw new CertificateException("tls: no certificate was presented");
         }
+        GoPathRules rules = new GoPathRules(purpose, legacyWarnings != null);
+        String identification = connection == null ? null : connection.getEndpointIdentificationAlgorithm();
         try {
-            requirePath(List.of(chain), new GoPathRules(purpose));
+            List<X509Certificate> path = requirePath(List.of(chain), rules);
+            if (identification != null && !identification.isEmpty()) {
+                requireHost(path, peer, rules);
+            }
         } catch (GeneralSecurityException e) {
             throw refusal(String.valueOf(e.getMessage()), chain[0], e);
         }
+        rules.waived().ifPresent(form -> warn(chain[0].getSubjectX500Principal(), form));
     }
 
-    private void requirePath(List<X509Certificate> chain, GoPathRules rules) throws GeneralSecurityException {
+    private void warn(X500Principal subject, String form) {
+        if (legacyWarnings != null && warned.size() < MAX_WARNINGS && warned.add(subject)) {
+            legacyWarnings.accept(printable(
+                    "accepted an outdated certificate, which should be issued again: " + form + " (" + subject + ")"));
+        }
+    }
+
+    /** Returns a valid path from the leaf to a trusted certificate, including both. */
+    private List<X509Certificate> requirePath(List<X509Certificate> chain, GoPathRules rules)
+            throws GeneralSecurityException {
         rules.checkPresented(chain);
         if (authorities.contains(chain.getFirst())) {
-            return;
+            return List.of(chain.getFirst());
         }
         Set<X500Principal> issuers =
                 chain.stream().map(X509Certificate::getIssuerX500Principal).collect(Collectors.toSet());
@@ -71,8 +125,9 @@ public final class EtcdTrust extends X509ExtendedTrustManager {
         for (X509Certificate authority : authorities) {
             if (issuers.contains(authority.getSubjectX500Principal())) {
                 try {
-                    rules.checkValidated(authority, path(chain, authority, rules));
-                    return;
+                    List<X509Certificate> path = path(chain, authority, rules);
+                    rules.checkValidated(authority, path);
+                    return Stream.concat(path.stream(), Stream.of(authority)).toList();
                 } catch (CertPathValidatorException e) {
                     failure = e;
                 } catch (CertPathBuilderException e) {
@@ -134,33 +189,45 @@ public final class EtcdTrust extends X509ExtendedTrustManager {
         return new CertPathValidatorException(UNKNOWN_AUTHORITY);
     }
 
-    /** Verifies the server's name if the connection asks for endpoint identification, as the JDK does. */
-    private static void requireHost(X509Certificate leaf, SSLParameters connection, @Nullable String peer)
-            throws CertificateException {
-        String identification = connection.getEndpointIdentificationAlgorithm();
-        if (identification == null || identification.isEmpty()) {
-            return;
-        }
+    private static void requireHost(List<X509Certificate> path, @Nullable String peer, GoPathRules rules)
+            throws CertPathValidatorException {
         if (peer == null) {
-            throw refusal("the server's host name is unknown", leaf, null);
+            throw new CertPathValidatorException("the server's host name is unknown");
         }
         // grpc-java leaves the port in the host if it cannot parse the name.
         String host = peer.replaceFirst("^([^:]+):\\d+$", "$1");
-        HostNames all = HostNames.of(leaf);
-        if (!all.cover(host)) {
-            String valid = Stream.concat(
-                            all.addresses().stream().map(InetAddress::getHostAddress), all.names().stream())
-                    .collect(Collectors.joining(", "));
-            throw refusal(
-                    "x509: certificate is valid for " + (all.isEmpty() ? "no host" : valid) + ", not " + host,
-                    leaf,
-                    null);
+        HostNames all = HostNames.of(path.getFirst());
+        if (all.cover(host)) {
+            return;
         }
+        String valid = Stream.concat(all.addresses().stream().map(InetAddress::getHostAddress), all.names().stream())
+                .collect(Collectors.joining(", "));
+        String mismatch = "x509: certificate is valid for " + (all.isEmpty() ? "no host" : valid) + ", not " + host;
+        List<String> legacy = legacyNames(path.getFirst(), all).stream()
+                .filter(name -> path.stream().skip(1).allMatch(issuer -> NameConstraints.permitHost(issuer, name)))
+                .toList();
+        if (!new HostNames(List.of(), legacy).cover(host)) {
+            throw new CertPathValidatorException(mismatch);
+        }
+        rules.outdated(mismatch + (all.names().isEmpty() ? ", which is only in the common name" : ""));
     }
 
-    private static CertificateException refusal(String reason, X509Certificate leaf, @Nullable Throwable cause) {
+    /** Returns the DNS names without a trailing dot, or the common name if there are none, as the JDK does. */
+    private static List<String> legacyNames(X509Certificate leaf, HostNames hosts) {
+        Matcher common = COMMON_NAME.matcher(leaf.getSubjectX500Principal().getName());
+        List<String> names = hosts.names().isEmpty() && common.matches() ? List.of(common.group(1)) : hosts.names();
+        return names.stream()
+                .map(name -> name.toLowerCase(Locale.ROOT).replaceFirst("\\.$", ""))
+                .toList();
+    }
+
+    private static CertificateException refusal(String reason, X509Certificate leaf, Throwable cause) {
         String message = "tls: failed to verify certificate: " + reason + " (" + leaf.getSubjectX500Principal() + ")";
-        return new CertificateException(message.replaceAll("\\p{Cntrl}", " "), cause);
+        return new CertificateException(printable(message), cause);
+    }
+
+    private static String printable(String message) {
+        return message.replaceAll("\\p{Cntrl}", " ");
     }
 
     @Override
@@ -188,19 +255,21 @@ public final class EtcdTrust extends X509ExtendedTrustManager {
     @Override
     public void checkServerTrusted(X509Certificate[] chain, String type, @Nullable Socket socket)
             throws CertificateException {
-        verify(chain, SERVER_AUTH);
         if (socket instanceof SSLSocket secure) {
             SSLSession session = secure.getHandshakeSession();
-            requireHost(chain[0], secure.getSSLParameters(), session == null ? null : session.getPeerHost());
+            verify(chain, SERVER_AUTH, secure.getSSLParameters(), session == null ? null : session.getPeerHost());
+        } else {
+            verify(chain, SERVER_AUTH);
         }
     }
 
     @Override
     public void checkServerTrusted(X509Certificate[] chain, String type, @Nullable SSLEngine engine)
             throws CertificateException {
-        verify(chain, SERVER_AUTH);
         if (engine != null) {
-            requireHost(chain[0], engine.getSSLParameters(), engine.getPeerHost());
+            verify(chain, SERVER_AUTH, engine.getSSLParameters(), engine.getPeerHost());
+        } else {
+            verify(chain, SERVER_AUTH);
         }
     }
 

@@ -1,5 +1,6 @@
 package dev.quoin.api.support;
 
+import java.security.interfaces.DSAPublicKey;
 import java.io.IOException;
 import java.security.AlgorithmParameters;
 import java.security.GeneralSecurityException;
@@ -31,6 +32,9 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>An instance serves one verification on one thread. The path builder searches from the leaf, and clones the
  * instance at each step, so a violation ends only one branch of the search.
+ *
+ * <p>Some rules only reject an outdated form, and can be waived. The others decide whether a CA has the authority to
+ * certify a name, and always apply.
  */
 final class GoPathRules extends PKIXCertPathChecker {
     private static final String ANY_PURPOSE = "2.5.29.37.0";
@@ -48,21 +52,49 @@ final class GoPathRules extends PKIXCertPathChecker {
 
     private static final Pattern SIGNATURE = Pattern.compile("SHA(256|384|512)with(RSA|ECDSA)|Ed25519");
 
+    /** Excludes MD2 and MD5, with which a signature can be forged. */
+    private static final Pattern LEGACY_SIGNATURE = Pattern.compile("SHA[-/0-9]+with(RSA|ECDSA|DSA)|RSASSA-PSS|Ed448");
+
     /** The state that all clones share. */
     private static final class Search {
         int steps;
 
         @Nullable
         CertPathValidatorException violation;
+
+        @Nullable
+        String waived;
     }
 
     private final String purpose;
+    private final boolean acceptsLegacy;
     private final Search search = new Search();
     private List<X509Certificate> branch = List.of();
 
     /** Creates the rules for an extended key usage, which every certificate on the path must permit. */
-    GoPathRules(String purpose) {
+    GoPathRules(String purpose, boolean acceptsLegacy) {
         this.purpose = purpose;
+        this.acceptsLegacy = acceptsLegacy;
+    }
+
+    /** Returns the first outdated form that was accepted. */
+    Optional<String> waived() {
+        return Optional.ofNullable(search.waived);
+    }
+
+    /** Refuses an outdated form, unless such forms are accepted. */
+    void outdated(String violation) throws CertPathValidatorException {
+        if (!acceptsLegacy) {
+            throw new CertPathValidatorException(violation + "; " + EtcdTrust.LEGACY_REMEDY);
+        }
+        search.waived = waived().orElse(violation);
+    }
+
+    private void requireCurrent(boolean condition, String violation, X509Certificate culprit)
+            throws CertPathValidatorException {
+        if (!condition) {
+            outdated("x509: " + violation + ": " + culprit.getSubjectX500Principal());
+        }
     }
 
     /** Returns the first violation that the search met. */
@@ -107,8 +139,8 @@ final class GoPathRules extends PKIXCertPathChecker {
     /** Checks the leaf, and the properties that Go requires even of certificates outside the path. */
     void checkPresented(List<X509Certificate> chain) throws CertPathValidatorException {
         for (X509Certificate certificate : chain) {
-            require(certificate.getSerialNumber().signum() >= 0, "negative serial number", certificate);
-            require(
+            requireCurrent(certificate.getSerialNumber().signum() >= 0, "negative serial number", certificate);
+            requireCurrent(
                     !(certificate.getPublicKey() instanceof RSAPublicKey rsa)
                             || rsa.getModulus().bitLength() <= MAX_RSA_BITS,
                     "RSA key larger than " + MAX_RSA_BITS + " bits",
@@ -121,7 +153,8 @@ final class GoPathRules extends PKIXCertPathChecker {
     private void checkIssuer(X509Certificate issuer, List<X509Certificate> path) throws CertPathValidatorException {
         checkCertificate(issuer);
         X509Certificate child = path.getLast();
-        require(
+        require(child.getIssuerX500Principal().equals(issuer.getSubjectX500Principal()), "certificate signed by unknown authority", child);
+        requireCurrent(
                 Arrays.equals(
                         child.getIssuerX500Principal().getEncoded(),
                         issuer.getSubjectX500Principal().getEncoded()),
@@ -131,10 +164,11 @@ final class GoPathRules extends PKIXCertPathChecker {
                 path.stream().noneMatch(below -> isSameEntity(below, issuer)),
                 "certificate signed by unknown authority",
                 child);
-        require(
-                hasSecureSignature(child),
-                "insecure or unsupported signature algorithm " + child.getSigAlgName(),
-                child);
+        if (!hasSecureSignature(child)) {
+            String violation = "insecure or unsupported signature algorithm " + child.getSigAlgName();
+            require(LEGACY_SIGNATURE.matcher(child.getSigAlgName()).matches(), violation, child);
+            requireCurrent(false, violation, child);
+        }
         if (issuer.getVersion() >= 3) {
             boolean[] usage = issuer.getKeyUsage();
             require(
@@ -181,8 +215,9 @@ final class GoPathRules extends PKIXCertPathChecker {
                                         || !AlternativeNames.of(certificate).isEmpty())),
                 "unhandled critical extension",
                 certificate);
-        require(certificate.getSerialNumber().signum() >= 0, "negative serial number", certificate);
-        require(isSupported(certificate.getPublicKey()), "unsupported public key", certificate);
+        requireCurrent(certificate.getSerialNumber().signum() >= 0, "negative serial number", certificate);
+        require(isStrong(certificate.getPublicKey()), "unsupported public key", certificate);
+        requireCurrent(isSupported(certificate.getPublicKey()), "unsupported public key", certificate);
         require(permitsPurpose(certificate), "certificate specifies an incompatible key usage", certificate);
     }
 
@@ -203,10 +238,17 @@ final class GoPathRules extends PKIXCertPathChecker {
                         other.getExtensionValue(AlternativeNames.EXTENSION));
     }
 
+    private static boolean isStrong(PublicKey key) {
+        return switch (key) {
+            case RSAPublicKey rsa -> rsa.getModulus().bitLength() >= MIN_RSA_BITS;
+            case DSAPublicKey dsa -> dsa.getParams() != null && dsa.getParams().getP().bitLength() >= MIN_RSA_BITS;
+            default -> key instanceof ECPublicKey || key instanceof EdECPublicKey;
+        };
+    }
+
     private static boolean isSupported(PublicKey key) {
         return switch (key) {
-            case RSAPublicKey rsa ->
-                rsa.getAlgorithm().equals("RSA") && rsa.getModulus().bitLength() >= MIN_RSA_BITS;
+            case RSAPublicKey rsa -> rsa.getAlgorithm().equals("RSA");
             case ECPublicKey curve -> true;
             case EdECPublicKey edwards -> edwards.getParams().getName().equals("Ed25519");
             default -> false;

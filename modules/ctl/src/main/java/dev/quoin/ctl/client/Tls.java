@@ -53,9 +53,11 @@ final class Tls {
         if (config.skipVerify()) {
             return new InsecureTrustManager();
         }
-        return new EtcdTrust(
-                config.caFile().isEmpty()
-                        ? List.of(Trust.system().getAcceptedIssuers())
-                        : Pem.certificates(config.caFile()));
+        List<X509Certificate> authorities = config.caFile().isEmpty()
+                ? List.of(Trust.system().getAcceptedIssuers())
+                : Pem.certificates(config.caFile());
+        return config.acceptsLegacy()
+                ? EtcdTrust.acceptingLegacy(authorities, warning -> System.err.println("Warning: " + warning))
+                : new EtcdTrust(authorities);
     }
 }

@@ -72,7 +72,8 @@ public final class ConfigReader {
                 flags.text("cacert"),
                 flags.on("insecure-discovery") ? "" : flags.text("discovery-srv"),
                 flags.on("insecure-transport"),
-                flags.on("insecure-skip-tls-verify"));
+                flags.on("insecure-skip-tls-verify"),
+ flags.on("tls-accept-legacy"));
     }
 
     private static Credentials credentials(Flags flags) {

@@ -1,5 +1,10 @@
 package dev.quoin.server.node;
 
+import java.security.NoSuchAlgorithmException;
+import javax.net.ssl.SSLParameters;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLEngine;
+import java.nio.file.Files;
 import dev.quoin.api.auth.Authenticator;
 import dev.quoin.api.auth.Authenticator.Listener;
 import dev.quoin.api.auth.ClientCertificates;
@@ -31,6 +36,7 @@ import org.slf4j.LoggerFactory;
 /** Tests the TLS material of the listeners that have a TLS URL, for reloads and for {@code config --check}. */
 final class ListenerTlsCheck implements TlsCheck {
     private static final String AUTHORITY_KEY_ID = "2.5.29.35";
+    private static final String OTHER_HOSTS = "its subject alternative names do not cover ";
     private static final String OVERRIDE = "; a restart loads it regardless";
 
     private final NodeOptions options;
@@ -68,7 +74,7 @@ final class ListenerTlsCheck implements TlsCheck {
             if (missesAll(material, advertised)
                     && !missesAll(kept, advertised)
                     && clientRejection(kept).isEmpty()) {
-                throw new SSLException("its subject alternative names do not cover " + advertised + OVERRIDE);
+                throw new SSLException(OTHER_HOSTS + advertised + OVERRIDE);
             }
         }
         if (warning.isPresent()) {
@@ -89,7 +95,7 @@ final class ListenerTlsCheck implements TlsCheck {
                 if (material.isPresent()) {
                     check(listener, material.get())
                             .or(() -> listener == Listener.CLIENT ? brokenChain(material.get()) : Optional.empty())
-                            .ifPresent(warnings::add);
+                            .ifPresent(warning -> report(listener, material.get(), warning, warnings));
                 }
             } catch (SSLException e) {
                 String reason = String.valueOf(e.getMessage());
@@ -102,6 +108,31 @@ final class ListenerTlsCheck implements TlsCheck {
             }
         }
         return warnings;
+    }
+
+    /**
+     * Fails if every peer would refuse the certificate, whatever its CAs and allowed names. Whether a member with data
+     * has peers is not known here, because the store may be in use.
+     */
+    private void report(Listener listener, TlsMaterial material, String warning, List<String> warnings) {
+        boolean mayHavePeers = options.joining().cluster().members().size() > 1
+                || options.joining().source() != null
+                || Files.exists(options.identity().dataDir().resolve("member"));
+        if (listener == Listener.PEER && mayHavePeers && (warning.contains(EtcdTrust.LEGACY_REMEDY) || warning.contains(OTHER_HOSTS) || isUnusable(material))) {
+            throw new ConfigException(warning);
+        }
+        warnings.add(warning);
+    }
+
+    /** Returns true if the leaf is invalid even if it is trusted directly, for example because it has expired. */
+    private static boolean isUnusable(TlsMaterial material) {
+        X509Certificate leaf = material.own().chain().getFirst();
+        if (material.servers().getAcceptedIssuers().length == 0) {
+            return false;
+        }
+        return failure(material, leaf)
+                .filter(reason -> !reason.contains(EtcdTrust.LEGACY_REMEDY))
+                .isPresent();
     }
 
     private Optional<String> check(Listener listener, TlsMaterial material) throws SSLException {
@@ -187,10 +218,8 @@ final class ListenerTlsCheck implements TlsCheck {
         try {
             material.servers().checkServerTrusted(material.own().chain().toArray(X509Certificate[]::new), "UNKNOWN");
             // Without CAs, as with --peer-auto-tls, members verify no host names.
-            if (material.servers().getAcceptedIssuers().length > 0
-                    && missesAll(material, options.urls().advertisePeer())) {
-                throw new CertificateException("its subject alternative names do not cover "
-                        + options.urls().advertisePeer());
+            if (material.servers().getAcceptedIssuers().length > 0) {
+                requirePeerHost(material);
             }
             if (material.certificates() != ClientCertificates.NONE) {
                 material.clients()
@@ -198,9 +227,48 @@ final class ListenerTlsCheck implements TlsCheck {
             }
             return Optional.empty();
         } catch (CertificateException | RuntimeException e) {
+            String reason = TlsFailure.text(e);
             return Optional.of("members with the same TLS settings will reject this member's peer certificate: "
-                    + TlsFailure.text(e)
-                    + "; issue it again, or add its issuer to --peer-trusted-ca-file if that is unknown");
+                    + reason
+                    + (reason.contains(EtcdTrust.LEGACY_REMEDY)
+                            ? ""
+                            : "; issue it again, or add its issuer to --peer-trusted-ca-file if that is unknown"));
+        }
+    }
+
+    /** Requires the certificate to fit an advertised URL, or one under which {@code --initial-cluster} lists it. */
+    private void requirePeerHost(TlsMaterial material) throws CertificateException {
+        List<URI> listed = options.joining().cluster().members().getOrDefault(options.identity().name(), List.of());
+        List<URI> urls = Stream.concat(options.urls().advertisePeer().stream(), listed.stream())
+                .filter(url -> ListenUrl.isTls(url) && !ListenUrl.isUnix(url))
+                .distinct()
+                .toList();
+        if (!missesAll(material, urls)) {
+            return;
+        }
+        String reason = OTHER_HOSTS + urls;
+        for (URI url : urls) {
+            try {
+                // The trust manager may accept an outdated form of the name.
+                material.servers().checkServerTrusted(material.own().chain().toArray(X509Certificate[]::new), "UNKNOWN", dialling(url));
+                return;
+            } catch (CertificateException e) {
+                reason = String.valueOf(e.getMessage()).contains(EtcdTrust.LEGACY_REMEDY) ? TlsFailure.text(e) : reason;
+            }
+        }
+        throw new CertificateException(reason);
+    }
+
+    /** Returns an unconnected engine that asks a trust manager to verify the URL's host. */
+    private static SSLEngine dialling(URI url) throws CertificateException {
+        try {
+            SSLEngine engine = SSLContext.getDefault().createSSLEngine(UrlAuthority.host(url), UrlAuthority.port(url));
+            SSLParameters parameters = engine.getSSLParameters();
+            parameters.setEndpointIdentificationAlgorithm("HTTPS");
+            engine.setSSLParameters(parameters);
+            return engine;
+        } catch (NoSuchAlgorithmException e) {
+            throw new CertificateException(e);
         }
     }
 

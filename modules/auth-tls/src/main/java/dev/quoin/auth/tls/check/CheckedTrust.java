@@ -1,5 +1,6 @@
 package dev.quoin.auth.tls.check;
 
+import org.slf4j.LoggerFactory;
 import dev.quoin.api.support.EtcdTrust;
 import java.net.Socket;
 import java.security.cert.CertificateException;
@@ -14,7 +15,14 @@ public final class CheckedTrust extends X509ExtendedTrustManager {
     private final CertificateRules rules;
 
     public CheckedTrust(List<X509Certificate> authorities, CertificateRules rules) {
-        this.authorities = new EtcdTrust(authorities);
+        this(authorities, rules, false);
+    }
+
+    /** Creates a trust manager that accepts outdated forms with a warning, if {@code acceptsLegacy} is set. */
+    public CheckedTrust(List<X509Certificate> authorities, CertificateRules rules, boolean acceptsLegacy) {
+        this.authorities = acceptsLegacy
+                ? EtcdTrust.acceptingLegacy(authorities, LoggerFactory.getLogger(CheckedTrust.class)::warn)
+                : new EtcdTrust(authorities);
         this.rules = rules;
     }
 

@@ -17,6 +17,7 @@ import java.util.List;
  * @param hostNames the allowed hosts, or empty to allow any; a certificate must be valid for at least one of them
  * @param checkOrigin true if incoming connections must come from an address that their certificate is valid for
  * @param auto true to generate a self-signed certificate if none is configured
+ * @param acceptsLegacy true to accept outdated forms of certificates
  */
 public record Side(
         Pair own,
@@ -27,7 +28,8 @@ public record Side(
         List<String> commonNames,
         List<String> hostNames,
         boolean checkOrigin,
-        boolean auto) {
+        boolean auto,
+        boolean acceptsLegacy) {
     /** A file path and the flag that set it. */
     public record NamedFile(String flag, String path) {
         /** Returns true if the path is set. */
@@ -68,7 +70,8 @@ public record Side(
                 values.list(limits + "cert-allowed-cn"),
                 values.list(limits + "cert-allowed-hostname"),
                 checkOrigin,
-                values.flag(prefix + "auto-tls"));
+                values.flag(prefix + "auto-tls"),
+ values.flag("accept-legacy"));
     }
 
     private static Pair pair(ConfigValues values, String prefix) {
@@ -81,6 +84,10 @@ public record Side(
      * @throws ConfigException with etcd's error text if they are not
      */
     public void check() {
+        // As in etcd, the other settings are unused without a certificate.
+        if (!own.isGiven() && !auto) {
+            return;
+        }
         if (own.certificate().isGiven() != own.key().isGiven()) {
             throw new ConfigException("KeyFile and CertFile must both be present[key: "
                     + own.key().path() + ", cert: " + own.certificate().path() + "] ("
@@ -111,12 +118,12 @@ public record Side(
     public Side withSelfSigned(NamedFile certificate, NamedFile key) {
         Pair made = new Pair(certificate, key);
         NamedFile none = new NamedFile("", "");
-        return new Side(made, made, none, none, false, List.of(), List.of(), false, true);
+        return new Side(made, made, none, none, false, List.of(), List.of(), false, true, false);
     }
 
     /** Returns a copy with auto TLS disabled. */
     public Side withoutAuto() {
-        return new Side(own, dialling, trusted, revoked, certAuth, commonNames, hostNames, checkOrigin, false);
+        return new Side(own, dialling, trusted, revoked, certAuth, commonNames, hostNames, checkOrigin, false, acceptsLegacy);
     }
 
     private static String quoted(List<String> texts) {

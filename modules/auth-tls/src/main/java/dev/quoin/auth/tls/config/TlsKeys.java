@@ -86,6 +86,12 @@ public final class TlsKeys {
                 .bare("tls-min-version", ConfigType.TEXT, "TLS1.2", "Lowest TLS version: TLS1.2 or TLS1.3.")
                 .bare("tls-max-version", ConfigType.TEXT, "", "Highest TLS version: TLS1.2 or TLS1.3.")
                 .key(
+                        "accept-legacy",
+                        ConfigType.FLAG,
+                        "false",
+                        "Accept outdated certificates that etcd refuses, such as those with SHA-1 signatures, and"
+                                + " warn about them.")
+                .key(
                         "reload-interval",
                         ConfigType.DURATION,
                         "1s",

@@ -1,5 +1,6 @@
 package dev.quoin.auth.tls.material;
 
+import dev.quoin.api.support.EtcdTrust;
 import dev.quoin.api.auth.CertifiedKey;
 import dev.quoin.api.auth.TlsMaterial;
 import dev.quoin.api.auth.TlsRules;
@@ -37,8 +38,8 @@ record LoadedMaterial(
      */
     static LoadedMaterial of(Side side, TlsRules rules, FileSet files, Instant now, long version)
             throws BadFileException {
-        CertifiedKey own = pair(side.own(), files);
-        CertifiedKey dialling = side.dialling().isGiven() ? pair(side.dialling(), files) : own;
+        CertifiedKey own = pair(side.own(), files, side.acceptsLegacy());
+        CertifiedKey dialling = side.dialling().isGiven() ? pair(side.dialling(), files, side.acceptsLegacy()) : own;
         List<X509Certificate> authorities =
                 side.trusted().isGiven() ? Certificates.read(side.trusted(), files.of(side.trusted())) : List.of();
         List<X509Certificate> valid = validAt(authorities, now);
@@ -48,7 +49,7 @@ record LoadedMaterial(
         CertificateRules limits = new CertificateRules(side.commonNames(), side.hostNames(), revoked(side, files));
         X509ExtendedTrustManager trust = side.auto()
                 ? new AnyServer()
-                : new CheckedTrust(valid.isEmpty() ? List.of(Trust.system().getAcceptedIssuers()) : valid, limits);
+                : new CheckedTrust(valid.isEmpty() ? List.of(Trust.system().getAcceptedIssuers()) : valid, limits, side.acceptsLegacy());
         return new LoadedMaterial(
                 new TlsMaterial(own, dialling, side.wanted(), trust, trust, rules, version), files, authorities, valid);
     }
@@ -78,12 +79,12 @@ record LoadedMaterial(
                 + certificate.getNotAfter().toInstant();
     }
 
-    private static CertifiedKey pair(Side.Pair pair, FileSet files) throws BadFileException {
+    private static CertifiedKey pair(Side.Pair pair, FileSet files, boolean acceptsLegacy) throws BadFileException {
         List<X509Certificate> chain = Certificates.read(pair.certificate(), files.of(pair.certificate()));
         KeyKinds.requireServable(pair.certificate(), chain.getFirst());
         // No Go client can parse such a chain.
-        if (chain.stream().anyMatch(certificate -> certificate.getSerialNumber().signum() < 0)) {
-            throw new BadFileException(pair.certificate(), "x509: negative serial number; issue the certificate again");
+        if (!acceptsLegacy && chain.stream().anyMatch(certificate -> certificate.getSerialNumber().signum() < 0)) {
+            throw new BadFileException(pair.certificate(), "x509: negative serial number; " + EtcdTrust.LEGACY_REMEDY);
         }
         return new CertifiedKey(
                 chain,

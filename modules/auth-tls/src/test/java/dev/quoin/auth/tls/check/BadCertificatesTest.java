@@ -45,6 +45,8 @@ final class BadCertificatesTest {
     private static final String CRITICAL = "unhandled critical extension";
     private static final String WEAK = "insecure or unsupported signature algorithm";
     private static final String CONSTRAINED = "not authorized to sign for this name";
+    private static final String NEGATIVE = "negative serial number";
+    private static final String SPELLING = "spelled or encoded differently";
     private static final String UNKNOWN = "certificate signed by unknown authority";
 
     /** A valid chain of a leaf, an intermediate CA and a trusted root. */
@@ -54,10 +56,11 @@ final class BadCertificatesTest {
         final Draft leaf = new Draft("member", 3).hosts(HOST);
         Draft signsMiddle = root;
         Draft signsLeaf = middle;
+        boolean acceptsLegacy;
 
         /** Returns the message of each check that refuses the chain. */
         Map<Check, String> refusals() throws Exception {
-            CheckedTrust trust = new CheckedTrust(List.of(root.signedBy(root)), RULES);
+            CheckedTrust trust = new CheckedTrust(List.of(root.signedBy(root)), RULES, acceptsLegacy);
             X509Certificate[] presented = {leaf.signedBy(signsLeaf), middle.signedBy(signsMiddle)};
             Map<Check, String> refusals = new EnumMap<>(Check.class);
             for (Check check : Check.values()) {
@@ -121,7 +124,20 @@ final class BadCertificatesTest {
                 fault("SHA-1 on the leaf", WEAK, c -> c.leaf.signature = "SHA1withECDSA"),
                 fault("SHA-1 on the intermediate", WEAK, c -> c.middle.signature = "SHA1withECDSA"),
                 fault("short RSA key", "unsupported public key", c -> c.leaf.keys = Draft.keys("RSA", 768)),
-                fault("negative serial", "negative serial number", c -> c.leaf.serial = BigInteger.valueOf(-3)),
+                fault("SHA-224 on the leaf", WEAK, c -> c.leaf.signature = "SHA224withECDSA"),
+                fault("MD5 on the leaf", "x509: ", c -> {
+                    c.middle.keys = Draft.keys("RSA", 2048);
+                    c.leaf.signature = "MD5withRSA";
+                }),
+                fault("CA name in capitals", SPELLING, c -> {
+                    c.signsMiddle = new Draft("ROOT", 1);
+                    c.signsMiddle.keys = c.root.keys;
+                }),
+                fault("version 1 leaf with the root's name as issuer", "x509: ", c -> {
+                    c.middle.name = "root";
+                    c.middle.isVersion1 = true;
+                }),
+                fault("negative serial", NEGATIVE, c -> c.leaf.serial = BigInteger.valueOf(-3)),
                 fault("intermediate is no CA", "x509: ", c -> c.middle.with(Extension.basicConstraints, noCa)),
                 fault("root is no CA", NO_CA, c -> c.root.with(Extension.basicConstraints, noCa)),
                 fault("root may not sign", NO_CA, c -> c.root.with(Extension.keyUsage, noSigning)),
@@ -167,6 +183,20 @@ final class BadCertificatesTest {
         assertThat(chain.refusals())
                 .containsOnlyKeys(Check.values())
                 .allSatisfy((check, refusal) -> assertThat(refusal).contains(message));
+    }
+
+    /** The flag waives exactly the refusals that name it. */
+    @ParameterizedTest
+    @MethodSource("faults")
+    void legacyFlagAcceptsOnlyOutdatedForms(Consumer<Chain> change, String message) throws Exception {
+        Chain chain = new Chain();
+        change.accept(chain);
+        boolean outdated = Set.of(WEAK, NEGATIVE, SPELLING).contains(message);
+        assertThat(chain.refusals().values()).allMatch(refusal -> refusal.contains("--tls-accept-legacy") == outdated);
+
+        chain.acceptsLegacy = true;
+
+        assertThat(chain.refusals()).hasSize(outdated ? 0 : Check.values().length);
     }
 
     @ParameterizedTest

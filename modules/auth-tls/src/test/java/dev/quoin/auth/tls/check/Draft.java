@@ -1,5 +1,7 @@
 package dev.quoin.auth.tls.check;
 
+import org.bouncycastle.cert.jcajce.JcaX509v1CertificateBuilder;
+import org.bouncycastle.operator.ContentSigner;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.security.GeneralSecurityException;
@@ -30,6 +32,7 @@ final class Draft {
 
     String name;
     BigInteger serial;
+    boolean isVersion1;
     KeyPair keys = keys("EC", 256);
     String signature = "SHA256withECDSA";
     Instant notBefore = Instant.now().minus(Duration.ofDays(2));
@@ -68,6 +71,11 @@ final class Draft {
     }
 
     X509Certificate signedBy(Draft issuer) throws GeneralSecurityException, IOException, OperatorCreationException {
+        ContentSigner signer = new JcaContentSignerBuilder(signature).build(issuer.keys.getPrivate());
+        if (isVersion1) {
+            return new JcaX509CertificateConverter().getCertificate(new JcaX509v1CertificateBuilder(
+                    new X500Name("CN=" + issuer.name), serial, Date.from(notBefore), Date.from(notAfter), new X500Name("CN=" + name), keys.getPublic()).build(signer));
+        }
         JcaX509v3CertificateBuilder builder = new JcaX509v3CertificateBuilder(
                 new X500Name("CN=" + issuer.name),
                 serial,
@@ -79,6 +87,6 @@ final class Draft {
             builder.addExtension(extension.getKey(), true, extension.getValue());
         }
         return new JcaX509CertificateConverter()
-                .getCertificate(builder.build(new JcaContentSignerBuilder(signature).build(issuer.keys.getPrivate())));
+                .getCertificate(builder.build(signer));
     }
 }
