@@ -1,10 +1,5 @@
 package dev.quoin.api.support;
 
-import java.util.Locale;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.Consumer;
 import java.net.InetAddress;
 import java.net.Socket;
 import java.security.GeneralSecurityException;
@@ -22,7 +17,12 @@ import java.security.cert.TrustAnchor;
 import java.security.cert.X509CertSelector;
 import java.security.cert.X509Certificate;
 import java.util.List;
+import java.util.Locale;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLEngine;
@@ -52,7 +52,8 @@ public final class EtcdTrust extends X509ExtendedTrustManager {
     private static final int MAX_WARNINGS = 1000;
 
     /** Matches the most specific common name in RFC 2253 form, if it has only the characters of a host name. */
-    private static final Pattern COMMON_NAME = Pattern.compile("(?:(?!CN=)(?:\\\\.|[^\\\\,+])*+[,+])*+CN=([\\w.*-]+)(?:[,+].*)?");
+    private static final Pattern COMMON_NAME =
+            Pattern.compile("(?:(?!CN=)(?:\\\\.|[^\\\\,+])*+[,+])*+CN=([\\w.*-]+)(?:[,+].*)?");
 
     private final List<X509Certificate> authorities;
 

@@ -1,6 +1,5 @@
 package dev.quoin.api.support;
 
-import java.security.interfaces.DSAPublicKey;
 import java.io.IOException;
 import java.security.AlgorithmParameters;
 import java.security.GeneralSecurityException;
@@ -13,6 +12,7 @@ import java.security.cert.CertificateNotYetValidException;
 import java.security.cert.CertificateParsingException;
 import java.security.cert.PKIXCertPathChecker;
 import java.security.cert.X509Certificate;
+import java.security.interfaces.DSAPublicKey;
 import java.security.interfaces.ECPublicKey;
 import java.security.interfaces.EdECPublicKey;
 import java.security.interfaces.RSAPublicKey;
@@ -153,7 +153,10 @@ final class GoPathRules extends PKIXCertPathChecker {
     private void checkIssuer(X509Certificate issuer, List<X509Certificate> path) throws CertPathValidatorException {
         checkCertificate(issuer);
         X509Certificate child = path.getLast();
-        require(child.getIssuerX500Principal().equals(issuer.getSubjectX500Principal()), "certificate signed by unknown authority", child);
+        require(
+                child.getIssuerX500Principal().equals(issuer.getSubjectX500Principal()),
+                "certificate signed by unknown authority",
+                child);
         requireCurrent(
                 Arrays.equals(
                         child.getIssuerX500Principal().getEncoded(),
@@ -241,7 +244,8 @@ final class GoPathRules extends PKIXCertPathChecker {
     private static boolean isStrong(PublicKey key) {
         return switch (key) {
             case RSAPublicKey rsa -> rsa.getModulus().bitLength() >= MIN_RSA_BITS;
-            case DSAPublicKey dsa -> dsa.getParams() != null && dsa.getParams().getP().bitLength() >= MIN_RSA_BITS;
+            case DSAPublicKey dsa ->
+                dsa.getParams() != null && dsa.getParams().getP().bitLength() >= MIN_RSA_BITS;
             default -> key instanceof ECPublicKey || key instanceof EdECPublicKey;
         };
     }

@@ -1,17 +1,17 @@
 package dev.quoin.api.support;
 
-import java.util.function.Supplier;
-import java.nio.charset.StandardCharsets;
 import static dev.quoin.api.support.AlternativeNames.DNS;
 import static dev.quoin.api.support.AlternativeNames.EMAIL;
 import static dev.quoin.api.support.AlternativeNames.IP;
 import static dev.quoin.api.support.AlternativeNames.TYPES_OF_GO;
 import static dev.quoin.api.support.AlternativeNames.URI;
 
+import java.nio.charset.StandardCharsets;
 import java.security.cert.X509Certificate;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
@@ -32,9 +32,11 @@ final class NameConstraints {
 
     /** Returns true if the CA may certify all names in the path. Malformed constraints permit nothing. */
     static boolean permit(X509Certificate authority, List<X509Certificate> path) {
-        return permitAll(authority, () -> path.stream()
-                .flatMap(certificate -> AlternativeNames.of(certificate).stream())
-                .toList());
+        return permitAll(
+                authority,
+                () -> path.stream()
+                        .flatMap(certificate -> AlternativeNames.of(certificate).stream())
+                        .toList());
     }
 
     /** Returns true if the CA may certify a DNS name. */

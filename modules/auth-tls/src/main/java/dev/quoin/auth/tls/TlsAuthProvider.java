@@ -7,6 +7,7 @@ import dev.quoin.api.auth.TlsRules;
 import dev.quoin.api.config.ConfigException;
 import dev.quoin.api.config.ConfigSpec;
 import dev.quoin.api.config.ConfigValues;
+import dev.quoin.api.transport.ListenUrl;
 import dev.quoin.auth.tls.config.GoNames;
 import dev.quoin.auth.tls.config.Side;
 import dev.quoin.auth.tls.config.TlsKeys;
@@ -47,7 +48,6 @@ public final class TlsAuthProvider implements AuthProvider {
     public Authenticator open(ConfigValues config, AuthContext context) {
         Side clients = Side.clients(config);
         Side peers = Side.peers(config);
-        clients.check();
         peers.check();
         TlsRules rules = GoNames.rules(config);
         Duration interval = config.duration("reload-interval");
@@ -55,13 +55,32 @@ public final class TlsAuthProvider implements AuthProvider {
             throw new ConfigException("--tls-reload-interval must be at least 10ms");
         }
         try {
-            MaterialSource forClients = source(
-                    "client", withAutoTls(clients, "auto-tls", context.clientUrls(), config, context), rules, context);
+            MaterialSource forClients = clientSource(clients, rules, config, context);
             MaterialSource forPeers = source(
                     "peer", withAutoTls(peers, "peer-auto-tls", context.peerUrls(), config, context), rules, context);
             return new TlsAuthenticator(forClients, forPeers, clients, peers, context.host(), interval);
         } catch (BadFileException e) {
             throw new ConfigException(e.getMessage());
+        }
+    }
+
+    /** As in etcd, unusable client files do not stop a member whose client URLs are all plaintext. */
+    private static @Nullable MaterialSource clientSource(
+            Side side, TlsRules rules, ConfigValues config, AuthContext context) throws BadFileException {
+        try {
+            side.check();
+            return source(
+                    "client", withAutoTls(side, "auto-tls", context.clientUrls(), config, context), rules, context);
+        } catch (BadFileException | ConfigException e) {
+            if (side.auto()
+                    || context.clientUrls().isEmpty()
+                    || context.clientUrls().stream().anyMatch(ListenUrl::isTls)) {
+                throw e;
+            }
+            LOG.atWarn()
+                    .addKeyValue("error", e.getMessage())
+                    .log("ignoring unusable TLS files for clients, because no client URL uses TLS");
+            return null;
         }
     }
 

@@ -1,16 +1,16 @@
 package dev.quoin.control.admission;
 
-import java.util.function.BiPredicate;
-import java.util.Objects;
-import java.util.TreeMap;
-import java.util.Map;
-import java.util.Collection;
 import dev.quoin.api.peer.MemberIdentity;
 import dev.quoin.core.cluster.InitialMembers;
 import dev.quoin.core.cluster.KnownCluster;
 import dev.quoin.core.cluster.KnownMember;
+import java.util.Collection;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.BiPredicate;
 import org.jspecify.annotations.Nullable;
 
 /**

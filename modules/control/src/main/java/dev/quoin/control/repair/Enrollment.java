@@ -1,6 +1,5 @@
 package dev.quoin.control.repair;
 
-import java.util.function.BiPredicate;
 import dev.quoin.api.host.Agent;
 import dev.quoin.api.host.Clock;
 import dev.quoin.api.host.Host;
@@ -27,6 +26,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiFunction;
+import java.util.function.BiPredicate;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -80,7 +80,11 @@ public final class Enrollment implements AutoCloseable {
      * @param obstacle returns a local reason why a repair must not begin now, or null
      * @param equal compares lists of peer URLs whose texts differ; it may block
      */
-    public Enrollment(Host host, PeerTransport transport, Applicant applicant, Supplier<@Nullable String> obstacle,
+    public Enrollment(
+            Host host,
+            PeerTransport transport,
+            Applicant applicant,
+            Supplier<@Nullable String> obstacle,
             BiPredicate<List<String>, List<String>> equal) {
         this.clock = host.clock();
         this.transport = transport;
@@ -103,7 +107,8 @@ public final class Enrollment implements AutoCloseable {
         Stream<KnownMember> peers = Stream.concat(learned.stream(), applicant.others().stream());
         askAll(peers.flatMap(peer -> PeerDirectory.urls(peer).stream()), MembersRpc::query, lists -> {
             responses = lists;
-            applicant = configured.withRegisteredUrls(evidence(null, null).lists().values(), equal);
+            applicant =
+                    configured.withRegisteredUrls(evidence(null, null).lists().values(), equal);
             askAll(members(), VersionRpc::query, reported -> {
                 versions = reported;
                 act(evidence(null, obstacle.get()));
@@ -113,7 +118,8 @@ public final class Enrollment implements AutoCloseable {
 
     private RepairRequest request() {
         MemberIdentity former = applicant.former();
-        return new RepairRequest(newId, former == null ? 0 : former.memberId(), applicant.peerUrls(), applicant.reason());
+        return new RepairRequest(
+                newId, former == null ? 0 : former.memberId(), applicant.peerUrls(), applicant.reason());
     }
 
     private Stream<URI> members() {

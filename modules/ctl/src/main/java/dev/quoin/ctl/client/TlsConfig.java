@@ -18,7 +18,7 @@ public record TlsConfig(
         String serverName,
         boolean insecureTransport,
         boolean skipVerify,
- boolean acceptsLegacy) {
+        boolean acceptsLegacy) {
 
     /** Returns true if any flag requests TLS. */
     public boolean isWanted() {

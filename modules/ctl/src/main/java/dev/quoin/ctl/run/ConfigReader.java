@@ -73,7 +73,7 @@ public final class ConfigReader {
                 flags.on("insecure-discovery") ? "" : flags.text("discovery-srv"),
                 flags.on("insecure-transport"),
                 flags.on("insecure-skip-tls-verify"),
- flags.on("tls-accept-legacy"));
+                flags.on("tls-accept-legacy"));
     }
 
     private static Credentials credentials(Flags flags) {

@@ -1,6 +1,5 @@
 package dev.quoin.node.start;
 
-import java.util.function.BiPredicate;
 import dev.quoin.api.config.ConfigException;
 import dev.quoin.api.consensus.Bootstrap;
 import dev.quoin.api.host.Host;
@@ -14,6 +13,7 @@ import dev.quoin.control.repair.Enrollment;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BiPredicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -35,7 +35,11 @@ public final class Admission implements AutoCloseable {
      * @param repair the state of automatic repair, or null if it is off
      * @param equal compares lists of peer URLs whose texts differ; it may block
      */
-    public Admission(Applicant applicant, Host host, Supplier<PeerTransport> transports, @Nullable RepairState repair,
+    public Admission(
+            Applicant applicant,
+            Host host,
+            Supplier<PeerTransport> transports,
+            @Nullable RepairState repair,
             BiPredicate<List<String>, List<String>> equal) {
         this.applicant = applicant;
         if (applicant.others().isEmpty()) {

@@ -105,6 +105,9 @@ public final class CommandLine {
             help = "all".equals(what) ? HelpWanted.ALL : HelpWanted.MAIN;
             return at + 1;
         }
+        if (name.equals("version") && "false".equals(value)) {
+            return at + 1;
+        }
         RemovedFlag removed = RemovedFlags.find(name);
         if (removed != null) {
             boolean takesNext = value == null && !removed.isBoolean() && at + 1 < arguments.size();

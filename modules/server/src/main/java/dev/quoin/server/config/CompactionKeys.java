@@ -15,6 +15,9 @@ final class CompactionKeys {
     private static final String PERIODIC = "periodic";
     private static final String REVISION = "revision";
 
+    private static final String NUMBER = "\\+?\\d{1,18}";
+    private static final long MAX_HOURS = 999_999;
+
     private CompactionKeys() {}
 
     static void addTo(ConfigSpec.Builder spec) {
@@ -43,9 +46,13 @@ final class CompactionKeys {
     }
 
     private static Duration period(String retention) {
-        if (retention.matches("\\d{1,6}")) {
-            return Duration.ofHours(Long.parseLong(retention));
+        if (retention.matches(NUMBER)) {
+            return Duration.ofHours(Math.min(Long.parseLong(retention), MAX_HOURS));
         }
+        return duration(retention);
+    }
+
+    private static Duration duration(String retention) {
         Duration period = (Duration) ConfigType.DURATION.parse(RETENTION, retention, List.of());
         if (period.isNegative()) {
             throw unreadable(retention, "must not be negative");
@@ -53,11 +60,18 @@ final class CompactionKeys {
         return period;
     }
 
+    /**
+     * etcd takes a duration's nanoseconds as the number of revisions. A period would delete history that etcd keeps.
+     */
     private static long revisions(String retention) {
-        if (retention.matches("\\d{1,18}")) {
-            return Long.parseLong(retention);
-        }
-        throw unreadable(retention, "not a number of revisions, as --auto-compaction-mode=revision requires");
+        return retention.matches(NUMBER)
+                ? Long.parseLong(retention)
+                : duration(retention).toNanos();
+    }
+
+    /** Returns true if a duration is given where the mode needs a number, so that practically nothing is compacted. */
+    static boolean hasDurationAsRevisions(ConfigValues values) {
+        return values.text(MODE).equals(REVISION) && !values.text(RETENTION).matches(NUMBER);
     }
 
     private static ConfigException unreadable(String retention, String why) {

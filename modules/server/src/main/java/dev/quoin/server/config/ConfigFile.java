@@ -7,16 +7,26 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Reads the YAML file of {@code --config-file}, whose keys are the flag names. As in etcd, an integer duration is in
- * nanoseconds. A list may be a YAML list or a comma-separated string. Unlike in etcd, an unknown key is an error.
+ * nanoseconds. A list may be a YAML list or a comma-separated string. An unknown key is ignored too, unless it may be a
+ * misspelling of a setting that protects data or access.
  */
 final class ConfigFile {
+    /** The explanation for an ignored unknown key. */
+    static final String UNKNOWN = "the configuration file has this unknown key";
+
+    /** Words in the names of the settings that locate data, select a cluster, or restrict access. */
+    private static final Pattern PROTECTIVE = Pattern.compile(
+            "data|dir|wal|cluster|discovery|cert|key|ca.file|crl|tls|cipher|secur|auth|oidc|allow|whitelist|crypt|audit|backup");
+
     private static final String SOCKETS = "socket-options";
 
     private final Path file;
@@ -35,13 +45,19 @@ final class ConfigFile {
         ConfigFile file = new ConfigFile(path, table);
         Object root = YamlFile.read(path);
         if (root instanceof Map<?, ?> map) {
-            map.forEach((key, value) -> file.parseEntry(String.valueOf(key), value));
+            map.forEach((key, value) -> file.parseEntry(String.valueOf(key).toLowerCase(Locale.ROOT), value));
         } else if (root != null) {
             throw file.invalid("is not a list of key: value lines");
         }
         if (!file.gates.isEmpty()) {
             file.texts.merge(LegacyFlags.GATES_FLAG, String.join(",", file.gates), LegacyFlags::joinGates);
         }
+        // etcd requires advertised client URLs only with flags and variables.
+        if (file.texts.containsKey("listen-client-urls")) {
+            file.texts.putIfAbsent("advertise-client-urls", NodeKeys.DEFAULT_CLIENT_URL);
+        }
+        // In a file, etcd takes 0 for the default.
+        file.texts.remove("self-signed-cert-validity", "0");
         return file;
     }
 
@@ -66,7 +82,12 @@ final class ConfigFile {
             }
         } else if (value instanceof Map<?, ?> section) {
             if (security != null) {
-                section.forEach((key, inner) -> security(security, name + "." + key, String.valueOf(key), inner));
+                section.forEach((key, inner) -> {
+                    // Old templates set both keys, and the newer one has the effect that the older one asks for.
+                    if (!key.equals("ca-file") || isEmpty(section.get("trusted-ca-file"))) {
+                        security(security, name + "." + key, String.valueOf(key), inner);
+                    }
+                });
             } else if (name.equals(SOCKETS)) {
                 section.forEach((key, inner) -> set(name + "." + key, "socket-" + key, inner));
             } else {
@@ -102,17 +123,23 @@ final class ConfigFile {
             }
         } else if (removed != null) {
             if (!isEmpty(value)) {
-                removed.check(path + " in " + file, String.valueOf(value));
+                if (!YamlScalars.normalizeBoolean(String.valueOf(value)).equals("false")) {
+                    removed.check(path + " in " + file, String.valueOf(value));
+                }
                 removedFlags.put(path, removed.instead());
             }
-        } else {
+        } else if (PROTECTIVE
+                .matcher(path + (value instanceof Map<?, ?> inner ? inner.keySet() : ""))
+                .find()) {
             throw invalid("has an unknown key: " + path);
+        } else {
+            removedFlags.put(path, UNKNOWN);
         }
     }
 
     /**
-     * Applies a key from one of etcd's TLS sections. Some of these keys have no effect in Quoin. Such a key is accepted
-     * if its value is empty or false, because etcd's sample file lists these keys.
+     * Applies a key from one of etcd's TLS sections. Some of these keys have no effect in Quoin. Such a key causes no
+     * warning if its value is empty or false, because etcd's sample file lists these keys.
      */
     private void security(SecuritySection section, String path, String key, @Nullable Object value) {
         String name = section.flag(key);
@@ -123,7 +150,7 @@ final class ConfigFile {
             set(path, name, value);
         } else if (!isEmpty(value)
                 && !YamlScalars.normalizeBoolean(String.valueOf(value)).equals("false")) {
-            throw invalid("sets " + path + ", which has no effect here");
+            removedFlags.put(path, "this section has no such setting");
         }
     }
 

@@ -80,20 +80,14 @@ final class DiscoveryKeys {
                         FALLBACK,
                         "exit",
                         List.of("exit", PROXY),
-                        "Action if discovery fails. The etcd 2 value proxy is rejected.");
+                        "Accepted for etcd compatibility. A member always exits if discovery fails.");
     }
 
     /** Returns the discovery source, or null if the configuration lists the members. */
     static @Nullable ClusterSource read(ConfigValues values) {
-        if (values.text(FALLBACK).equals(PROXY)) {
-            throw new ConfigException(
-                    "v2 proxy is deprecated, and --" + FALLBACK + " can't be configured as \"" + PROXY + "\"");
-        }
         String domain = values.text(SRV);
         List<String> endpoints = values.list(ENDPOINTS);
-        int sources = (values.isGiven("initial-cluster") ? 1 : 0)
-                + (domain.isEmpty() ? 0 : 1)
-                + (endpoints.isEmpty() ? 0 : 1);
+        int sources = (listsMembers(values) ? 1 : 0) + (domain.isEmpty() ? 0 : 1) + (endpoints.isEmpty() ? 0 : 1);
         if (sources > 1 && !(domain.isEmpty() && endpoints.isEmpty())) {
             throw new ConfigException("multiple discovery or bootstrap flags are set. Choose one of"
                     + " \"initial-cluster\", \"discovery-endpoints\" or \"discovery-srv\"");
@@ -107,15 +101,32 @@ final class DiscoveryKeys {
         return domain.isEmpty() ? null : new ClusterSource.Srv(domain, values.text("discovery-srv-name"));
     }
 
-    private static ClusterSource registry(ConfigValues values, List<String> endpoints) {
-        if (values.text("initial-cluster-state").equals("existing")) {
-            throw new ConfigException("discovery URL should not be set when joining existing initial cluster");
+    /** Returns true if {@code --initial-cluster} says more than its default, which packaged files spell out. */
+    static boolean listsMembers(ConfigValues values) {
+        String text = values.text("initial-cluster");
+        return !text.isBlank() && !text.equals(NodeKeys.DEFAULT_CLUSTER);
+    }
+
+    /** Returns the reason why a member without data cannot use the discovery flags, or null. */
+    static @Nullable String bootstrapError(ConfigValues values, @Nullable ClusterSource source) {
+        if (source instanceof ClusterSource.Registry
+                && values.text("initial-cluster-state").equals("existing")) {
+            return "discovery URL should not be set when joining existing initial cluster";
         }
+        // Each member would found a cluster of its own.
+        if (source == null && !listsMembers(values) && !values.text("discovery").isBlank()) {
+            return "flag --discovery is for v2 discovery, which etcd 3.7 removed: use --discovery-token and"
+                    + " --discovery-endpoints";
+        }
+        return null;
+    }
+
+    private static ClusterSource registry(ConfigValues values, List<String> endpoints) {
         String user = values.text("discovery-user");
         String password = values.optionalText("discovery-password").orElse("");
-        if (!user.isEmpty() && password.isEmpty() && !user.contains(":")) {
-            throw new ConfigException("--discovery-user=" + user + " has no password: give --discovery-password, or "
-                    + user + ":PASSWORD");
+        // As in etcd, a user without a password does not log in.
+        if (password.isEmpty() && !user.contains(":")) {
+            user = "";
         }
         return new ClusterSource.Registry(
                 values.text(TOKEN),

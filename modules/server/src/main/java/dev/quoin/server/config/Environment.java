@@ -59,7 +59,11 @@ public final class Environment {
                 continue;
             }
             String typed = variables.typed(name);
-            if (given) {
+            if (isForeign(name, text)) {
+                continue;
+            }
+            // etcd compares the names as they were typed. The flag takes precedence, and gates are merged.
+            if (given && typed.equals(name)) {
                 throw new ConfigException(
                         "conflicting environment variable \"" + typed
                                 + "\" is shadowed by corresponding command-line flag (either unset environment variable or disable flag)");
@@ -70,6 +74,12 @@ public final class Environment {
                 texts.put(flag.name(), read(flag, typed, text));
             }
         }
+    }
+
+    /** Returns true for a wrapper script's own variable whose name happens to match a flag that only Quoin has. */
+    private static boolean isForeign(String name, String text) {
+        return (name.equals("ETCD_LOG") || name.equals("ETCD_AUTH"))
+                && text.strip().matches("(?i)true|false|yes|no|on|off|[01]|.*[/.].*");
     }
 
     private static String read(Flag flag, String variable, String text) {

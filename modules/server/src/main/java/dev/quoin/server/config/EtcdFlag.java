@@ -4,18 +4,17 @@ import dev.quoin.api.config.ConfigException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An etcd flag that Quoin rejects. Either the flag needs a plugin that is not loaded, or etcd itself no longer accepts
- * the flag.
+ * An etcd flag that Quoin rejects, because it needs a plugin that is not loaded.
  *
  * @param name the flag name
  * @param isBoolean whether the value is optional
- * @param plugin the plugin that provides the flag, or null if etcd 3.7 also rejects the flag
+ * @param plugin the plugin that provides the flag
  * @param only the one value that is still accepted because it matches Quoin's behavior, or null to reject all values
  */
 public record EtcdFlag(
         String name,
         boolean isBoolean,
-        @Nullable String plugin,
+        String plugin,
         @Nullable String only) {
     /**
      * Rejects every value except {@code only}.
@@ -26,13 +25,7 @@ public record EtcdFlag(
         if (saysOnly(text.strip())) {
             return;
         }
-        if (plugin != null) {
-            throw new ConfigException(
-                    "flag " + shown(given) + " needs the plugin " + plugin + ", which is not installed");
-        }
-        throw new ConfigException("flag " + shown(given)
-                + " is for v2 discovery, which etcd 3.7 removed: use --discovery-token and"
-                + " --discovery-endpoints");
+        throw new ConfigException("flag " + shown(given) + " needs the plugin " + plugin + ", which is not installed");
     }
 
     /**

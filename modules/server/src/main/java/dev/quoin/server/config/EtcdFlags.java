@@ -7,9 +7,9 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The etcd 3.7 flags that Quoin rejects rather than ignores. Some need a plugin that is not loaded. The others appear
- * in etcd's help, although etcd itself rejects them. As an exception, Quoin accepts such a flag if its value matches
- * Quoin's behavior. A manifest can therefore still set these flags to their defaults.
+ * The etcd 3.7 flags that Quoin rejects rather than ignores, because they need a plugin that is not loaded. As an
+ * exception, Quoin accepts such a flag if its value matches Quoin's behavior. A manifest can therefore still set these
+ * flags to their defaults.
  */
 public final class EtcdFlags {
     private static final String TLS = "tls";
@@ -17,7 +17,6 @@ public final class EtcdFlags {
     private static final Map<String, EtcdFlag> FLAGS = new LinkedHashMap<>();
 
     static {
-        gone("discovery", "discovery-proxy");
         plugin(
                 TLS,
                 List.of(
@@ -50,12 +49,6 @@ public final class EtcdFlags {
     }
 
     private EtcdFlags() {}
-
-    private static void gone(String... names) {
-        for (String name : names) {
-            FLAGS.put(name, new EtcdFlag(name, false, null, null));
-        }
-    }
 
     private static void plugin(String plugin, List<String> names) {
         for (String name : names) {

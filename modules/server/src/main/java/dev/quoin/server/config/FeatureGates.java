@@ -9,7 +9,7 @@ import java.util.stream.Stream;
 
 /**
  * The value of {@code --feature-gates}, for example {@code Name=true,Other=false}. If Quoin implements only one state
- * of an etcd gate, only that state is accepted. Unknown gates are rejected. {@code AllAlpha} sets all configurable
+ * of an etcd gate, the other state has no effect. Unknown gates are rejected. {@code AllAlpha} sets all configurable
  * alpha gates, and {@code AllBeta} sets all configurable beta gates. A gate that is set by name overrides both.
  */
 public final class FeatureGates {
@@ -50,6 +50,8 @@ public final class FeatureGates {
 
     private final Map<String, Boolean> given = new HashMap<>();
 
+    private final Map<String, String> ignored = new LinkedHashMap<>();
+
     private FeatureGates() {}
 
     /**
@@ -76,6 +78,11 @@ public final class FeatureGates {
         return given.getOrDefault(name, given.getOrDefault(BETA.contains(name) ? ALL_BETA : ALL_ALPHA, byDefault));
     }
 
+    /** Returns the given settings that have no effect, each with an explanation. */
+    Map<String, String> ignored() {
+        return ignored;
+    }
+
     /** Returns the name of every gate with its maturity stage in etcd. */
     public static Map<String, String> all() {
         Map<String, String> stages = new TreeMap<>();
@@ -97,7 +104,7 @@ public final class FeatureGates {
         } else if (only == null) {
             throw invalid(text, "unrecognized feature gate: " + name);
         } else if (only != on) {
-            throw invalid(text, "Quoin supports only " + name + "=" + only);
+            ignored.put(name + "=" + on, "Quoin always works as with " + name + "=" + only);
         }
     }
 

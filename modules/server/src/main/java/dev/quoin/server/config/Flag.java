@@ -39,6 +39,9 @@ public record Flag(String name, ConfigKey key, String owner) {
         if (key.type() == ConfigType.INTEGER) {
             text = GoInteger.decimal(text);
         }
+        if (owner.isEmpty()) {
+            text = EtcdValues.normalize(key, text);
+        }
         key.type().parse(name, text, key.choices());
         return text;
     }

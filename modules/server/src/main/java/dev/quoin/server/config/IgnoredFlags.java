@@ -13,6 +13,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class IgnoredFlags {
     private static final String NO_BBOLT = "the store is not a bbolt file";
+    private static final String NO_V2_DISCOVERY = "there is no v2 discovery";
     private static final String OWN_TIMEOUTS = "peer connections have their own timeouts";
     private static final String OWN_PACE = "compaction yields to writes automatically";
     private static final String PLAIN_SOCKETS = "listening sockets use the default socket options";
@@ -30,6 +31,8 @@ public final class IgnoredFlags {
                 "the store is never defragmented at startup");
         key("compaction-batch-limit", ConfigType.INTEGER, "1000", OWN_PACE);
         key("compaction-sleep-interval", ConfigType.DURATION, null, OWN_PACE);
+        key("discovery", ConfigType.TEXT, "", NO_V2_DISCOVERY);
+        key("discovery-proxy", ConfigType.TEXT, "", NO_V2_DISCOVERY);
         key("downgrade-check-time", ConfigType.DURATION, null, "clusters do not downgrade automatically");
         key("max-snapshots", ConfigType.INTEGER, "5", "a member keeps no snapshot files, only its store");
         key("memory-mlock", ConfigType.FLAG, null, "memory is not locked");

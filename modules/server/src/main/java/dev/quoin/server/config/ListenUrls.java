@@ -23,6 +23,7 @@ public record ListenUrls(
                     "--advertise-client-urls is required when --listen-client-urls is set explicitly");
         }
         List<URI> peer = Urls.parse("initial-advertise-peer-urls", values.list("initial-advertise-peer-urls"));
+        peer = withDefaultHost(values, peer, listenPeer.getFirst());
         List<URI> client = Urls.parse("advertise-client-urls", values.list("advertise-client-urls"));
         Urls.checkReachable("initial-advertise-peer-urls", peer);
         Urls.checkReachable("advertise-client-urls", client);
@@ -33,6 +34,27 @@ public record ListenUrls(
                 optional(values, "listen-metrics-urls"),
                 peer,
                 client);
+    }
+
+    /**
+     * Replaces the default peer URL as etcd does, if the member listens on {@code 0.0.0.0}. The default stays if the
+     * initial cluster lists it, and with {@code --force-new-cluster}, which takes a changed URL for a new request.
+     */
+    private static List<URI> withDefaultHost(ConfigValues values, List<URI> advertised, URI listen) {
+        if (!advertised.equals(List.of(URI.create(NodeKeys.DEFAULT_PEER_URL)))
+                || !"0.0.0.0".equals(listen.getHost())
+                || values.flag("force-new-cluster")) {
+            return advertised;
+        }
+        String name = values.text("name");
+        boolean staysLocal = DiscoveryKeys.listsMembers(values)
+                ? values.text("initial-cluster").contains(name + "=" + NodeKeys.DEFAULT_PEER_URL)
+                : name.equals("default") || values.isGiven("initial-advertise-peer-urls");
+        return staysLocal
+                ? advertised
+                : DefaultRoute.address()
+                        .map(host -> List.of(URI.create("http://" + host + ":" + listen.getPort())))
+                        .orElse(advertised);
     }
 
     private static List<URI> optional(ConfigValues values, String key) {

@@ -14,6 +14,12 @@ public final class NodeKeys {
     /** The name of etcd's only logger. */
     static final String LOGGER = "zap";
 
+    static final long MAX_WALS = 1_000_000_000;
+    static final long MAX_REQUEST_BYTES = 512 << 20;
+    static final String DEFAULT_PEER_URL = "http://localhost:2380";
+    static final String DEFAULT_CLIENT_URL = "http://localhost:2379";
+    static final String DEFAULT_CLUSTER = "default=" + DEFAULT_PEER_URL;
+
     static final String MEMORY = "memory";
     static final String IMPORT_ETCD = "import-etcd-data";
 
@@ -85,7 +91,7 @@ public final class NodeKeys {
                         ConfigType.INTEGER,
                         "5",
                         "Number of log files to keep, obsolete ones included; 0 keeps all.",
-                        ConfigRange.between("0", "1000000000"))
+                        ConfigRange.between("0", Long.toString(MAX_WALS)))
                 .key(
                         "store-sync-bytes",
                         ConfigType.BYTES,
@@ -156,7 +162,7 @@ public final class NodeKeys {
                         ConfigType.INTEGER,
                         "1572864",
                         "Bytes allowed in one request.",
-                        ConfigRange.between("1", "536870912"))
+                        ConfigRange.between("1", Long.toString(MAX_REQUEST_BYTES)))
                 .key(
                         "max-concurrent-streams",
                         ConfigType.INTEGER,
@@ -192,17 +198,17 @@ public final class NodeKeys {
         spec.key(
                         "initial-advertise-peer-urls",
                         ConfigType.LIST,
-                        "http://localhost:2380",
+                        DEFAULT_PEER_URL,
                         "Peer URLs that this member advertises to the other members.")
                 .key(
                         "advertise-client-urls",
                         ConfigType.LIST,
-                        "http://localhost:2379",
+                        DEFAULT_CLIENT_URL,
                         "Client URLs that this member advertises to clients.")
                 .key(
                         "initial-cluster",
                         ConfigType.TEXT,
-                        "default=http://localhost:2380",
+                        DEFAULT_CLUSTER,
                         "Members of the cluster to bootstrap or join, as name=url,name=url.");
         DiscoveryKeys.addTo(spec);
         spec.choice(

@@ -6,6 +6,7 @@ import dev.quoin.control.corruption.CorruptionOptions;
 import dev.quoin.core.maintenance.CompactionOptions;
 import dev.quoin.node.AuthOptions;
 import java.net.URI;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -58,13 +59,27 @@ public record NodeOptions(
      * @param existing whether the member joins an existing cluster
      * @param forceNew whether a member with data restarts as a single-member cluster
      * @param importsEtcd whether a member that finds etcd's data imports it
+     * @param error the reason why a member without data cannot use these options, or null. As in etcd, a member with
+     *     data starts regardless
      */
     public record Joining(
             InitialCluster cluster,
             @Nullable ClusterSource source,
             boolean existing,
             boolean forceNew,
-            boolean importsEtcd) {}
+            boolean importsEtcd,
+            @Nullable String error) {
+        /**
+         * Checks what a member without data needs before it looks for its cluster.
+         *
+         * @throws ConfigException naming the invalid flag
+         */
+        public void requireUsable() {
+            if (error != null) {
+                throw new ConfigException(error);
+            }
+        }
+    }
 
     /**
      * Restrictions on membership changes.
@@ -131,19 +146,16 @@ public record NodeOptions(
         String name = values.text("name");
         ListenUrls urls = ListenUrls.read(values);
         ClusterSource source = DiscoveryKeys.read(values);
-        InitialCluster cluster = source instanceof ClusterSource.Registry registry
-                ? new InitialCluster(Map.of(name, urls.advertisePeer()), registry.token())
-                : cluster(values, name, urls.advertisePeer());
         Timing timing = Timing.read(values);
         ClusterFeatures features = ClusterFeatures.read(values, source != null);
+        Joining joining = joining(values, source, name, urls.advertisePeer());
+        if (features.repairs()) {
+            // The member may lose its data at any time.
+            joining.requireUsable();
+        }
         return new NodeOptions(
                 new Identity(name, dataDir(values), path(values, "wal-dir").orElse(null)),
-                new Joining(
-                        cluster,
-                        source,
-                        values.text("initial-cluster-state").equals("existing"),
-                        values.flag("force-new-cluster"),
-                        importsEtcd(values)),
+                joining,
                 new Reconfiguration((int) values.number("max-learners"), values.flag("strict-reconfig-check")),
                 features,
                 timing,
@@ -184,12 +196,14 @@ public record NodeOptions(
 
     /** Returns a copy with the discovered members. */
     public NodeOptions withCluster(InitialCluster found) {
-        return with(new Joining(found, joining.source, joining.existing, joining.forceNew, joining.importsEtcd));
+        return with(new Joining(
+                found, joining.source, joining.existing, joining.forceNew, joining.importsEtcd, joining.error));
     }
 
     /** Returns a copy that does not force a new cluster. */
     public NodeOptions withoutForce() {
-        return with(new Joining(joining.cluster, joining.source, joining.existing, false, joining.importsEtcd));
+        return with(new Joining(
+                joining.cluster, joining.source, joining.existing, false, joining.importsEtcd, joining.error));
     }
 
     private NodeOptions with(Joining changed) {
@@ -225,14 +239,31 @@ public record NodeOptions(
     }
 
     /**
-     * Returns the initial cluster. As in etcd, setting only the member's name is enough: without
+     * Reads the bootstrap options. As in etcd, setting only the member's name is enough: with the default
      * {@code --initial-cluster}, the result is a single-member cluster with that name and the advertised URLs.
      */
-    private static InitialCluster cluster(ConfigValues values, String name, List<URI> advertised) {
-        String token = values.text("initial-cluster-token");
-        return values.isGiven("initial-cluster") || name.equals("default")
-                ? InitialCluster.parse(values.text("initial-cluster"), token)
-                : new InitialCluster(Map.of(name, advertised), token);
+    private static Joining joining(
+            ConfigValues values, @Nullable ClusterSource source, String name, List<URI> advertised) {
+        String token = source instanceof ClusterSource.Registry registry
+                ? registry.token()
+                : values.text("initial-cluster-token");
+        String text = values.text("initial-cluster");
+        InitialCluster cluster = new InitialCluster(Map.of(name, advertised), token);
+        String error = DiscoveryKeys.bootstrapError(values, source);
+        if (source == null && (name.equals("default") || !text.equals(NodeKeys.DEFAULT_CLUSTER))) {
+            try {
+                cluster = InitialCluster.parse(text, token);
+            } catch (UsageException e) {
+                error = e.getMessage();
+            }
+        }
+        return new Joining(
+                cluster,
+                source,
+                values.text("initial-cluster-state").equals("existing"),
+                values.flag("force-new-cluster"),
+                importsEtcd(values),
+                error);
     }
 
     /**
@@ -241,6 +272,7 @@ public record NodeOptions(
      * @throws ConfigException naming the conflict
      */
     public void checkBootstrap(UrlEquality equality) {
+        joining.requireUsable();
         // Discovery has already matched this member's advertised URLs by address.
         if (joining.existing || joining.source != null) {
             joining.cluster.checkJoin(identity.name);
@@ -264,6 +296,18 @@ public record NodeOptions(
     }
 
     static Path dataDir(ConfigValues values) {
-        return path(values, "data-dir").orElse(Path.of(values.text("name") + ".quoin"));
+        return path(values, "data-dir")
+                .orElseGet(
+                        () -> defaultDataDir(values.text("name"), "etcd".equals(System.getProperty("quoin.called"))));
+    }
+
+    /**
+     * Returns the default data directory. Scripts that start the program as {@code etcd} also delete and restore etcd's
+     * default. A directory in use takes precedence, so that the program's name never hides data.
+     */
+    static Path defaultDataDir(String name, boolean calledAsEtcd) {
+        Path ours = Path.of(name + ".quoin");
+        Path etcds = Path.of(name + ".etcd");
+        return !Files.exists(ours) && (calledAsEtcd || Files.exists(etcds.resolve("member/identity"))) ? etcds : ours;
     }
 }

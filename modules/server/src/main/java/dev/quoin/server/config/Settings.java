@@ -69,7 +69,10 @@ public final class Settings {
         Environment environment =
                 Environment.read(variables, table, line.texts().keySet());
         Map<String, String> texts = new LinkedHashMap<>(environment.texts());
-        texts.putAll(line.texts());
+        line.texts()
+                .forEach((name, text) -> texts.merge(
+                        name, text, name.equals(LegacyFlags.GATES_FLAG) ? LegacyFlags::joinGates : (_, flag) -> flag));
+        environment.origins().keySet().removeAll(line.texts().keySet());
         Map<String, String> gone = new LinkedHashMap<>(environment.removedFlags());
         gone.putAll(line.removedFlags());
         return new Settings(node, table, texts, environment.origins(), gone, environment.unknown(), null, line.help());
@@ -169,6 +172,32 @@ public final class Settings {
      */
     public Map<String, String> gone() {
         return gone;
+    }
+
+    /** Returns the keys of the configuration file that are ignored because no loaded part declares them. */
+    public List<String> unknownKeys() {
+        return gone.keySet().stream()
+                .filter(key -> ConfigFile.UNKNOWN.equals(gone.get(key)))
+                .toList();
+    }
+
+    /** Returns the given settings that have no effect, each with an explanation. */
+    public Map<String, String> withoutEffect() {
+        ConfigValues values = node();
+        Map<String, String> all = new LinkedHashMap<>();
+        for (String name : IgnoredFlags.names()) {
+            if (values.isGiven(name)) {
+                all.put(name, String.valueOf(IgnoredFlags.reason(name)));
+            }
+        }
+        all.putAll(gone);
+        all.putAll(FeatureGates.parse(values.text(LegacyFlags.GATES_FLAG)).ignored());
+        if (CompactionKeys.hasDurationAsRevisions(values)) {
+            all.put(
+                    "auto-compaction-retention",
+                    "as in etcd, the mode revision takes a duration's nanoseconds as revisions");
+        }
+        return all;
     }
 
     /** Returns the unknown variables that have Quoin's or etcd's prefix. */

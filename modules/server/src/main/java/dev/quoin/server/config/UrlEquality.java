@@ -56,9 +56,7 @@ public final class UrlEquality {
 
     /** Returns true if the lists have the same size, and each URL is equal to one in the other list. */
     public boolean areEqual(List<URI> one, List<URI> other) {
-        return one.size() == other.size()
-                && missing(one, other) == null
-                && missing(other, one) == null;
+        return one.size() == other.size() && missing(one, other) == null && missing(other, one) == null;
     }
 
     /** Like {@link #areEqual}, for registered URLs. An invalid URL is equal only to the same text. */

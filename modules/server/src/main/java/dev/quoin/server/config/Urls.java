@@ -61,9 +61,10 @@ public final class Urls {
         if (authority == null) {
             return false;
         }
-        int colon = authority.lastIndexOf(':');
-        int bracket = authority.lastIndexOf(']');
-        return colon > bracket && (bracket >= 0 || authority.indexOf(':') == colon);
+        String address = authority.substring(authority.indexOf('@') + 1);
+        int colon = address.lastIndexOf(':');
+        int bracket = address.lastIndexOf(']');
+        return colon > bracket && (bracket >= 0 || address.indexOf(':') == colon);
     }
 
     /** Rejects listen URLs with an invalid port or with a host name other than localhost. */

@@ -30,15 +30,23 @@ public final class YamlFile {
     private final Path file;
     private final String kind;
 
+    /** True if the last of two equal keys wins, merge keys apply, and only the first document is read. */
+    private final boolean likeEtcd;
+
     /** Prepares to read a file. Errors begin with its kind, such as "configuration file". */
     public YamlFile(String kind, Path file) {
+        this(kind, file, false);
+    }
+
+    private YamlFile(String kind, Path file, boolean likeEtcd) {
+        this.likeEtcd = likeEtcd;
         this.kind = kind;
         this.file = file;
     }
 
     /** Returns the content of a configuration file. */
     static @Nullable Object read(Path file) {
-        return new YamlFile("configuration file", file).content();
+        return new YamlFile("configuration file", file, true).content();
     }
 
     /** Returns the content as maps, lists and strings. Empty values are null. */
@@ -54,7 +62,11 @@ public final class YamlFile {
             LoadSettings settings =
                     LoadSettings.builder().setLabel(file.toString()).build();
             ParserImpl parser = new ParserImpl(settings, new StreamReader(settings, text));
-            return new Composer(settings, parser).getSingleNode().orElse(null);
+            Composer documents = new Composer(settings, parser);
+            if (likeEtcd) {
+                return documents.hasNext() ? documents.next() : null;
+            }
+            return documents.getSingleNode().orElse(null);
         } catch (MarkedYamlEngineException e) {
             throw wrong(e.getProblemMark().orElse(null), e.getProblem());
         } catch (YamlEngineException e) {
@@ -84,7 +96,11 @@ public final class YamlFile {
         Map<String, @Nullable Object> section = new LinkedHashMap<>();
         for (NodeTuple entry : node.getValue()) {
             String key = String.valueOf(value(entry.getKeyNode()));
-            if (section.containsKey(key)) {
+            if (likeEtcd && key.equals("<<") && value(entry.getValueNode()) instanceof Map<?, ?> merged) {
+                merged.forEach((name, inner) -> section.put(String.valueOf(name), inner));
+                continue;
+            }
+            if (!likeEtcd && section.containsKey(key)) {
                 throw wrong(entry.getKeyNode().getStartMark().orElse(null), "found duplicate key " + key);
             }
             section.put(key, value(entry.getValueNode()));

@@ -44,6 +44,9 @@ public final class InPlaceImport {
     private static final Pattern ETCD_LOG_FILE =
             Pattern.compile("[0-9a-f]{16}-[0-9a-f]{16}\\.wal(\\.broken)?|[0-9]+\\.tmp");
 
+    /** Matches the guard file, which marks the log of any engine, and the segments of a Raft log that has none yet. */
+    private static final Pattern QUOIN_LOG_FILE = Pattern.compile("quoin\\.wal|[-0-9a-f]+\\.log");
+
     private final Path dataDir;
     private final Path member;
     private final Path snap;
@@ -123,8 +126,7 @@ public final class InPlaceImport {
      */
     public void vacateDatabasePath() {
         try {
-            if (!Files.exists(database)
-                    || !etcdLog(DataDirectory.logAt(dataDir)).isEmpty()) {
+            if (!Files.exists(database) || hasEtcdSegments(DataDirectory.logAt(dataDir))) {
                 return;
             }
             if (keptName() != null) {
@@ -153,7 +155,7 @@ public final class InPlaceImport {
 
     /** Refuses to choose between two histories. etcd's database proves nothing, because a failed start creates one. */
     private void requireNoEtcdLog(Path directory) throws IOException {
-        if (!etcdLog(directory).isEmpty()) {
+        if (hasEtcdSegments(directory)) {
             throw new ConfigException("data directory " + dataDir + " holds a Quoin member, but " + directory
                     + " also holds etcd's log, and either may be newer: to keep Quoin's data, move etcd's log away;"
                     + " to import etcd's data, replace " + member + " as a whole");
@@ -180,7 +182,7 @@ public final class InPlaceImport {
         }
         List<Path> others = new ArrayList<>();
         for (Path file : children(wal)) {
-            if (Files.isRegularFile(file) && !isEtcdLog(file) && !ForeignFiles.isHarmless(file)) {
+            if (QUOIN_LOG_FILE.matcher(String.valueOf(file.getFileName())).matches()) {
                 others.add(file);
             }
         }
@@ -342,6 +344,10 @@ public final class InPlaceImport {
 
     private static List<Path> etcdLog(Path directory) throws IOException {
         return children(directory).stream().filter(InPlaceImport::isEtcdLog).toList();
+    }
+
+    private static boolean hasEtcdSegments(Path directory) throws IOException {
+        return etcdLog(directory).stream().anyMatch(file -> file.toString().endsWith(".wal"));
     }
 
     private static boolean isEtcdLog(Path file) {

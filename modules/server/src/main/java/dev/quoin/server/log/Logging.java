@@ -16,7 +16,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -34,6 +33,7 @@ public final class Logging {
     private static final List<String> VERBOSE_LIBRARIES =
             List.of("io.netty", "io.grpc", "org.apache.kafka", "software.amazon");
 
+    private static final String FILE_URL = "file://";
     private static final Set<String> STREAMS = Set.of("default", "stderr", "stdout");
 
     private Logging() {}
@@ -73,7 +73,12 @@ public final class Logging {
     }
 
     private static List<String> outputs(ConfigValues values) {
-        List<String> outputs = List.copyOf(new LinkedHashSet<>(values.list("log-outputs")));
+        List<String> outputs = values.list("log-outputs").stream()
+                // systemd sends standard error to the journal.
+                .map(output -> output.equals("systemd/journal") ? "stderr" : output)
+                .map(output -> output.startsWith(FILE_URL + "/") ? output.substring(FILE_URL.length()) : output)
+                .distinct()
+                .toList();
         if (outputs.size() > 1 && outputs.contains("default")) {
             throw new ConfigException("multi logoutput for \"default\" is not supported yet");
         }
@@ -127,10 +132,12 @@ public final class Logging {
 
     private static OutputStreamAppender<ILoggingEvent> file(
             LoggerContext context, String path, @Nullable RotationOptions rotation) {
-        if (path.equals("systemd/journal")) {
-            throw new ConfigException("--log-outputs=systemd/journal is known to etcd but not supported yet");
-        }
         try {
+            // As in etcd, only a rotated file's directory is created.
+            Path directory = Path.of(path).getParent();
+            if (rotation != null && directory != null && !Files.exists(directory)) {
+                Files.createDirectories(directory);
+            }
             Files.newOutputStream(Path.of(path), StandardOpenOption.CREATE, StandardOpenOption.APPEND)
                     .close();
         } catch (IOException e) {

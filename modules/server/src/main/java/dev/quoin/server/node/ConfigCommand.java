@@ -16,6 +16,7 @@ import dev.quoin.server.config.UsageException;
 import dev.quoin.server.plugin.PluginCatalog;
 import dev.quoin.server.plugin.PluginDirectories;
 import java.io.PrintStream;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -65,7 +66,10 @@ public final class ConfigCommand {
             MemoryBudget.ofLauncher().check(complete.node());
             PluginDirectories.requireSeen(complete.node());
             if (arguments.contains(CHECK)) {
-                List<String> warnings = new StartCheck(options, complete, providers).run();
+                List<String> warnings = new ArrayList<>(new StartCheck(options, complete, providers).run());
+                complete.unknownKeys()
+                        .forEach(key ->
+                                warnings.add("configuration file " + complete.file() + " has an unknown key: " + key));
                 if (arguments.contains(STRICT) && !warnings.isEmpty()) {
                     throw new ConfigException(String.join("; ", warnings));
                 }

@@ -1,10 +1,5 @@
 package dev.quoin.server.node;
 
-import java.security.NoSuchAlgorithmException;
-import javax.net.ssl.SSLParameters;
-import javax.net.ssl.SSLContext;
-import javax.net.ssl.SSLEngine;
-import java.nio.file.Files;
 import dev.quoin.api.auth.Authenticator;
 import dev.quoin.api.auth.Authenticator.Listener;
 import dev.quoin.api.auth.ClientCertificates;
@@ -22,6 +17,8 @@ import dev.quoin.server.config.ListenUrls;
 import dev.quoin.server.config.NodeOptions;
 import dev.quoin.server.config.Settings;
 import java.net.URI;
+import java.nio.file.Files;
+import java.security.NoSuchAlgorithmException;
 import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
 import java.util.ArrayList;
@@ -30,7 +27,10 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLException;
+import javax.net.ssl.SSLParameters;
 import org.slf4j.LoggerFactory;
 
 /** Tests the TLS material of the listeners that have a TLS URL, for reloads and for {@code config --check}. */
@@ -118,7 +118,11 @@ final class ListenerTlsCheck implements TlsCheck {
         boolean mayHavePeers = options.joining().cluster().members().size() > 1
                 || options.joining().source() != null
                 || Files.exists(options.identity().dataDir().resolve("member"));
-        if (listener == Listener.PEER && mayHavePeers && (warning.contains(EtcdTrust.LEGACY_REMEDY) || warning.contains(OTHER_HOSTS) || isUnusable(material))) {
+        if (listener == Listener.PEER
+                && mayHavePeers
+                && (warning.contains(EtcdTrust.LEGACY_REMEDY)
+                        || warning.contains(OTHER_HOSTS)
+                        || isUnusable(material))) {
             throw new ConfigException(warning);
         }
         warnings.add(warning);
@@ -238,7 +242,10 @@ final class ListenerTlsCheck implements TlsCheck {
 
     /** Requires the certificate to fit an advertised URL, or one under which {@code --initial-cluster} lists it. */
     private void requirePeerHost(TlsMaterial material) throws CertificateException {
-        List<URI> listed = options.joining().cluster().members().getOrDefault(options.identity().name(), List.of());
+        List<URI> listed = options.joining()
+                .cluster()
+                .members()
+                .getOrDefault(options.identity().name(), List.of());
         List<URI> urls = Stream.concat(options.urls().advertisePeer().stream(), listed.stream())
                 .filter(url -> ListenUrl.isTls(url) && !ListenUrl.isUnix(url))
                 .distinct()
@@ -250,7 +257,9 @@ final class ListenerTlsCheck implements TlsCheck {
         for (URI url : urls) {
             try {
                 // The trust manager may accept an outdated form of the name.
-                material.servers().checkServerTrusted(material.own().chain().toArray(X509Certificate[]::new), "UNKNOWN", dialling(url));
+                material.servers()
+                        .checkServerTrusted(
+                                material.own().chain().toArray(X509Certificate[]::new), "UNKNOWN", dialling(url));
                 return;
             } catch (CertificateException e) {
                 reason = String.valueOf(e.getMessage()).contains(EtcdTrust.LEGACY_REMEDY) ? TlsFailure.text(e) : reason;

@@ -1,7 +1,6 @@
 package dev.quoin.server.node;
 
 import dev.quoin.api.config.ConfigException;
-import dev.quoin.server.config.UrlEquality;
 import dev.quoin.api.host.Host;
 import dev.quoin.api.peer.PeerTransport;
 import dev.quoin.control.admission.Applicant;
@@ -13,6 +12,7 @@ import dev.quoin.node.start.NotStartedException;
 import dev.quoin.node.start.RepairState;
 import dev.quoin.node.start.StartOptions;
 import dev.quoin.server.config.NodeOptions;
+import dev.quoin.server.config.UrlEquality;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.function.Supplier;

@@ -117,6 +117,7 @@ public final class NodeProcess {
             LOG.atInfo().addKeyValue("wal-dir", log).log("skipping discovery because this member already has data");
             return options;
         }
+        options.joining().requireUsable();
         return options.withCluster(
                 switch (source) {
                     case ClusterSource.Srv srv -> SrvDiscovery.find(options, srv);

@@ -1,6 +1,5 @@
 package dev.quoin.server.node;
 
-import dev.quoin.server.config.UrlEquality;
 import dev.quoin.api.auth.AuthContext;
 import dev.quoin.api.auth.Authenticator;
 import dev.quoin.api.config.ConfigException;
@@ -12,6 +11,7 @@ import dev.quoin.server.config.BackupKeys;
 import dev.quoin.server.config.EncryptionKeys;
 import dev.quoin.server.config.NodeOptions;
 import dev.quoin.server.config.Settings;
+import dev.quoin.server.config.UrlEquality;
 import dev.quoin.server.data.DamagedFiles;
 import dev.quoin.server.data.DataDirectory;
 import dev.quoin.server.data.EtcdGuardFile;
@@ -26,11 +26,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Runs the startup checks in the same order and with the same messages as a real start. It reads the configured files
- * and the data directory, but does not write to them. It uses the network only to resolve peer URLs whose texts differ. It also completes TLS handshakes in memory,
- * which a start omits to save time.
+ * and the data directory, but does not write to them. It uses the network only to resolve peer URLs whose texts differ.
+ * It also completes TLS handshakes in memory, which a start omits to save time.
  */
 final class StartCheck {
     private final NodeOptions options;
@@ -73,7 +74,11 @@ final class StartCheck {
         try {
             dir = Files.createTempDirectory("quoin-check");
             AuthContext context = new AuthContext(
-                    host, dir, options.urls().listenClient(), options.urls().listenPeer());
+                    host,
+                    dir,
+                    Stream.concat(options.urls().listenClient().stream(), providers.transportUrls(settings).stream())
+                            .toList(),
+                    options.urls().listenPeer());
             Authenticator authenticator = Authenticators.open(providers.auth(), settings::of, context);
             try {
                 NodeAssembly.requireTls(options.urls(), providers.transportUrls(settings), authenticator);

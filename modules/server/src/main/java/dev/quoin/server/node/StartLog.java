@@ -1,7 +1,5 @@
 package dev.quoin.server.node;
 
-import dev.quoin.api.config.ConfigValues;
-import dev.quoin.server.config.IgnoredFlags;
 import dev.quoin.server.config.NodeOptions;
 import dev.quoin.server.config.Settings;
 import dev.quoin.server.plugin.PluginWarnings;
@@ -25,7 +23,7 @@ final class StartLog {
         for (String name : settings.unknownVariables()) {
             LOG.atWarn().addKeyValue("environment-variable", name).log("unrecognized environment variable");
         }
-        withoutEffect(settings);
+        settings.withoutEffect().forEach(StartLog::withoutEffect);
         if (options.identity().name().equals("default")) {
             LOG.atWarn()
                     .addKeyValue("name", options.identity().name())
@@ -41,17 +39,6 @@ final class StartLog {
         LOG.atInfo()
                 .addKeyValue("quota-size-bytes", bytes)
                 .log(bytes > 0 ? "enabled backend quota" : "disabled backend quota");
-    }
-
-    /** Warns about each given setting that has no effect. */
-    private static void withoutEffect(Settings settings) {
-        ConfigValues values = settings.node();
-        for (String name : IgnoredFlags.names()) {
-            if (values.isGiven(name)) {
-                withoutEffect(name, String.valueOf(IgnoredFlags.reason(name)));
-            }
-        }
-        settings.gone().forEach(StartLog::withoutEffect);
     }
 
     static void withoutEffect(String name, String reason) {

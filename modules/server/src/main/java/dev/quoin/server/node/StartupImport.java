@@ -1,6 +1,5 @@
 package dev.quoin.server.node;
 
-import dev.quoin.server.config.UrlEquality;
 import dev.quoin.api.auth.Authenticator;
 import dev.quoin.api.auth.TlsMaterial;
 import dev.quoin.api.config.ConfigException;
@@ -16,6 +15,7 @@ import dev.quoin.core.etcdformat.Restored;
 import dev.quoin.core.peer.PeerDirectory;
 import dev.quoin.core.snapshot.ProgressLog;
 import dev.quoin.server.config.NodeOptions;
+import dev.quoin.server.config.UrlEquality;
 import dev.quoin.server.data.DurableDirectories;
 import dev.quoin.server.data.EtcdSource;
 import dev.quoin.server.data.InPlaceImport;

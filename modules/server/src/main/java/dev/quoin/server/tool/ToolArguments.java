@@ -21,9 +21,13 @@ public record ToolArguments(Arguments read) {
             Arguments read = Arguments.read(
                     root, program, words.stream().map(Raw::ofText).toList());
             ToolArguments given = new ToolArguments(read);
-            read.flags().replaced().stream().findFirst().ifPresent(flag -> {
-                throw given.wrong("--" + flag + " may be given only once");
-            });
+            // Scripts for etcdutl rely on the last value.
+            read.flags().replaced().stream()
+                    .filter(_ -> !program.equals("etcdutl"))
+                    .findFirst()
+                    .ifPresent(flag -> {
+                        throw given.wrong("--" + flag + " may be given only once");
+                    });
             return read.command().action() == null ? given.upTo(0) : given;
         } catch (ParseException e) {
             throw new UsageException(

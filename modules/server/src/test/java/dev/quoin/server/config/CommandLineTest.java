@@ -99,8 +99,6 @@ class CommandLineTest {
                 "serve                       | \"serve\" is not a valid flag",
                 "-                           | \"-\" is not a valid flag",
                 "--cert-file=x               | flag --cert-file needs the plugin tls, which is not installed",
-                "--discovery=x               | flag --discovery is for v2 discovery, which etcd 3.7"
-                        + " removed: use --discovery-token and --discovery-endpoints",
                 "--cors=x                    | flag --cors needs the plugin http, which is not installed",
             })
     void rejectedArgumentIsConfigurationError(String argument, String message) {

@@ -83,15 +83,21 @@ class DiscoveryKeysTest {
                         + " set. Choose one of \"initial-cluster\", \"discovery-endpoints\" or \"discovery-srv\"",
                 "--discovery-token=t --discovery-endpoints=a:1 --initial-cluster-state=existing | discovery URL should not"
                         + " be set when joining existing initial cluster",
-                "--discovery-token=t --discovery-endpoints=a:1 --discovery-user=u | --discovery-user=u has no password: give"
-                        + " --discovery-password, or u:PASSWORD",
-                "--discovery-fallback=proxy                                | v2 proxy is deprecated, and"
-                        + " --discovery-fallback can't be configured as \"proxy\"",
+                "--discovery=x | flag --discovery is for v2 discovery, which etcd 3.7 removed: use --discovery-token"
+                        + " and --discovery-endpoints",
             })
     void rejectsConflictingSettings(String arguments, String message) {
         assertThatExceptionOfType(ConfigException.class)
-                .isThrownBy(() -> read(arguments.split(" ")))
+                .isThrownBy(() -> read(arguments.split(" ")).joining().requireUsable())
                 .withMessage(message);
+    }
+
+    @Test
+    void automaticRepairNeedsValidBootstrapFlagsAtEveryStart() {
+        read("--initial-cluster=a=");
+        assertThatExceptionOfType(ConfigException.class)
+                .isThrownBy(() -> read("--initial-cluster=a=", "--auto-repair"))
+                .withMessageContaining("--initial-cluster");
     }
 
     private static NodeOptions read(String... words) {

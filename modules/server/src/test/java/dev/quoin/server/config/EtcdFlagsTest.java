@@ -46,7 +46,7 @@ class EtcdFlagsTest {
     }
 
     @Test
-    void documentationListsRejectedAndIgnoredFlags() throws IOException {
+    void documentationListsIgnoredFlags() throws IOException {
         String document = Files.readString(DOCUMENT);
         assertThat(document).contains(BEGIN, END);
         String listed = document.substring(document.indexOf(BEGIN) + BEGIN.length(), document.indexOf(END));
@@ -58,14 +58,10 @@ class EtcdFlagsTest {
                 + etcd().keySet().stream().map(EtcdFlagsTest::row).collect(Collectors.joining()) + "\n";
     }
 
-    /** Returns the table row for a rejected or ignored flag, otherwise an empty string. */
+    /** Returns the table row for an ignored flag, otherwise an empty string. */
     private static String row(String name) {
-        EtcdFlag missing = EtcdFlags.find(name);
         String idle = IgnoredFlags.reason(name);
-        if (idle == null && (missing == null || missing.plugin() != null)) {
-            return "";
-        }
-        return "| `--" + name + "` | " + (idle == null ? "refused, as by etcd 3.7" : idle) + " |\n";
+        return idle == null ? "" : "| `--" + name + "` | " + idle + " |\n";
     }
 
     /** Returns etcd's flag names, mapped to their default values. */

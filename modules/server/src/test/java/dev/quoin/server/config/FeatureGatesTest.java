@@ -68,7 +68,7 @@ class FeatureGatesTest {
     }
 
     @Test
-    void rejectsUnknownAndUnsupportedGates() {
+    void rejectsUnknownAndMalformedGates() {
         assertThatThrownBy(() -> FeatureGates.parse("Nonsense=true"))
                 .isInstanceOf(UsageException.class)
                 .hasMessage("invalid value \"Nonsense=true\" for --feature-gates: unrecognized feature gate: Nonsense");
@@ -76,8 +76,14 @@ class FeatureGatesTest {
                 .hasMessageContaining("missing bool value for CompactHashCheck");
         assertThatThrownBy(() -> FeatureGates.parse("CompactHashCheck=maybe"))
                 .hasMessageContaining("invalid value of CompactHashCheck=maybe");
-        assertThatThrownBy(() -> FeatureGates.parse("LeaseCheckpoint=false"))
-                .hasMessageContaining("Quoin supports only LeaseCheckpoint=true");
+    }
+
+    @Test
+    void reportsGateThatHasNoEffect() {
+        FeatureGates gates = FeatureGates.parse("LeaseCheckpoint=false,NonBlockingDefrag=true");
+
+        assertThat(gates.isOn("LeaseCheckpoint")).isTrue();
+        assertThat(gates.ignored()).containsOnlyKeys("LeaseCheckpoint=false");
     }
 
     private static boolean isOn(String text) {

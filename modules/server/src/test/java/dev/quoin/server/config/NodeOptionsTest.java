@@ -6,12 +6,15 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.quoin.api.config.ConfigException;
 import dev.quoin.core.maintenance.CompactionOptions;
+import java.io.IOException;
 import java.net.URI;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -77,8 +80,6 @@ class NodeOptionsTest {
                 "--listen-client-urls=http://[::1]     | URL address does not have the form \"host:port\":"
                         + " http://[::1]",
                 "--listen-client-urls=http://1.2.3.4:1/x | URL must not contain a path: http://1.2.3.4:1/x",
-                "--initial-cluster=default=x           | URL scheme must be http, https, unix, or unixs: x",
-                "--initial-cluster=default             | URL scheme must be http, https, unix, or unixs: ",
             })
     void malformedUrlsAreUsageErrors(String arguments, String message) {
         assertThatExceptionOfType(UsageException.class)
@@ -103,7 +104,7 @@ class NodeOptionsTest {
                 "--election-timeout=60000 | --election-timeout[60000ms] is too long, and should be set less than"
                         + " 50000ms",
                 "--max-txn-ops=0 | invalid value \"0\" for --max-txn-ops: must be at least 1",
-                "--max-request-bytes=999999999999 | must be at most 536870912",
+                "--max-request-bytes=0 | must be at least 1",
                 "--transport= | --transport must name at least one client transport",
             })
     void rejectsConflictingOptions(String arguments, String message) {
@@ -120,6 +121,8 @@ class NodeOptionsTest {
                         + " cluster configuration",
                 "--initial-cluster=default=http://127.0.0.1:1 | --initial-cluster has default=http://127.0.0.1:1 but"
                         + " missing from --initial-advertise-peer-urls=http://localhost:2380",
+                "--initial-cluster=default=x | URL scheme must be http, https, unix, or unixs: x",
+                "--initial-cluster=default | URL scheme must be http, https, unix, or unixs: ",
                 "--initial-cluster=default=http://localhost:2380,b=http://localhost:2380 | has duplicate url",
                 "--initial-cluster-state=existing --initial-cluster=m1=http://localhost:2380 | couldn't find local"
                         + " name \"default\" in the initial cluster configuration",
@@ -162,6 +165,36 @@ class NodeOptionsTest {
         assertThat(compaction("periodic", "3")).isEqualTo(CompactionOptions.periodic(Duration.ofHours(3)));
         assertThat(compaction("periodic", "6s")).isEqualTo(CompactionOptions.periodic(Duration.ofSeconds(6)));
         assertThat(compaction("revision", "1000")).isEqualTo(CompactionOptions.byRevisions(1000));
+        assertThat(compaction("revision", "1s")).isEqualTo(CompactionOptions.byRevisions(1_000_000_000));
+    }
+
+    @Test
+    void defaultDataDirectoryFollowsProgramNameUnlessOneIsInUse(@TempDir Path parent) throws IOException {
+        String name = parent.resolve("m").toString();
+        Path ours = Path.of(name + ".quoin");
+        Path etcds = Path.of(name + ".etcd");
+        assertThat(NodeOptions.defaultDataDir(name, true)).isEqualTo(etcds);
+        assertThat(NodeOptions.defaultDataDir(name, false)).isEqualTo(ours);
+
+        Files.createFile(Files.createDirectories(etcds.resolve("member")).resolve("identity"));
+        assertThat(NodeOptions.defaultDataDir(name, false)).isEqualTo(etcds);
+
+        Files.createDirectory(ours);
+        assertThat(NodeOptions.defaultDataDir(name, true)).isEqualTo(ours);
+    }
+
+    @Test
+    void advertisesDefaultRouteIfListeningOnAllAddresses() {
+        String all = "--name=m --listen-peer-urls=http://0.0.0.0:7";
+        URI local = URI.create("http://localhost:2380");
+        URI routed = DefaultRoute.address()
+                .map(host -> URI.create("http://" + host + ":7"))
+                .orElse(local);
+
+        assertThat(options(all).urls().advertisePeer()).containsExactly(routed);
+        assertThat(options(all + " --initial-cluster=m=" + local).urls().advertisePeer())
+                .containsExactly(local);
+        assertThat(options(all + " --force-new-cluster").urls().advertisePeer()).containsExactly(local);
     }
 
     @ParameterizedTest
@@ -173,8 +206,7 @@ class NodeOptionsTest {
                 "periodic  | -5m | invalid value \"-5m\" for --auto-compaction-retention: must not be negative",
                 "periodic  | x   | invalid value \"x\" for --auto-compaction-retention: not a duration such as 500ms"
                         + " or 1m30s",
-                "revision  | 5m  | invalid value \"5m\" for --auto-compaction-retention: not a number of revisions, as"
-                        + " --auto-compaction-mode=revision requires",
+                "revision  | -5m | invalid value \"-5m\" for --auto-compaction-retention: must not be negative",
             })
     void rejectsInvalidAutoCompaction(String mode, String retention, String message) {
         assertThatExceptionOfType(ConfigException.class)

@@ -285,19 +285,32 @@ class SettingsTest {
         assertThatExceptionOfType(ConfigException.class)
                 .isThrownBy(() -> read(List.of(), Map.of("ETCD_EXPERIMENTAL_MAX_LEARNERS", "many")))
                 .withMessage("ETCD_EXPERIMENTAL_MAX_LEARNERS: invalid value \"many\" for --max-learners: not a number");
-        assertThatExceptionOfType(ConfigException.class)
-                .isThrownBy(() -> read(List.of("--max-learners=1"), Map.of("ETCD_EXPERIMENTAL_MAX_LEARNERS", "1")))
-                .withMessageStartingWith("conflicting environment variable \"ETCD_EXPERIMENTAL_MAX_LEARNERS\" is");
+        assertThat(read(List.of("--max-learners=1"), Map.of("ETCD_EXPERIMENTAL_MAX_LEARNERS", "2"))
+                        .text("max-learners"))
+                .isEqualTo("1");
         assertThat(read(List.of(), Map.of("ETCD_EXPERIMENTAL_MAX_LEARNERS", "2"))
                         .origin("max-learners"))
                 .isEqualTo("ETCD_EXPERIMENTAL_MAX_LEARNERS");
     }
 
     @Test
+    void readsFileAsLenientlyAsEtcd() throws IOException {
+        Path file =
+                Files.writeString(dir.resolve("lenient.yaml"), "Name: a\nname: b\nname: c\nanything: 1\n---\nname: d");
+
+        Settings settings = read(List.of("--config-file=" + file), Map.of());
+
+        assertThat(settings.text("name")).isEqualTo("c");
+        assertThat(settings.unknownKeys()).containsExactly("anything");
+        assertThat(settings.withoutEffect()).containsOnlyKeys("anything");
+    }
+
+    @Test
     void errorsNameFileAndMistake() throws IOException {
-        assertFileFails("nmae: x", " has an unknown key: nmae");
+        assertFileFails("data_dir: x", " has an unknown key: data_dir");
+        assertFileFails("encrption-key-file: x", " has an unknown key: encrption-key-file");
+        assertFileFails("client-transport: {cert-file: x}", " has an unknown key: client-transport");
         assertFileFails("name: [a", " cannot be parsed in line 1: ");
-        assertFileFails("name: a\nname: b", " cannot be parsed in line 2: found duplicate key name");
         assertFileFails("name: &a [*a]", " cannot be parsed in line 1: this value refers to itself");
         assertFileFails("- a", " is not a list of key: value lines");
         assertFileFails("name: {a: b}", " has a section where name needs a value");

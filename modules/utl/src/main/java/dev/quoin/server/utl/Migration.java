@@ -1,6 +1,5 @@
 package dev.quoin.server.utl;
 
-import dev.quoin.server.data.EtcdGuardFile;
 import dev.quoin.api.config.ConfigException;
 import dev.quoin.api.consensus.ConsensusCapability;
 import dev.quoin.api.consensus.ConsensusProvider;
@@ -12,6 +11,7 @@ import dev.quoin.cli.print.Progress;
 import dev.quoin.core.snapshot.StoreCopy;
 import dev.quoin.server.data.DataDirectory;
 import dev.quoin.server.data.DurableDirectories;
+import dev.quoin.server.data.EtcdGuardFile;
 import dev.quoin.server.data.FileOwner;
 import dev.quoin.server.data.MemberFile;
 import dev.quoin.server.data.StoreOpener;

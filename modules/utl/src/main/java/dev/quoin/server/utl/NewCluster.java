@@ -1,6 +1,5 @@
 package dev.quoin.server.utl;
 
-import dev.quoin.server.config.UrlEquality;
 import dev.quoin.api.consensus.ConsensusCapability;
 import dev.quoin.api.consensus.ConsensusProvider;
 import dev.quoin.api.consensus.LogSeed;
@@ -12,6 +11,7 @@ import dev.quoin.cli.command.Flag;
 import dev.quoin.core.cluster.InitialMembers;
 import dev.quoin.core.etcdformat.Restored;
 import dev.quoin.server.config.InitialCluster;
+import dev.quoin.server.config.UrlEquality;
 import dev.quoin.server.config.Urls;
 import dev.quoin.server.config.UsageException;
 import dev.quoin.server.plugin.Kind;
@@ -53,7 +53,10 @@ record NewCluster(InitialMembers founders, MemberIdentity identity, Path dataDir
         String cluster = given.text("initial-cluster");
         InitialCluster initial =
                 InitialCluster.parse(cluster.isEmpty() ? name + "=http://localhost:2380" : cluster, token);
-        initial.checkNew(name, Urls.parse("initial-advertise-peer-urls", given.texts("initial-advertise-peer-urls")), UrlEquality.retrying());
+        initial.checkNew(
+                name,
+                Urls.parse("initial-advertise-peer-urls", given.texts("initial-advertise-peer-urls")),
+                UrlEquality.retrying());
         InitialMembers founders = new InitialMembers(initial.texts(), token);
         Path dataDir = Objects.requireNonNullElse(given.path("data-dir"), Path.of(name + ".quoin"));
         return new NewCluster(founders, founders.identity(name), dataDir, bumpRevision);

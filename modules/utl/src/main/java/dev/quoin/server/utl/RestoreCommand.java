@@ -43,6 +43,8 @@ final class RestoreCommand {
                 .flags(
                         Flag.toggle("skip-hash-check", "accepts a copied database, which has no checksum"),
                         Flag.number("initial-memory-map-size", 0, "has no effect: no bbolt file is mapped"),
+                        Flag.duration("timeout", "10s", "has no effect: no bbolt file is locked"),
+                        Flag.string("write-out", "simple", "has no effect").letter("w"),
                         SnapshotInput.FLAG,
                         MemberSettings.CONFIG_FILE)
                 .flags(NewMember.flags())

@@ -128,10 +128,10 @@ class BackendSettingsTest {
 
     @Test
     void invalidFileFromAVariableMattersOnlyIfItHasANeededSetting() throws IOException {
-        Map<String, String> variables = Map.of("ETCD_CONFIG_FILE", write("foo: 1\n#vault-cipher: file"));
+        Map<String, String> variables = Map.of("ETCD_CONFIG_FILE", write("data_dir: 1\n#vault-cipher: file"));
         assertThat(cipher("defrag", variables)).isEqualTo("none");
-        write("foo: 1\nvault-cipher: file");
-        assertThatThrownBy(() -> cipher("defrag", variables)).hasMessageContaining("unknown key: foo");
+        write("data_dir: 1\nvault-cipher: file");
+        assertThatThrownBy(() -> cipher("defrag", variables)).hasMessageContaining("unknown key: data_dir");
         assertThat(cipher("defrag --vault-cipher=flag", variables)).isEqualTo("flag");
     }
 

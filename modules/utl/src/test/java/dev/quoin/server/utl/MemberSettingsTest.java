@@ -97,22 +97,22 @@ class MemberSettingsTest {
 
     @Test
     void snapshotRestoreWarnsOfAnInvalidEtcdConfigFile(@TempDir Path directory) throws IOException {
-        Path file = Files.writeString(directory.resolve("etcd.yaml"), "foo: 1\n");
+        Path file = Files.writeString(directory.resolve("etcd.yaml"), "data_dir: 1\n");
         ByteArrayOutputStream messages = new ByteArrayOutputStream();
         PrintStream printed = new PrintStream(messages, true, StandardCharsets.UTF_8);
         MemberSettings.applyLikeEtcdutl(
                 new ToolContext(plugins, printed, printed),
                 read("snapshot", "restore", "file"),
                 Map.of("ETCD_CONFIG_FILE", file.toString()));
-        assertThat(messages.toString(StandardCharsets.UTF_8)).contains("ETCD_CONFIG_FILE", "unknown key: foo");
+        assertThat(messages.toString(StandardCharsets.UTF_8)).contains("ETCD_CONFIG_FILE", "unknown key: data_dir");
     }
 
     @Test
     void snapshotRestoreRefusesAnInvalidEtcdConfigFileWithKeys(@TempDir Path directory) throws IOException {
-        Path file = Files.writeString(directory.resolve("etcd.yaml"), "foo: 1\nencryption-key-file: /keys\n");
+        Path file = Files.writeString(directory.resolve("etcd.yaml"), "data_dir: 1\nencryption-key-file: /keys\n");
         assertThatThrownBy(() -> MemberSettings.applyLikeEtcdutl(
                         with, read("snapshot", "restore", "file"), Map.of("ETCD_CONFIG_FILE", file.toString())))
-                .hasMessageContaining("unknown key: foo");
+                .hasMessageContaining("unknown key: data_dir");
     }
 
     @Test

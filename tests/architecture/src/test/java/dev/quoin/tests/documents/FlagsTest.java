@@ -39,8 +39,7 @@ class FlagsTest {
             "--etcd-servers-overrides");
 
     /** Flags that the documents describe as rejected or use as examples. */
-    private static final Set<String> NONEXISTENT_FLAGS =
-            Set.of("--config", "--discovery", "--discovery-proxy", "--timeout", "--my-store-cache-size");
+    private static final Set<String> NONEXISTENT_FLAGS = Set.of("--config", "--timeout", "--my-store-cache-size");
 
     private final Set<String> known = new HashSet<>(THIRD_PARTY_FLAGS);
 

@@ -111,6 +111,7 @@ class ReleasedSettingsTest {
                 .filter(name -> !name.equals("config-file"))
                 .collect(Collectors.toSet());
         assertThat(isInFiles("no-such-key")).isFalse();
+        assertThat(isInFiles("no-such-setting")).isFalse();
         assertThat(isInFiles("client-transport-security.no-such-key")).isFalse();
         ReleasedList.named("file-keys").require(present, this::isInFiles);
     }
@@ -120,7 +121,11 @@ class ReleasedSettingsTest {
         String text = "{" + String.join(": {", names) + ": x" + "}".repeat(names.length);
         try {
             String file = "--config-file=" + Files.writeString(directory.resolve("quoin.yaml"), text);
-            return isKnown(() -> Settings.read(List.of(file), Map.of(), NodeKeys.spec(), AllFlags.PLUGINS));
+            List<String> unknown = new ArrayList<>();
+            return isKnown(() ->
+                            unknown.addAll(Settings.read(List.of(file), Map.of(), NodeKeys.spec(), AllFlags.PLUGINS)
+                                    .unknownKeys()))
+                    && unknown.isEmpty();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

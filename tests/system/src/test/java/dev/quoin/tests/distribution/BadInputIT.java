@@ -42,11 +42,21 @@ class BadInputIT {
                 FAILED,
                 "--election-timeout[1000ms] should be at least as 5 times as --heartbeat-interval[900ms]",
                 "--heartbeat-interval=900");
+        String listen = "--listen-client-urls=https://127.0.0.1:0";
+        String advertise = "--advertise-client-urls=https://127.0.0.1:2379";
         fails(
                 FAILED,
                 "KeyFile and CertFile must both be present[key: , cert: x.pem] (--key-file, --cert-file)",
-                "--cert-file=x.pem");
-        fails(FAILED, "x.pem (--cert-file): no such file or directory", "--cert-file=x.pem", "--key-file=x.key");
+                "--cert-file=x.pem",
+                listen,
+                advertise);
+        fails(
+                FAILED,
+                "x.pem (--cert-file): no such file or directory",
+                "--cert-file=x.pem",
+                "--key-file=x.key",
+                listen,
+                advertise);
         fails(
                 USAGE,
                 "invalid value \"loud\" for --log-level: not one of debug, info, warn, error, panic, fatal",
@@ -55,8 +65,8 @@ class BadInputIT {
                 FAILED,
                 "open " + directory + "/none.yaml: no such file or directory",
                 "--config-file=" + directory + "/none.yaml");
-        Path file = Files.writeString(directory.resolve("q.yaml"), "nmae: x\n");
-        fails(FAILED, "configuration file " + file + " has an unknown key: nmae", "--config-file=" + file);
+        Path file = Files.writeString(directory.resolve("q.yaml"), "data_dir: x\n");
+        fails(FAILED, "configuration file " + file + " has an unknown key: data_dir", "--config-file=" + file);
     }
 
     @Test

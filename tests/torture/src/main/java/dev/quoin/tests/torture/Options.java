@@ -347,7 +347,8 @@ final class Options {
                 !oneWayDialing || !(hasDrills() || hasScript() || etcdValidator || etcdMembers > 0 || previous != null),
                 "--one-way-dialing needs the usual traffic, and excludes --etcd-members and --upgrade-from");
         require(
-                !oneWayDialing || !memberFlags().getOrDefault("--auto-repair", "false").matches("(?i)1|t|true"),
+                !oneWayDialing
+                        || !memberFlags().getOrDefault("--auto-repair", "false").matches("(?i)1|t|true"),
                 "--one-way-dialing excludes auto-repair, with which each founder must reach all others");
         require(etcdMembers == 0 || previous == null, "--etcd-members and --upgrade-from exclude each other");
         require(

@@ -1,11 +1,11 @@
 package dev.quoin.tests.torture;
 
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import picocli.CommandLine.ParseResult;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.quoin.tests.torture.fault.Fault;
 import org.junit.jupiter.api.Test;
+import picocli.CommandLine.ParseResult;
 
 /** Tests the selection of faults. */
 class PlanTest {

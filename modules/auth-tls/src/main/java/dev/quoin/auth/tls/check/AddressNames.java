@@ -1,6 +1,5 @@
 package dev.quoin.auth.tls.check;
 
-import java.util.regex.Pattern;
 import java.io.IOException;
 import java.net.Inet4Address;
 import java.net.InetAddress;
@@ -12,6 +11,7 @@ import java.util.Hashtable;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.Predicate;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import javax.naming.Context;
 import javax.naming.NamingEnumeration;

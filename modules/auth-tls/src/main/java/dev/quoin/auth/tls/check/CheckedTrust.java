@@ -1,6 +1,5 @@
 package dev.quoin.auth.tls.check;
 
-import org.slf4j.LoggerFactory;
 import dev.quoin.api.support.EtcdTrust;
 import java.net.Socket;
 import java.security.cert.CertificateException;
@@ -8,6 +7,7 @@ import java.security.cert.X509Certificate;
 import java.util.List;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.X509ExtendedTrustManager;
+import org.slf4j.LoggerFactory;
 
 /** Verifies client and peer certificates, first against the trusted CAs and then against the certificate rules. */
 public final class CheckedTrust extends X509ExtendedTrustManager {

@@ -1,9 +1,7 @@
 package dev.quoin.auth.tls.check;
 
-import dev.quoin.api.host.Clock;
-import org.slf4j.LoggerFactory;
-import org.slf4j.Logger;
 import dev.quoin.api.host.Agent;
+import dev.quoin.api.host.Clock;
 import dev.quoin.api.host.Host;
 import dev.quoin.api.support.HostNames;
 import java.net.InetAddress;
@@ -14,11 +12,14 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Checks the remote address of a connection against the hosts in its certificate, as etcd does. The certificate must
  * contain the address itself, a DNS name that resolves to the address, or a name that a reverse lookup of the address
- * returns. The hosts file is read first, by the caller, so a silent name server delays no member that is listed there. DNS lookups run on a dedicated thread. Thread-safe.
+ * returns. The hosts file is read first, by the caller, so a silent name server delays no member that is listed there.
+ * DNS lookups run on a dedicated thread. Thread-safe.
  */
 public final class RemoteAddressCheck implements AutoCloseable {
     /**

@@ -71,7 +71,7 @@ public record Side(
                 values.list(limits + "cert-allowed-hostname"),
                 checkOrigin,
                 values.flag(prefix + "auto-tls"),
- values.flag("accept-legacy"));
+                values.flag("accept-legacy"));
     }
 
     private static Pair pair(ConfigValues values, String prefix) {
@@ -123,7 +123,8 @@ public record Side(
 
     /** Returns a copy with auto TLS disabled. */
     public Side withoutAuto() {
-        return new Side(own, dialling, trusted, revoked, certAuth, commonNames, hostNames, checkOrigin, false, acceptsLegacy);
+        return new Side(
+                own, dialling, trusted, revoked, certAuth, commonNames, hostNames, checkOrigin, false, acceptsLegacy);
     }
 
     private static String quoted(List<String> texts) {

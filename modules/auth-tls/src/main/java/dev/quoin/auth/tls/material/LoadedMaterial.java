@@ -1,10 +1,10 @@
 package dev.quoin.auth.tls.material;
 
-import dev.quoin.api.support.EtcdTrust;
 import dev.quoin.api.auth.CertifiedKey;
 import dev.quoin.api.auth.TlsMaterial;
 import dev.quoin.api.auth.TlsRules;
 import dev.quoin.api.auth.Trust;
+import dev.quoin.api.support.EtcdTrust;
 import dev.quoin.auth.tls.check.AnyServer;
 import dev.quoin.auth.tls.check.CertificateRules;
 import dev.quoin.auth.tls.check.CheckedTrust;
@@ -49,7 +49,10 @@ record LoadedMaterial(
         CertificateRules limits = new CertificateRules(side.commonNames(), side.hostNames(), revoked(side, files));
         X509ExtendedTrustManager trust = side.auto()
                 ? new AnyServer()
-                : new CheckedTrust(valid.isEmpty() ? List.of(Trust.system().getAcceptedIssuers()) : valid, limits, side.acceptsLegacy());
+                : new CheckedTrust(
+                        valid.isEmpty() ? List.of(Trust.system().getAcceptedIssuers()) : valid,
+                        limits,
+                        side.acceptsLegacy());
         return new LoadedMaterial(
                 new TlsMaterial(own, dialling, side.wanted(), trust, trust, rules, version), files, authorities, valid);
     }
@@ -83,7 +86,9 @@ record LoadedMaterial(
         List<X509Certificate> chain = Certificates.read(pair.certificate(), files.of(pair.certificate()));
         KeyKinds.requireServable(pair.certificate(), chain.getFirst());
         // No Go client can parse such a chain.
-        if (!acceptsLegacy && chain.stream().anyMatch(certificate -> certificate.getSerialNumber().signum() < 0)) {
+        if (!acceptsLegacy
+                && chain.stream()
+                        .anyMatch(certificate -> certificate.getSerialNumber().signum() < 0)) {
             throw new BadFileException(pair.certificate(), "x509: negative serial number; " + EtcdTrust.LEGACY_REMEDY);
         }
         return new CertifiedKey(

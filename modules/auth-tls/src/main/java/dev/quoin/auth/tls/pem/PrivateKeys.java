@@ -11,6 +11,9 @@ import java.security.Signature;
 import java.security.spec.PKCS8EncodedKeySpec;
 import java.util.ArrayList;
 import java.util.List;
+import org.bouncycastle.asn1.ASN1Integer;
+import org.bouncycastle.asn1.ASN1OctetString;
+import org.bouncycastle.asn1.ASN1Sequence;
 import org.bouncycastle.asn1.DERNull;
 import org.bouncycastle.asn1.pkcs.PKCSObjectIdentifiers;
 import org.bouncycastle.asn1.pkcs.PrivateKeyInfo;
@@ -62,7 +65,7 @@ public final class PrivateKeys {
         byte[] encoded;
         try {
             encoded = info(block, owner).getEncoded();
-        } catch (IOException | IllegalArgumentException | IllegalStateException e) {
+        } catch (IOException | IllegalArgumentException | IllegalStateException | IndexOutOfBoundsException e) {
             throw new BadFileException(file, "tls: failed to parse private key: " + e.getMessage());
         }
         try {
@@ -73,12 +76,13 @@ public final class PrivateKeys {
     }
 
     private static PrivateKeyInfo info(PemBlock block, PublicKey owner) throws IOException {
-        return switch (block.label()) {
-            case "RSA PRIVATE KEY" ->
+        // As in Go, the content decides, because some programs write the wrong label. It follows a version number.
+        return switch (ASN1Sequence.getInstance(block.bytes()).getObjectAt(1)) {
+            case ASN1Integer _ ->
                 new PrivateKeyInfo(
                         new AlgorithmIdentifier(PKCSObjectIdentifiers.rsaEncryption, DERNull.INSTANCE),
                         RSAPrivateKey.getInstance(block.bytes()));
-            case "EC PRIVATE KEY" -> {
+            case ASN1OctetString _ -> {
                 ECPrivateKey key = ECPrivateKey.getInstance(block.bytes());
                 // Some keys omit the curve. In that case, take it from the certificate.
                 yield new PrivateKeyInfo(

@@ -1,7 +1,5 @@
 package dev.quoin.auth.tls.check;
 
-import org.bouncycastle.cert.jcajce.JcaX509v1CertificateBuilder;
-import org.bouncycastle.operator.ContentSigner;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.security.GeneralSecurityException;
@@ -22,7 +20,9 @@ import org.bouncycastle.asn1.x509.Extension;
 import org.bouncycastle.asn1.x509.GeneralName;
 import org.bouncycastle.asn1.x509.GeneralNames;
 import org.bouncycastle.cert.jcajce.JcaX509CertificateConverter;
+import org.bouncycastle.cert.jcajce.JcaX509v1CertificateBuilder;
 import org.bouncycastle.cert.jcajce.JcaX509v3CertificateBuilder;
+import org.bouncycastle.operator.ContentSigner;
 import org.bouncycastle.operator.OperatorCreationException;
 import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
 
@@ -73,8 +73,15 @@ final class Draft {
     X509Certificate signedBy(Draft issuer) throws GeneralSecurityException, IOException, OperatorCreationException {
         ContentSigner signer = new JcaContentSignerBuilder(signature).build(issuer.keys.getPrivate());
         if (isVersion1) {
-            return new JcaX509CertificateConverter().getCertificate(new JcaX509v1CertificateBuilder(
-                    new X500Name("CN=" + issuer.name), serial, Date.from(notBefore), Date.from(notAfter), new X500Name("CN=" + name), keys.getPublic()).build(signer));
+            return new JcaX509CertificateConverter()
+                    .getCertificate(new JcaX509v1CertificateBuilder(
+                                    new X500Name("CN=" + issuer.name),
+                                    serial,
+                                    Date.from(notBefore),
+                                    Date.from(notAfter),
+                                    new X500Name("CN=" + name),
+                                    keys.getPublic())
+                            .build(signer));
         }
         JcaX509v3CertificateBuilder builder = new JcaX509v3CertificateBuilder(
                 new X500Name("CN=" + issuer.name),
@@ -86,7 +93,6 @@ final class Draft {
         for (var extension : extensions.entrySet()) {
             builder.addExtension(extension.getKey(), true, extension.getValue());
         }
-        return new JcaX509CertificateConverter()
-                .getCertificate(builder.build(signer));
+        return new JcaX509CertificateConverter().getCertificate(builder.build(signer));
     }
 }

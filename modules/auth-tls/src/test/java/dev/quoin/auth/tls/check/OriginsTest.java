@@ -85,9 +85,14 @@ final class OriginsTest {
     void hostsFileDoesNotWaitForDnsLookups() throws Exception {
         Path hosts = Files.writeString(directory.resolve("hosts"), "# comment\n\n192.0.2.1\tnode.invalid\n");
         RemoteAddressCheck asking = new RemoteAddressCheck(host, new AddressNames(hosts, "dns://127.0.0.1:1"));
-        var certificate = authority.certificate("m").hosts("service.invalid", "node.invalid").issue().certificate();
+        var certificate = authority
+                .certificate("m")
+                .hosts("service.invalid", "node.invalid")
+                .issue()
+                .certificate();
 
-        assertThat(asking.check(certificate, InetAddress.ofLiteral("192.0.2.2")).toCompletableFuture()).isNotDone();
+        assertThat(asking.check(certificate, InetAddress.ofLiteral("192.0.2.2")).toCompletableFuture())
+                .isNotDone();
         assertThat(asking.check(certificate, InetAddress.ofLiteral("192.0.2.1")).toCompletableFuture())
                 .isCompletedWithValue(Optional.empty());
     }

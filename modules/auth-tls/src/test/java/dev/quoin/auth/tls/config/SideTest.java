@@ -14,7 +14,8 @@ class SideTest {
                 Side.clients(TlsKeys.spec().read(Map.of("client-cert-file", "c.pem", "client-key-file", "c.key")));
         assertThat(clients.dialling().certificate().path()).isEqualTo("c.pem");
         assertThat(clients.dialling().key().path()).isEqualTo("c.key");
-        Side peers = Side.peers(TlsKeys.spec().read(Map.of("peer-cert-file", "s.pem", "peer-key-file", "s.key", "peer-client-cert-file", "p.pem")));
+        Side peers = Side.peers(TlsKeys.spec()
+                .read(Map.of("peer-cert-file", "s.pem", "peer-key-file", "s.key", "peer-client-cert-file", "p.pem")));
         assertThatThrownBy(peers::check)
                 .isInstanceOf(ConfigException.class)
                 .hasMessageContaining("--peer-client-cert-file");

@@ -54,6 +54,16 @@ final class PrivateKeysTest {
     }
 
     @Test
+    void ignoresTheLabel() throws Exception {
+        KeyPair pair = pair("RSA");
+        assertThat(PrivateKeys.read(FILE, pem("PRIVATE KEY", inner(pair)), pair.getPublic()))
+                .isEqualTo(pair.getPrivate());
+        assertThat(PrivateKeys.read(
+                        FILE, pem("RSA PRIVATE KEY", pair.getPrivate().getEncoded()), pair.getPublic()))
+                .isEqualTo(pair.getPrivate());
+    }
+
+    @Test
     void readsPkcs1RsaKey() throws Exception {
         KeyPair pair = pair("RSA");
         assertThat(PrivateKeys.read(FILE, pem("RSA PRIVATE KEY", inner(pair)), pair.getPublic()))

@@ -64,7 +64,8 @@ public final class MirrorCommand {
                         flags.text("dest-cacert"),
                         "",
                         flags.on("dest-insecure-transport"),
-                        false, from.tls().acceptsLegacy()),
+                        false,
+                        from.tls().acceptsLegacy()),
                 ConfigReader.resolveCredentials(
                         flags.text("dest-user"), flags.text("dest-password"), "", "Destination Password: "),
                 from.debug());

@@ -136,10 +136,10 @@ class StartupImportIT {
                 .flag("--encryption-key-file", keys.toString());
         assertRefused(spec, "set --wal-dir as for etcd");
         spec.flag("--wal-dir", wal);
-        assertRefused(spec.flag("--cert-file", "missing.crt").flag("--key-file", "missing.key"), "missing.");
+        assertRefused(spec.flag("--peer-cert-file", "missing.crt").flag("--peer-key-file", "missing.key"), "missing.");
         assertThat(folder.resolve("m1/member/snap/imported-1")).doesNotExist();
 
-        assertThat(start(spec.without("--cert-file").without("--key-file")))
+        assertThat(start(spec.without("--peer-cert-file").without("--peer-key-file")))
                 .noneMatch(line -> line.contains("rewriting the store"));
         assertThat(hash()).isEqualTo(hash);
         assertThat(folder.resolve("m1/member/identity")).content().contains("backend lmdb");
