@@ -24,20 +24,23 @@ class ConfigCheckIT {
     @BeforeEach
     void prepare() throws IOException {
         Files.writeString(directory.resolve("policy.yaml"), "rules:\n- record: maybe\n");
-        Files.createFile(Files.createDirectory(directory.resolve("photos")).resolve("cat.jpg"));
-        Files.createDirectories(directory.resolve("of-etcd/member/snap"));
+        Files.createFile(
+                Files.createDirectories(directory.resolve("photos/member")).resolve("cat.jpg"));
+        Files.createFile(Files.createDirectories(directory.resolve("of-etcd/member/snap"))
+                .resolve("db"));
     }
 
     @ParameterizedTest
     @ValueSource(
             strings = {
-                "--cert-file=none.crt --key-file=none.key",
+                "--peer-cert-file=none.crt --peer-key-file=none.key",
                 "--listen-client-urls=https://127.0.0.1:0 --advertise-client-urls=https://127.0.0.1:2379",
                 "--audit-log=- --audit-policy=policy.yaml",
                 "--encryption-key-file=none.keys",
                 "--auth-token=jwt,sign-method=RS256,pub-key=none.pem,priv-key=none.pem",
                 "--data-dir=photos",
                 "--data-dir=of-etcd",
+                "--data-dir=.",
                 "--name=m1 --initial-cluster=m2=http://localhost:2380",
                 "--log-outputs=default,stderr",
                 "--max-txn-ops=0"
