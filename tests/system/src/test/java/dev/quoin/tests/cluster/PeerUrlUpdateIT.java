@@ -59,6 +59,27 @@ class PeerUrlUpdateIT {
         }
     }
 
+    /** etcd allows this order. Here, the first member stays out until another one has a certificate. */
+    @Test
+    void bothSidesNameTheRemedyIfTlsIsEnabledInOnePass() {
+        try (Members members = Members.initialMembers(directory, 3)) {
+            members.start();
+            Member first = members.get(0);
+            String url = secure(first.gate().url());
+            update(members, first, url);
+            first.stop();
+            certify(first.spec());
+            first.spec()
+                    .flag("--listen-peer-urls", secure(first.spec().ports().peerUrl()))
+                    .flag("--initial-advertise-peer-urls", url);
+            first.launch();
+
+            Eventually.until("the warning of the first member", () -> first.timesLogged("peer runs without TLS") > 0);
+            Member second = members.get(1);
+            Eventually.until("the warning of its peer", () -> second.timesLogged("needs --peer-cert-file") > 0);
+        }
+    }
+
     @Test
     void migratesMemberWithOutdatedUrlOnlyIfItsCertificateFits() {
         assumeTrue(Peer.findOfServedVersion().isPresent(), Peer.tooOld());

@@ -1,6 +1,7 @@
 package dev.quoin.transport.grpc.peer.dial;
 
 import dev.quoin.api.peer.PeerTransport.Lane;
+import dev.quoin.api.transport.ListenUrl;
 import dev.quoin.transport.grpc.peer.stream.EtcdLogLines;
 import dev.quoin.transport.grpc.peer.stream.PeerMetrics;
 import io.netty.channel.Channel;
@@ -15,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -30,6 +32,9 @@ public final class RemotePeer {
 
     /** Members do not start at the same instant, so a peer that was never reached gets this long before a warning. */
     private static final long START_NANOS = 30_000_000_000L;
+
+    /** A running peer that can connect to this member has done so after this time. */
+    private static final long ONE_WAY_NANOS = 5_000_000_000L;
 
     /** Matches the errors that waiting does not resolve. */
     private static final Pattern MISTAKE =
@@ -213,6 +218,15 @@ public final class RemotePeer {
                     .addKeyValue("url", url)
                     .log("peer became active");
             EtcdLogLines.established(id);
+            if (!ListenUrl.isTls(url) && shared.ownUrls().stream().anyMatch(ListenUrl::isTls)) {
+                loop.schedule(() -> warnIfOneWay(url), ONE_WAY_NANOS, TimeUnit.NANOSECONDS);
+            }
+        }
+    }
+
+    private void warnIfOneWay(URI url) {
+        if (!closed && activeNanos() >= ONE_WAY_NANOS && !shared.hasInlet().test(id)) {
+            warnings.neverConnected(url);
         }
     }
 

@@ -17,6 +17,9 @@ public final class UrlWarnings {
     /** A member that restarts without its {@code --initial} flags advertises this URL, wherever it listens. */
     private static final String DEFAULT_URL = "http://localhost:2380";
 
+    private static final String NO_CERTIFICATE = "this member needs --peer-cert-file and --peer-key-file to reach an"
+            + " https URL: restart each member that lacks them, before any other member changes its scheme";
+
     private final String id;
     private List<URI> advertised = List.of();
     private String lastLogged = "";
@@ -32,7 +35,7 @@ public final class UrlWarnings {
 
     /** Logs a warning, unless the URLs are those of the previous warning and no dial has succeeded since. */
     public void dialFailed(List<URI> registered, String why) {
-        String remedy = remedy(registered);
+        String remedy = why.contains("no peer certificate is configured") ? NO_CERTIFICATE : remedy(registered);
         if (!lastLogged.equals(registered + remedy)) {
             lastLogged = registered + remedy;
             LOG.atWarn()
@@ -41,6 +44,16 @@ public final class UrlWarnings {
                     .addKeyValue("error", why)
                     .log("peer is running but cannot be dialed at its registered URLs; " + remedy);
         }
+    }
+
+    /** Warns about a member that accepts this member's plaintext connection, but does not connect to its TLS port. */
+    void neverConnected(URI url) {
+        LOG.atWarn()
+                .addKeyValue("remote-peer-id", id)
+                .addKeyValue("url", url)
+                .log(
+                        "peer runs without TLS and sends nothing to this member's https URL; if it has no peer certificate,"
+                                + " restart it with --peer-cert-file and --peer-key-file, or change this member back to http");
     }
 
     public void dialSucceeded() {
