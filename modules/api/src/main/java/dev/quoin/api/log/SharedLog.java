@@ -38,7 +38,8 @@ public interface SharedLog extends AutoCloseable {
      *     nothing was appended, with {@code TIMEOUT} if the outcome is unknown, and with {@code STOPPED} after close.
      *     It fails with {@code CORRUPT} if the log ends before {@code known}. It fails with {@code UNSUPPORTED} while
      *     the service has a configuration that can lose acknowledged writes. {@code CORRUPT} and {@code UNSUPPORTED}
-     *     mean that nothing was appended.
+     *     mean that nothing was appended. Once the request may have been sent, only errors that are known to precede
+     *     the write make that certain. Any other error, including an unknown one, must be reported as {@code TIMEOUT}.
      */
     void append(long known, List<byte[]> records, Completion<Long> done);
 

@@ -164,7 +164,7 @@ final class Appender {
             WriteTimeout.execute(statement, bytes, database.timeout().multipliedBy(2));
             return tail(statement, known);
         } catch (SQLException e) {
-            throw link.failure(SqlStates.isUnsure(e) ? Reason.TIMEOUT : Reason.IO, e);
+            throw link.failure(SqlStates.isRefusal(e) ? Reason.IO : Reason.TIMEOUT, e);
         }
     }
 

@@ -7,11 +7,15 @@ import dev.quoin.testkit.log.SharedLogConformance;
 import dev.quoin.tests.harness.Ports;
 import dev.quoin.tests.harness.postgres.PostgresPrograms;
 import dev.quoin.tests.harness.postgres.PostgresServer;
+import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
@@ -25,6 +29,8 @@ class PostgresConformanceTest extends SharedLogConformance {
 
     private static PostgresServer server;
     private static int number;
+
+    private final List<FailingProxy> proxies = new ArrayList<>();
 
     @BeforeAll
     static void start() {
@@ -54,6 +60,29 @@ class PostgresConformanceTest extends SharedLogConformance {
     @Override
     protected Map<String, String> unreachable() {
         return Client.config(folder, Ports.free().clientEndpoint());
+    }
+
+    /** The errors are those of Pgpool-II, of a full WAL volume, of a conflict with recovery, and of no known kind. */
+    @Override
+    protected List<Map<String, String>> failingProxies(Map<String, String> log) {
+        List<Map<String, String>> configs = new ArrayList<>();
+        for (String severity : List.of("FATAL", "ERROR")) {
+            for (String state : List.of("XX000", "53100", "40001", "ZZ999")) {
+                FailingProxy proxy = new FailingProxy(server.endpoint(), severity, state);
+                proxies.add(proxy);
+                Map<String, String> config = new HashMap<>(log);
+                config.put("url", proxy.url());
+                configs.add(config);
+            }
+        }
+        return configs;
+    }
+
+    @AfterEach
+    void closeProxies() throws IOException {
+        for (FailingProxy proxy : proxies) {
+            proxy.close();
+        }
     }
 
     @Override

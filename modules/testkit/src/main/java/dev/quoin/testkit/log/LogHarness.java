@@ -14,6 +14,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 
 /** Manages one initially empty log and its clients, and provides helpers for tests. */
 public final class LogHarness implements AutoCloseable {
@@ -24,22 +25,25 @@ public final class LogHarness implements AutoCloseable {
     private final Map<String, String> config;
     private final Map<String, String> unreachable;
     private final Optional<Runnable> serviceRestart;
+    private final Function<Map<String, String>, List<Map<String, String>>> failingProxies;
     private final KitHost host = new KitHost();
     private final List<SharedLog> clients = new ArrayList<>();
 
     LogHarness(SharedLogProvider provider, Map<String, String> config, Map<String, String> unreachable) {
-        this(provider, config, unreachable, Optional.empty());
+        this(provider, config, unreachable, Optional.empty(), log -> List.of());
     }
 
     LogHarness(
             SharedLogProvider provider,
             Map<String, String> config,
             Map<String, String> unreachable,
-            Optional<Runnable> serviceRestart) {
+            Optional<Runnable> serviceRestart,
+            Function<Map<String, String>, List<Map<String, String>>> failingProxies) {
         this.provider = provider;
         this.config = config;
         this.unreachable = unreachable;
         this.serviceRestart = serviceRestart;
+        this.failingProxies = failingProxies;
     }
 
     SharedLogProvider provider() {
@@ -60,6 +64,10 @@ public final class LogHarness implements AutoCloseable {
 
     Optional<Runnable> serviceRestart() {
         return serviceRestart;
+    }
+
+    List<Map<String, String>> failingProxies() {
+        return failingProxies.apply(config);
     }
 
     /** Opens a client of the log. */

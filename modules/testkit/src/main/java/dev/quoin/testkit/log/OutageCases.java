@@ -75,6 +75,31 @@ interface OutageCases extends LogCases {
     }
 
     @Test
+    @Rule("An append must be stored at most once, and fail with TIMEOUT unless its refusal is certain (rules 2, 6).")
+    default void errorAfterStoredAppendIsAnUnknownOutcome() {
+        List<Map<String, String>> proxies = harness().failingProxies();
+        assumeFalse(proxies.isEmpty(), "errors were not checked, because failingProxies() is empty" + CHECK_HINT);
+        SharedLog direct = harness().open();
+        long end = LogHarness.append(direct, "start");
+        for (Map<String, String> proxy : proxies) {
+            Reply<Long> reply = new Reply<>();
+            harness().open(proxy).append(0, List.of(new byte[] {'a'}), reply);
+            // A client library may learn the outcome by itself.
+            Throwable failure = catchThrowable(reply::result);
+            long last = LogHarness.append(direct, "b");
+            assertThat(LogHarness.readUpTo(direct, end, last))
+                    .as("the records after one append through proxy %d", proxies.indexOf(proxy))
+                    .containsExactly("a", "b");
+            if (failure != null) {
+                assertThat(reply.reason())
+                        .as("the reason for a stored append that failed with: %s", failure.getMessage())
+                        .isEqualTo(Reason.TIMEOUT);
+            }
+            end = last;
+        }
+    }
+
+    @Test
     default void theEndAnswersWhoWaits() {
         SharedLog log = harness().open();
         LogHarness.append(log, "a");

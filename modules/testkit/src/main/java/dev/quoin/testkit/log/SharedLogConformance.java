@@ -1,6 +1,7 @@
 package dev.quoin.testkit.log;
 
 import dev.quoin.api.log.SharedLogProvider;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
@@ -51,6 +52,17 @@ public abstract class SharedLogConformance implements AppendCases, ReadCases, Tr
         return Optional.empty();
     }
 
+    /**
+     * Returns configurations that reach a log through faulty proxies. Each proxy lets the service store the first
+     * append, and then replaces the response with an error. Include an error that your plugin does not know. If the
+     * result is empty, the kit does not check how failures are classified.
+     *
+     * @param log a result of {@link #newLog}
+     */
+    protected List<Map<String, String>> failingProxies(Map<String, String> log) {
+        return List.of();
+    }
+
     @Override
     public LogHarness harness() {
         return harness;
@@ -58,7 +70,7 @@ public abstract class SharedLogConformance implements AppendCases, ReadCases, Tr
 
     @BeforeEach
     void begin() {
-        harness = new LogHarness(provider(), newLog(), unreachable(), serviceRestart());
+        harness = new LogHarness(provider(), newLog(), unreachable(), serviceRestart(), this::failingProxies);
     }
 
     @AfterEach

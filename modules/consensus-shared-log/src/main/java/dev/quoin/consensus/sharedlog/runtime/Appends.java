@@ -126,7 +126,7 @@ final class Appends {
                 records = next.records(self, key, mark);
                 anchor = anchor == null ? null : anchorAfterKey(anchor);
             } catch (ClusterException e) {
-                failed(next, e);
+                failed(next, true);
                 return;
             }
             sender.send(next, anchor, records);
@@ -203,12 +203,15 @@ final class Appends {
         }
     }
 
-    /** Handles a failed append. Commands are retried only if they certainly did not reach the log. */
-    void failed(Append append, ClusterException cause) {
+    /**
+     * Handles a failed append.
+     *
+     * @param certain true if none of its records can reach the log. Only then are its commands retried
+     */
+    void failed(Append append, boolean certain) {
         completed(append);
         forget(append);
         unread.remove(append);
-        boolean certain = cause.reason() != Reason.TIMEOUT;
         for (int i = append.commands.size() - 1; i >= 0 && certain; i--) {
             again.addFirst(append.commands.get(i));
         }

@@ -272,12 +272,12 @@ final class EngineThread implements EngineInbox, Leadership.Steps {
         appends.acknowledged(append, position);
     }
 
-    void failed(Append append, ClusterException cause) {
-        if (cause.reason() == Reason.TIMEOUT && append.orderedTerm != 0) {
+    void failed(Append append, boolean certain) {
+        if (!certain && append.orderedTerm != 0) {
             // The log may store these commands at any later time. Only a new term keeps them from following later ones.
             leadership.resign(append.orderedTerm);
         }
-        appends.failed(append, cause);
+        appends.failed(append, certain);
     }
 
     /** Returns a description of any problem with the log, or an empty string. Thread-safe. */

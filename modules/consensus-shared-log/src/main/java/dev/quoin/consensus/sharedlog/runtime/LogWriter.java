@@ -9,12 +9,16 @@ import dev.quoin.api.peer.ClusterException;
 import dev.quoin.api.peer.ClusterException.Reason;
 import dev.quoin.api.peer.Completion;
 import java.util.List;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Sends appends to the log, with exponential backoff after failures. */
 final class LogWriter implements Appends.Sender {
     private static final long MIN_BACKOFF = 20_000_000;
     private static final long MAX_BACKOFF = 500_000_000;
+
+    /** The failures by which a log states that it has stored nothing. After any other, the outcome is unknown. */
+    private static final Set<Reason> REFUSALS = Set.of(Reason.IO, Reason.CORRUPT, Reason.UNSUPPORTED);
 
     private final Clock clock;
     private final SharedLog log;
@@ -75,8 +79,9 @@ final class LogWriter implements Appends.Sender {
                     outage.failed(cause, now);
                     pause = Math.clamp(2 * pause, MIN_BACKOFF, MAX_BACKOFF);
                     pausedUntil = now + pause;
-                    engine.failed(append, cause);
-                    if (anchor != null && cause.reason() != Reason.TIMEOUT) {
+                    boolean certain = REFUSALS.contains(cause.reason());
+                    engine.failed(append, certain);
+                    if (anchor != null && certain) {
                         engine.feeder.refused(anchor);
                     }
                 });

@@ -6,17 +6,26 @@ import java.sql.SQLTimeoutException;
 import java.sql.SQLWarning;
 import java.util.Comparator;
 import java.util.Map;
+import java.util.Set;
 import java.util.StringJoiner;
 
 /** Classifies failures by SQLSTATE. */
 public final class SqlStates {
+    /**
+     * The errors with which PostgreSQL refuses a statement before it commits: a lock timeout, a read-only transaction,
+     * a missing privilege and a missing table. A full disk is not among them, because it can also stop the server
+     * during a commit.
+     */
+    private static final Set<String> REFUSALS = Set.of("55P03", "25006", "42501", "42P01");
+
     private SqlStates() {}
 
-    /** Returns true if the statement may have taken effect despite the failure. */
-    public static boolean isUnsure(SQLException failure) {
-        String state = failure.getSQLState();
-        // Class 08 is a connection failure, and class 57 a server shutdown or other intervention.
-        return state == null || state.startsWith("08") || state.startsWith("57");
+    /**
+     * Returns true if it is certain that the failed transaction did not commit. Any other error may come from a proxy
+     * that has lost the response to the commit, as Pgpool-II's XX000 does.
+     */
+    public static boolean isRefusal(SQLException failure) {
+        return REFUSALS.contains(String.valueOf(failure.getSQLState()));
     }
 
     /**
@@ -55,7 +64,9 @@ public final class SqlStates {
 
     /** Returns true if a retry may succeed without a configuration change. */
     public static boolean isTransient(SQLException failure) {
-        // Class 53 is a lack of connections, memory or disk space.
-        return isUnsure(failure) || String.valueOf(failure.getSQLState()).startsWith("53");
+        String state = failure.getSQLState();
+        // Class 08 is a connection failure, class 53 a lack of connections, memory or disk space, and class 57 a server
+        // shutdown or other intervention.
+        return state == null || state.startsWith("08") || state.startsWith("53") || state.startsWith("57");
     }
 }
