@@ -14,6 +14,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Bounds the memory of responses that clients have not read yet. Thread-safe.
@@ -56,7 +57,7 @@ public final class ResponseMemory {
     private final Set<Share> holders = new HashSet<>();
     private final Set<Share> waiters = new LinkedHashSet<>();
 
-    /** The number of references to each retained buffer. */
+    /** The number of calls that retain each buffer. */
     private final IdentityHashMap<byte[], Integer> references = new IdentityHashMap<>();
     /** Written under the lock. */
     private volatile long total;
@@ -230,6 +231,10 @@ public final class ResponseMemory {
         return bytes;
     }
 
+    private static @Nullable Integer decrement(byte[] buffer, @Nullable Integer count) {
+        return count == null || count == 1 ? null : count - 1;
+    }
+
     /** Returns the time from which the stall of a call is measured. */
     private interface Since {
         long of(Share share, long now);
@@ -268,8 +273,8 @@ public final class ResponseMemory {
         private volatile boolean isHolder;
         private volatile long progressed;
 
-        /** Guarded by the lock. */
-        private final List<byte[]> retained = new ArrayList<>(0);
+        /** The number of this call's references to each buffer. Guarded by the lock. */
+        private final IdentityHashMap<byte[], Integer> retained = new IdentityHashMap<>(0);
         /** The time at which the call last freed memory, or began to hold some. Guarded by the lock. */
         private long shrunk;
 
@@ -308,15 +313,15 @@ public final class ResponseMemory {
          * Charges a buffer that other calls may hold too, until {@link #release} or {@link #close}. The bytes that the
          * call holds must not include it. May evict calls, including this one.
          *
-         * @return the number of references to the buffer
+         * @return the number of calls that hold the buffer
          */
         public int retain(byte[] buffer) {
             int[] count = {0};
             change(() -> {
                 if (!closed) {
-                    retained.add(buffer);
-                    count[0] = references.merge(buffer, 1, Integer::sum);
-                    addToTotal(count[0] == 1 ? buffer.length : 0);
+                    addToTotal(references.containsKey(buffer) ? 0 : buffer.length);
+                    int holder = retained.merge(buffer, 1, Integer::sum) == 1 ? 1 : 0;
+                    count[0] = references.merge(buffer, holder, Integer::sum);
                 }
             });
             return count[0];
@@ -325,7 +330,7 @@ public final class ResponseMemory {
         /** Gives up one reference to a buffer. */
         public void release(byte[] buffer) {
             change(() -> {
-                if (retained.remove(buffer)) {
+                if (retained.containsKey(buffer) && retained.compute(buffer, ResponseMemory::decrement) == null) {
                     dereference(buffer);
                     shrunk = System.nanoTime();
                 }
@@ -336,11 +341,11 @@ public final class ResponseMemory {
         private boolean onlyShares() {
             return counted < SHAREABLE
                     && !retained.isEmpty()
-                    && retained.stream().allMatch(buffer -> references.getOrDefault(buffer, 0) > 1);
+                    && retained.keySet().stream().allMatch(buffer -> references.getOrDefault(buffer, 0) > 1);
         }
 
         private void dereference(byte[] buffer) {
-            if (references.compute(buffer, (_, count) -> count == null || count == 1 ? null : count - 1) == null) {
+            if (references.compute(buffer, ResponseMemory::decrement) == null) {
                 addToTotal(-buffer.length);
             }
         }
@@ -414,7 +419,7 @@ public final class ResponseMemory {
         private void remove() {
             closed = true;
             waiters.remove(this);
-            retained.forEach(this::dereference);
+            retained.keySet().forEach(this::dereference);
             retained.clear();
             set(0);
         }

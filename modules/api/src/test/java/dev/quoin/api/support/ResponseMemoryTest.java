@@ -54,6 +54,22 @@ final class ResponseMemoryTest {
     }
 
     @Test
+    void callThatSendsOneBufferTwiceIsNotSpared() {
+        byte[] event = new byte[(int) LIMIT / 2];
+        List<String> evicted = new CopyOnWriteArrayList<>();
+        ResponseMemory.Share stalled = memory.share(() -> 0, () -> evicted.add("stalled"), () -> {});
+        stalled.retain(event);
+        assertThat(stalled.retain(event)).isOne();
+
+        ResponseMemory.Share later = memory.share(() -> 3 * LIMIT, () -> evicted.add("later"), () -> {});
+        later.update();
+
+        assertThat(evicted).containsExactly("stalled");
+        later.close();
+        assertThat(memory.used()).isZero();
+    }
+
+    @Test
     void congestionDoesNotEvictCallThatWaitsForMember() throws Exception {
         ResponseMemory.Share converting = memory.share(() -> 2 * LIMIT, () -> {}, () -> {});
         converting.awaitsClient(false);

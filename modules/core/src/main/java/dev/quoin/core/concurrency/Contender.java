@@ -180,7 +180,9 @@ final class Contender {
                 fail(StatusCode.RESOURCE_EXHAUSTED, response.getCancelReason());
             } else if (response.getCancelReason().equals(EtcdError.STOPPED.text())) {
                 boolean mayRetry = contenders.invitesRetry(Referrals.TRY_ELSEWHERE);
-                fail(StatusCode.UNAVAILABLE, mayRetry ? Referrals.TRY_ELSEWHERE : response.getCancelReason());
+                // The key stays, so that a retry on another member keeps its place in the queue.
+                end();
+                client.fail(StatusCode.UNAVAILABLE, mayRetry ? Referrals.TRY_ELSEWHERE : response.getCancelReason());
             } else if (response.getEventsCount() > 0 || response.getCanceled()) {
                 stopWatching.run();
                 findPredecessor();

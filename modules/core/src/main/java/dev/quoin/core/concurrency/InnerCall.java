@@ -13,8 +13,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A call that this member makes to its own API on behalf of a client. The call presents the client's credentials, so it
- * has the client's permissions, and it runs on the client's event loop. It is not cancelled when the client
- * disconnects, because such calls are also needed to clean up after a disconnected client.
+ * has the client's permissions, and it runs on the client's event loop. Its listener decides whether it is cancelled
+ * with the client, because such calls are also needed to clean up after a disconnected client.
  */
 final class InnerCall extends InProcessCall {
     /** Receives the responses on the client's event loop. */
@@ -32,6 +32,11 @@ final class InnerCall extends InProcessCall {
 
         /** Called instead of the other methods if the backlog had no space for the response. */
         default void postponed() {}
+
+        /** Returns true if the call is pointless, or even harmful, after the client has given up. */
+        default boolean endsWithClient() {
+            return false;
+        }
     }
 
     private static final int SMALL_BYTES = 64 << 10;
@@ -135,6 +140,6 @@ final class InnerCall extends InProcessCall {
 
     @Override
     public boolean isCancelled() {
-        return false;
+        return listener.endsWithClient() && client.isCancelled();
     }
 }

@@ -41,15 +41,27 @@ public final class LocalApi {
 
     /**
      * Calls a unary method. On failure, the client's call fails with the same message and, as in etcd, code UNKNOWN.
+     * The call is cancelled with the client's, so that a late write cannot undo what that client does next.
      */
     <R extends MessageLite> void invoke(
             Call client, EtcdMethods method, MessageLite request, Parser<R> parser, Consumer<R> then) {
-        invoke(client, method, request, parser, then, (code, text) -> client.fail(StatusCode.UNKNOWN, text));
+        invoke(client, method, request, parser, then, (code, text) -> client.fail(StatusCode.UNKNOWN, text), true);
     }
 
-    /** Calls a unary method and passes any error to {@code failed}. */
+    /** Calls a unary method and passes any error to {@code failed}. The call outlives a client that gives up. */
     <R extends MessageLite> void invoke(
             Call client, EtcdMethods method, MessageLite request, Parser<R> parser, Consumer<R> then, Failure failed) {
+        invoke(client, method, request, parser, then, failed, false);
+    }
+
+    private <R extends MessageLite> void invoke(
+            Call client,
+            EtcdMethods method,
+            MessageLite request,
+            Parser<R> parser,
+            Consumer<R> then,
+            Failure failed,
+            boolean endsWithClient) {
         final class Invocation implements InnerCall.ResponseListener, ResourceQueue.Waiter {
             private volatile @Nullable Permit permit;
             // Null after the start of a call that cannot be repeated, so that a large write is not kept twice.
@@ -73,6 +85,11 @@ public final class LocalApi {
                         failed.failed(code, text);
                     }
                 }
+            }
+
+            @Override
+            public boolean endsWithClient() {
+                return endsWithClient;
             }
 
             @Override

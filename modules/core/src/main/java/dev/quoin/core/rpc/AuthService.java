@@ -27,6 +27,7 @@ import dev.quoin.core.caller.Caller;
 import dev.quoin.core.memory.HeapLimit;
 import dev.quoin.core.propose.Proposal;
 import dev.quoin.core.propose.Proposer;
+import dev.quoin.core.propose.Waiter;
 import dev.quoin.core.response.CallQueue;
 import dev.quoin.core.response.CallResponses;
 import dev.quoin.core.response.Decoding;
@@ -111,8 +112,7 @@ public final class AuthService {
     private void passedOn(ApiMethods methods, EtcdMethods method, int operation) {
         methods.unary(
                 method,
-                (call, caller, request) -> proposer.propose(
-                        Proposal.of(caller, operation, request), outcome -> CallResponses.send(call, outcome)));
+                (call, caller, request) -> proposer.propose(Proposal.of(caller, operation, request), Waiter.of(call)));
     }
 
     private void addRole(Call call, Caller caller, ByteBuffer message) {
@@ -165,10 +165,10 @@ public final class AuthService {
             return;
         }
         reserved.addAndGet(bytes);
-        proposer.propose(Proposal.of(caller, operation, request), outcome -> {
+        proposer.propose(Proposal.of(caller, operation, request), Waiter.of(call, outcome -> {
             reserved.addAndGet(-bytes);
             CallResponses.send(call, outcome);
-        });
+        }));
     }
 
     private void addUser(Call call, Caller caller, ByteBuffer message) {
@@ -240,6 +240,6 @@ public final class AuthService {
 
     private void propose(Call call, Caller caller, int operation, MessageLite request) {
         ByteBuffer encoded = ByteBuffer.wrap(request.toByteArray());
-        proposer.propose(Proposal.of(caller, operation, encoded), outcome -> CallResponses.send(call, outcome));
+        proposer.propose(Proposal.of(caller, operation, encoded), Waiter.of(call));
     }
 }

@@ -27,7 +27,7 @@ public abstract class ForwardedCall implements Call, Waiter {
 
     /** Returns a waiter that sends a proposal's outcome as the call's response. */
     static Waiter asWaiter(Call call) {
-        return call instanceof ForwardedCall forwarded ? forwarded : outcome -> CallResponses.send(call, outcome);
+        return call instanceof ForwardedCall forwarded ? forwarded : Waiter.of(call);
     }
 
     @Override

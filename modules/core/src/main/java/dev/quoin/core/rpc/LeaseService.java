@@ -15,6 +15,7 @@ import dev.quoin.core.maintenance.Quota;
 import dev.quoin.core.memory.HeapLimit;
 import dev.quoin.core.propose.Proposal;
 import dev.quoin.core.propose.Proposer;
+import dev.quoin.core.propose.Waiter;
 import dev.quoin.core.read.LocalState;
 import dev.quoin.core.response.CallQueue;
 import dev.quoin.core.response.CallResponses;
@@ -75,9 +76,7 @@ public final class LeaseService {
             grant = grant.toBuilder().setID(newId()).build();
         }
         ByteBuffer granted = ByteBuffer.wrap(grant.toByteArray());
-        proposer.propose(
-                Proposal.of(caller, InternalRaftRequest.LEASE_GRANT_FIELD_NUMBER, granted),
-                outcome -> CallResponses.send(call, outcome));
+        proposer.propose(Proposal.of(caller, InternalRaftRequest.LEASE_GRANT_FIELD_NUMBER, granted), Waiter.of(call));
     }
 
     /** Returns a random positive ID. In the unlikely case of a collision, the grant fails when it is applied. */
@@ -103,7 +102,7 @@ public final class LeaseService {
                                 checked,
                                 fitting -> proposer.propose(
                                         Proposal.of(who, InternalRaftRequest.LEASE_REVOKE_FIELD_NUMBER, fitting),
-                                        outcome -> CallResponses.send(call, outcome))));
+                                        Waiter.of(call))));
     }
 
     private void timeToLive(Call call, Caller caller, ByteBuffer message) {

@@ -12,6 +12,7 @@ import dev.quoin.core.maintenance.PeriodicMaintenance;
 import dev.quoin.core.membership.LeadershipTransfers;
 import dev.quoin.core.propose.Proposal;
 import dev.quoin.core.propose.Proposer;
+import dev.quoin.core.propose.Waiter;
 import dev.quoin.core.read.LocalState;
 import dev.quoin.core.read.PacedStream;
 import dev.quoin.core.read.ReadQueue;
@@ -128,7 +129,9 @@ public final class MaintenanceService {
                     message,
                     (who, checked) -> proposer.propose(
                             Proposal.of(who, InternalRaftRequest.ALARM_FIELD_NUMBER, checked),
-                            outcome -> maintenance.recheckQuota(() -> CallResponses.send(call, outcome))));
+                            Waiter.of(
+                                    call,
+                                    outcome -> maintenance.recheckQuota(() -> CallResponses.send(call, outcome)))));
         }
     }
 

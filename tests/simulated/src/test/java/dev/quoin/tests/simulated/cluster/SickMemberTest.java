@@ -418,7 +418,7 @@ class SickMemberTest {
     }
 
     @Test
-    void lockWaiterOnStoppedMemberRetriesElsewhere() {
+    void lockWaiterOnStoppedMemberRetriesElsewhere() throws Exception {
         LockRequest.Builder lock = LockRequest.newBuilder().setName(KEY);
         leader.call(EtcdMethods.LOCK_LOCK, lock.setLease(grant(1)).build()).response();
         RecordedCall waiter =
@@ -430,6 +430,11 @@ class SickMemberTest {
 
         assertThat(waiter.status()).isEqualTo(StatusCode.UNAVAILABLE);
         assertThat(waiter.text()).isEqualTo(Referrals.TRY_ELSEWHERE);
+        RangeRequest queue =
+                GET.toBuilder().setRangeEnd(ByteString.copyFromUtf8("kez")).build();
+        assertThat(get(leader, queue).getCount())
+                .as("the waiter keeps its place")
+                .isEqualTo(2);
     }
 
     @Test

@@ -78,7 +78,12 @@ public final class Dialler implements AutoCloseable {
 
     /** Opens an HTTP/2 connection. The promise completes on the event loop. */
     Promise<Channel> dial(URI url, EventLoop loop) {
-        return dial(url, loop, HTTP2, channel -> Http2Setup.client(channel, settings.idleTimeout()));
+        return dial(url, loop, () -> {});
+    }
+
+    /** Like {@link #dial(URI, EventLoop)}, and runs a task on the event loop after the host name has been resolved. */
+    Promise<Channel> dial(URI url, EventLoop loop, Runnable resolved) {
+        return dial(url, loop, HTTP2, channel -> Http2Setup.client(channel, settings.idleTimeout()), resolved);
     }
 
     /**
@@ -88,6 +93,11 @@ public final class Dialler implements AutoCloseable {
      * @param handlers adds the handlers to the pipeline, after TLS
      */
     public Promise<Channel> dial(URI url, EventLoop loop, List<String> protocols, Consumer<Channel> handlers) {
+        return dial(url, loop, protocols, handlers, () -> {});
+    }
+
+    private Promise<Channel> dial(
+            URI url, EventLoop loop, List<String> protocols, Consumer<Channel> handlers, Runnable resolved) {
         Promise<Channel> done = loop.newPromise();
         Setup setup = new Setup(url, protocols, handlers);
         if (isClosed(done)) {
@@ -101,7 +111,7 @@ public final class Dialler implements AutoCloseable {
             return done;
         }
         try {
-            resolvers.execute(() -> resolve(setup, loop, done));
+            resolvers.execute(() -> resolve(setup, loop, done, resolved));
         } catch (RejectedExecutionException e) {
             done.tryFailure(new IOException("too many pending DNS lookups", e));
         } catch (OutOfMemoryError e) {
@@ -111,12 +121,15 @@ public final class Dialler implements AutoCloseable {
         return done;
     }
 
-    private void resolve(Setup setup, EventLoop loop, Promise<Channel> done) {
+    private void resolve(Setup setup, EventLoop loop, Promise<Channel> done, Runnable resolved) {
         String host = UrlAuthority.host(setup.url);
         Runnable next;
         try {
             InetAddress[] addresses = InetAddress.getAllByName(host);
-            next = () -> connectToOne(setup, addresses, 0, loop, done);
+            next = () -> {
+                resolved.run();
+                connectToOne(setup, addresses, 0, loop, done);
+            };
         } catch (UnknownHostException e) {
             next = () -> done.tryFailure(new IOException("lookup " + host + ": no such host", e));
         }

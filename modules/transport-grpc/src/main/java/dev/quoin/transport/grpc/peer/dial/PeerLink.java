@@ -10,6 +10,7 @@ import io.netty.channel.EventLoop;
 import io.netty.handler.codec.http2.DefaultHttp2DataFrame;
 import io.netty.handler.codec.http2.Http2StreamChannel;
 import io.netty.util.concurrent.Future;
+import io.netty.util.concurrent.Promise;
 import java.net.ConnectException;
 import java.net.URI;
 import java.util.List;
@@ -210,9 +211,11 @@ final class PeerLink {
 
     /** Dials a URL. If {@code hasty} is true, a dial without a quick response is replaced by an ordinary one. */
     private void connect(URI url, boolean hasty) {
-        Future<Channel> dialled = shared.dialler().dial(url, loop);
+        Promise<Void> resolved = loop.newPromise();
+        Future<Channel> dialled = shared.dialler().dial(url, loop, () -> resolved.trySuccess(null));
         if (hasty) {
-            loop.schedule(() -> dialled.cancel(false), REDIAL, TimeUnit.NANOSECONDS);
+            // A lookup cannot be canceled, so a second one would only occupy another resolver thread.
+            resolved.addListener(_ -> loop.schedule(() -> dialled.cancel(false), REDIAL, TimeUnit.NANOSECONDS));
         }
         dialled.addListener(result -> {
             if (result.isCancelled()) {
