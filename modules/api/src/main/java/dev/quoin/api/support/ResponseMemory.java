@@ -29,8 +29,8 @@ import org.jspecify.annotations.Nullable;
  *   <li>Above the {@link #ceiling}, usually 300% of the limit, calls are evicted immediately, longest stall first.
  * </ol>
  *
- * <p>A large buffer that several calls {@linkplain Share#retain retain} counts once. Such calls are not evicted while
- * all that they hold fits in the limit.
+ * <p>A large buffer that several calls {@linkplain Share#retain retain} counts once. Such calls may stall for 30
+ * seconds while all that they hold fits in the limit.
  *
  * <p>The only holder is evicted only if other calls wait, so a single response may exceed the limit. Callbacks run
  * without the lock, on any thread, and must not block.
@@ -47,6 +47,7 @@ public final class ResponseMemory {
     private static final int SHAREABLE = 60 << 10;
 
     private static final long STALL_NANOS = TimeUnit.SECONDS.toNanos(2);
+    private static final long SHARED_STALL_NANOS = TimeUnit.SECONDS.toNanos(30);
     private static final Executor TIMER = CompletableFuture.delayedExecutor(200, TimeUnit.MILLISECONDS, Runnable::run);
 
     private final long max;
@@ -199,14 +200,15 @@ public final class ResponseMemory {
         long now = System.nanoTime();
         boolean sparesSharers = sharersBytes() <= limit;
         List<Stall> stalls = holders.stream()
-                .filter(share -> !(sparesSharers && share.onlyShares()))
+                .filter(share -> !(sparesSharers && share.onlyShares() && now - share.progressed < SHARED_STALL_NANOS))
                 .map(share -> new Stall(share, now - since.of(share, now)))
                 .sorted(Comparator.comparingLong(Stall::nanos)
                         .thenComparingLong(stall -> now - stall.share().shrunk)
                         .reversed())
                 .toList();
+        int spared = holders.size() - stalls.size();
         for (Stall stall : stalls) {
-            if (total <= target || holders.size() <= keep || Math.max(0, stall.nanos()) < stallNanos) {
+            if (total <= target || holders.size() - spared <= keep || Math.max(0, stall.nanos()) < stallNanos) {
                 return;
             }
             Share share = stall.share();

@@ -233,7 +233,9 @@ final class Contender {
                         then.accept(response);
                     }
                 },
-                (code, text) -> fail(contenders.invitesRetry(text) ? code : StatusCode.UNKNOWN, text));
+                (code, text) -> fail(contenders.invitesRetry(text) ? code : StatusCode.UNKNOWN, text),
+                // A late write could take a lock again that the client has taken and released through another member.
+                method == EtcdMethods.KV_TXN);
     }
 
     private void win(ResponseHeader confirmed) {

@@ -54,7 +54,10 @@ public final class LocalApi {
         invoke(client, method, request, parser, then, failed, false);
     }
 
-    private <R extends MessageLite> void invoke(
+    /**
+     * Calls a unary method, which is not sent to the leader after the client has given up if {@code endsWithClient}.
+     */
+    <R extends MessageLite> void invoke(
             Call client,
             EtcdMethods method,
             MessageLite request,

@@ -32,13 +32,14 @@ final class Lag {
         this.electionNanos = electionNanos;
     }
 
+    /** Adds a sample. If {@code othersApplied} falls, the higher samples have expired. */
     Extent sample(long applied, long othersApplied, long now) {
         if (applied >= othersApplied || applied != lastApplied) {
             lastApplied = applied;
             progressAt = now;
         }
         unreached.add(new Sample(othersApplied, now + MAX_DELAY_TIMEOUTS * electionNanos));
-        unreached.removeIf(sample -> sample.index <= applied);
+        unreached.removeIf(sample -> sample.index <= applied || sample.index > othersApplied);
         Sample overdue = null;
         while (!unreached.isEmpty() && now - unreached.getFirst().deadline >= 0) {
             overdue = unreached.removeFirst();

@@ -125,7 +125,6 @@ public final class MemberHealth {
         boolean wasImpaired = impaired && extent != Lag.Extent.NONE;
         boolean isImpaired = hasTrouble || role.isAside() || wasImpaired;
         boolean isBehind = (extent == Lag.Extent.LONG || extent == Lag.Extent.IDLE && isImpaired)
-                && peers.isCurrent()
                 && !isIsolated
                 && !(status.leader() && consensus.needsQuorum());
         impaired = isImpaired || isBehind;

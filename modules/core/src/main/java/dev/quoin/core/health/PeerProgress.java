@@ -5,11 +5,8 @@ public interface PeerProgress {
     /** Asks the other members again if that is due. An impaired member needs frequent reports. */
     void poll(boolean isImpaired);
 
-    /** Returns the highest index that a healthy member is known to have applied or committed. */
+    /** Returns the highest index that a healthy member has reported within the time that an election takes, or 0. */
     long appliedIndex();
-
-    /** Returns true if a healthy member has reported within the time that an election takes. */
-    boolean isCurrent();
 
     /** Returns true if another member leads or may soon lead, and could serve relayed calls. */
     boolean mayRelay();

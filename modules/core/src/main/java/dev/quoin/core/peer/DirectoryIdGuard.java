@@ -143,6 +143,11 @@ public final class DirectoryIdGuard {
         return isSame(known(member), directoryId);
     }
 
+    /** Returns true if this directory ID is on record for the member. */
+    boolean has(long member, long directoryId) {
+        return directoryId != 0 && known(member) == directoryId;
+    }
+
     /** Returns true if the applied state lists the member as removed. */
     boolean isRemoved(long member) {
         if (store == null) {

@@ -119,6 +119,11 @@ public final class PeerHub implements PeerTransport {
         transport.send(memberId, Lane.URGENT, List.of(report));
     }
 
+    /** Returns true if a peer has the data directory that is on record, and so shares this member's history. */
+    public boolean hasDirectory(long memberId, long directoryId) {
+        return directoryIdGuard.has(memberId, directoryId);
+    }
+
     private boolean isBehind() {
         RollbackGuard guard = rollbacks;
         return guard != null && guard.isBehind();

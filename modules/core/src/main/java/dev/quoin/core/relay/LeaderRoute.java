@@ -9,7 +9,9 @@ import dev.quoin.core.cluster.MemberInfo;
 import dev.quoin.core.health.PeerProgress;
 import dev.quoin.core.peer.PeerHub;
 import java.net.URI;
+import java.util.HashMap;
 import java.util.HashSet;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -33,14 +35,15 @@ final class LeaderRoute implements PeerProgress {
     private final Runnable onChange;
     private final Set<URI> probing = new HashSet<>();
 
+    /** The last report from each source. Reports expire, so that one from a forked log has no lasting effect. */
+    private final Map<String, Report> reports = new HashMap<>();
+
     private volatile boolean lost;
     private boolean active;
     private boolean asking;
     private long reachedAt;
     private long probedAt;
     private long probedIndex;
-    private long reportedAt;
-    private long reportedIndex;
 
     /** The term to which the next three fields refer. */
     private long term;
@@ -49,6 +52,8 @@ final class LeaderRoute implements PeerProgress {
     private boolean declined;
     private boolean rejected;
 
+    private record Report(long index, long at) {}
+
     LeaderRoute(MemberContext context, MemberInfo member, PeerHub peers, long electionNanos, Runnable onChange) {
         this.context = context;
         this.member = member;
@@ -56,17 +61,19 @@ final class LeaderRoute implements PeerProgress {
         this.electionNanos = electionNanos;
         this.onChange = onChange;
         this.probedAt = context.clock().nanoTime();
-        this.reportedAt = probedAt - LOST_TIMEOUTS * electionNanos;
     }
 
     @Override
     public long appliedIndex() {
-        return reportedIndex;
+        long highest = 0;
+        for (Report report : reports.values()) {
+            highest = isRecent(report) ? Math.max(highest, report.index) : highest;
+        }
+        return highest;
     }
 
-    @Override
-    public boolean isCurrent() {
-        return context.clock().nanoTime() - reportedAt < LOST_TIMEOUTS * electionNanos;
+    private boolean isRecent(Report report) {
+        return context.clock().nanoTime() - report.at < LOST_TIMEOUTS * electionNanos;
     }
 
     /** Thread-safe. */
@@ -129,7 +136,7 @@ final class LeaderRoute implements PeerProgress {
         }
         boolean isBusy = status.appliedIndex() != probedIndex
                 || status.commitIndex() > probedIndex
-                || reportedIndex > probedIndex;
+                || appliedIndex() > probedIndex;
         if (active || isBusy && now - probedAt >= electionNanos) {
             probedAt = now;
             probedIndex = status.appliedIndex();
@@ -157,9 +164,9 @@ final class LeaderRoute implements PeerProgress {
         }
     }
 
-    private void reported(long index) {
-        reportedIndex = Math.max(reportedIndex, index);
-        reportedAt = context.clock().nanoTime();
+    private void reported(String source, long index) {
+        reports.values().removeIf(report -> !isRecent(report));
+        reports.put(source, new Report(index, context.clock().nanoTime()));
     }
 
     /** etcd and early releases accept no probe, but their commit index also shows that the others continue. */
@@ -174,7 +181,7 @@ final class LeaderRoute implements PeerProgress {
                 context.agent().offer(() -> {
                     asking = false;
                     if (active && index > 0) {
-                        reported(index);
+                        reported("read index", index);
                     }
                 });
             }
@@ -202,7 +209,7 @@ final class LeaderRoute implements PeerProgress {
     private void probed(URI target, long asked, @Nullable RelayReply reply) {
         probing.remove(target);
         if (reply != null && !reply.isDeclined()) {
-            reported(reply.applied());
+            reported(target.toString(), reply.applied());
         }
         boolean isLeader = peers.urls(context.consensus().status().leaderId()).contains(target);
         if (asked != term || !active || !isLeader || url != null && !target.equals(url)) {

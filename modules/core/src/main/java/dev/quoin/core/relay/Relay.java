@@ -104,7 +104,7 @@ public final class Relay {
      */
     public void start(ApiHandler api, LongConsumer shown) {
         this.shown = shown;
-        peers.respond(RelayRequest.RPC, new RelayServer(context, api, reads, heap, this::isUnfit));
+        peers.respond(RelayRequest.RPC, new RelayServer(context, peers, api, reads, heap, this::isUnfit));
     }
 
     private boolean isUnfit() {

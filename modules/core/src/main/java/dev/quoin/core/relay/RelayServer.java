@@ -47,6 +47,7 @@ final class RelayServer implements PeerHub.RpcHandler {
     private static final ByteBuffer EMPTY = ByteBuffer.allocate(0);
 
     private final MemberContext context;
+    private final PeerHub peers;
     private final ApiHandler api;
     private final LinearizableReads reads;
     private final HeapBudget heap;
@@ -57,8 +58,14 @@ final class RelayServer implements PeerHub.RpcHandler {
     private long lastHandle;
 
     RelayServer(
-            MemberContext context, ApiHandler api, LinearizableReads reads, HeapBudget heap, BooleanSupplier isUnfit) {
+            MemberContext context,
+            PeerHub peers,
+            ApiHandler api,
+            LinearizableReads reads,
+            HeapBudget heap,
+            BooleanSupplier isUnfit) {
         this.context = context;
+        this.peers = peers;
         this.api = api;
         this.reads = reads;
         this.heap = heap;
@@ -73,7 +80,8 @@ final class RelayServer implements PeerHub.RpcHandler {
         boolean isFetch = request.handle() != 0;
         if (!isFetch && request.method().isEmpty()) {
             // Healthy members send probes too, so a probe must not make the agent wait for the store.
-            done.done((isUnfit.getAsBoolean() ? RelayReply.DECLINED : RelayReply.at(applied())).encode());
+            boolean isPeer = peers.hasDirectory(request.sender(), request.directoryId());
+            done.done((isPeer && !isUnfit.getAsBoolean() ? RelayReply.at(applied()) : RelayReply.DECLINED).encode());
             return;
         }
         HeapBudget.Reservation memory = heap.newReservation();

@@ -21,7 +21,6 @@ final class Delivery {
     private final int[] events;
     private final int size;
     private @Nullable List<EventChunk> chunks;
-    private long compacted;
 
     /**
      * Consecutive events for one response.
@@ -66,17 +65,13 @@ final class Delivery {
 
     /** Returns an event encoded as a field of a response. */
     byte[] encoded(int index) {
-        // An event at or below the compacted revision is sent without its previous version. That version counts as
-        // compacted, even if it is still available.
-        boolean previous = options.previous() && revision(index) > compacted;
-        return revisions[index].encoded(events[index], previous);
+        return revisions[index].encoded(events[index], options.wantsPrevious(revision(index)));
     }
 
     /** Splits the events into chunks of whole revisions, each of about {@code responseBytes}. */
-    List<EventChunk> chunks(long responseBytes, long compactedRevision, SharedBuffers buffers) {
+    List<EventChunk> chunks(long responseBytes, SharedBuffers buffers) {
         List<EventChunk> known = chunks;
-        if (known == null || compacted != compactedRevision) {
-            compacted = compactedRevision;
+        if (known == null) {
             known = new ArrayList<>(1);
             for (int at = 0; at < size; at = known.getLast().to()) {
                 known.add(chunk(at, endOfChunk(at, responseBytes), buffers));

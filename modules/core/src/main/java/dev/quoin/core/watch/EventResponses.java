@@ -5,7 +5,6 @@ import dev.quoin.core.wire.WireBuffer;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.LongSupplier;
 
 /**
  * Sends event responses. All events of a revision go into the same response, and a response may hold several revisions.
@@ -20,16 +19,13 @@ final class EventResponses {
 
     private final Responses responses;
     private final WatchLimits limits;
-    private final LongSupplier compacted;
     private final SharedBuffers buffers;
     private long sent;
 
-    /** Creates a sender that reads the compacted revision from {@code compacted}. */
-    EventResponses(Responses responses, WatchLimits limits, LongSupplier compacted, SharedBuffers buffers) {
+    EventResponses(Responses responses, WatchLimits limits, SharedBuffers buffers) {
         this.buffers = buffers;
         this.responses = responses;
         this.limits = limits;
-        this.compacted = compacted;
     }
 
     /** Returns the number of events sent so far. */
@@ -49,7 +45,7 @@ final class EventResponses {
      * @return false if a revision exceeds the maximum response size; the earlier responses have been sent
      */
     boolean send(Watcher watcher, Delivery delivery, long through) {
-        List<Delivery.EventChunk> chunks = delivery.chunks(limits.responseBytes(), compacted.getAsLong(), buffers);
+        List<Delivery.EventChunk> chunks = delivery.chunks(limits.responseBytes(), buffers);
         for (int i = 0; i < chunks.size(); i++) {
             Delivery.EventChunk chunk = chunks.get(i);
             long revision = chunk.to() == delivery.size() ? through : delivery.revision(chunk.to() - 1);

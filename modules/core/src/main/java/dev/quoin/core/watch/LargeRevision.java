@@ -47,7 +47,7 @@ final class LargeRevision {
     /** Reads the next page. The first call also measures all events. The first page follows the last. */
     void readPage(RetainedHistory history) {
         try {
-            isCompacted = !history.read(revision, view -> readPage(view, history.compacted()));
+            isCompacted = !history.read(revision, view -> readPage(view));
         } catch (RuntimeException e) {
             LOG.error("cannot read revision {} for a watch", revision, e);
             failure = "etcdserver: cannot read past revisions: " + e.getMessage();
@@ -55,7 +55,7 @@ final class LargeRevision {
     }
 
     /** Returns false if the view lacks the events. */
-    private boolean readPage(StoreView view, long lastCompaction) {
+    private boolean readPage(StoreView view) {
         // The compacted revision can be watched, but the versions that it replaced are gone.
         if (view.compacted() > revision || (withPrevious && view.compacted() == revision)) {
             return false;
@@ -64,7 +64,7 @@ final class LargeRevision {
         try (RevisionChanges open = changes == null ? RevisionChanges.of(view, revision, watcher.range()) : changes) {
             changes = open;
             if (isFirst) {
-                withPrevious = watcher.options().previous() && Math.max(lastCompaction, view.compacted()) < revision;
+                withPrevious = watcher.options().wantsPrevious(revision) && view.compacted() < revision;
                 measure(view, open);
             }
             if (unread == 0) {

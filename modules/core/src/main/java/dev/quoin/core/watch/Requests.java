@@ -97,14 +97,15 @@ final class Requests {
         return memory.refusal(Watchers.heapBytes(range));
     }
 
-    private static Watcher.Options options(WatchCreateRequest request) {
+    private Watcher.Options options(WatchCreateRequest request) {
         List<WatchCreateRequest.FilterType> filters = request.getFiltersList();
         return new Watcher.Options(
                 filters.contains(WatchCreateRequest.FilterType.NOPUT),
                 filters.contains(WatchCreateRequest.FilterType.NODELETE),
                 request.getPrevKv(),
                 request.getProgressNotify(),
-                request.getFragment());
+                request.getFragment(),
+                request.getStartRevision() <= store.compacted() ? request.getStartRevision() : 0);
     }
 
     private void begin(Watcher watcher, long now) {

@@ -118,11 +118,6 @@ final class RetainedHistory {
         }
     }
 
-    /** Returns the revision of the last compaction, as clients know it. */
-    long compacted() {
-        return store.compacted();
-    }
-
     /** Closes all views. Called by the {@code watch-log} agent, or after it has stopped. */
     void releaseAll() {
         views.forEach(this::release);

@@ -101,7 +101,7 @@ public final class WatchHub implements AutoCloseable {
         slow = new SlowStreams(agent, watchers, ring, history);
         Responses responses = new Responses(headers);
         SharedBuffers buffers = new SharedBuffers();
-        events = new EventResponses(responses, limits, store::compacted, buffers);
+        events = new EventResponses(responses, limits, buffers);
         WatchSender outlet = new WatchSender(store, watchers, responses, events);
         progress =
                 new Progress(agent, store, ring, responses, limits.progressInterval(), host.random("watch-progress"));

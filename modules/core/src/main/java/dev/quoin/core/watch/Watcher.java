@@ -46,15 +46,33 @@ final class Watcher {
     /** The catch-up batch that this watch is in, or null. */
     @Nullable
     CatchUpBatch batch;
-    /** The options from the client's create request. */
-    record Options(boolean noPut, boolean noDelete, boolean previous, boolean progress, boolean fragment) {
+    /**
+     * The options from the client's create request.
+     *
+     * @param compactedStart the start revision if it was the compacted one, otherwise 0. The versions that this
+     *     revision replaced count as compacted, even if they are still available.
+     */
+    record Options(
+            boolean noPut,
+            boolean noDelete,
+            boolean previous,
+            boolean progress,
+            boolean fragment,
+            long compactedStart) {
+        boolean wantsPrevious(long revision) {
+            return previous && revision > compactedStart;
+        }
+
         boolean wants(boolean deletion) {
             return deletion ? !noDelete : !noPut;
         }
 
         /** Returns true if the other options select the same events in the same encoding. */
         boolean selectsAs(Options other) {
-            return noPut == other.noPut && noDelete == other.noDelete && previous == other.previous;
+            return noPut == other.noPut
+                    && noDelete == other.noDelete
+                    && previous == other.previous
+                    && compactedStart == other.compactedStart;
         }
     }
 

@@ -24,6 +24,12 @@ class LagTest {
     }
 
     @Test
+    void forgetsIndexThatIsNoLongerReported() {
+        assertThat(lag.sample(5, 1000, 0)).isEqualTo(Extent.SHORT);
+        assertThat(lag.sample(6, 6, 100)).isEqualTo(Extent.NONE);
+    }
+
+    @Test
     void idleTimeIsNotLackOfProgress() {
         assertThat(lag.sample(5, 5, 100)).isEqualTo(Extent.NONE);
         assertThat(lag.sample(5, 6, 109)).isEqualTo(Extent.SHORT);

@@ -36,7 +36,7 @@ class RangeTreeTest {
                 new WatchStream(new TestCall(), new RequestBudget(HeapAccounts.unlimited(), 0), stream -> {}),
                 0,
                 range,
-                new Watcher.Options(false, false, false, false, false));
+                new Watcher.Options(false, false, false, false, false, 0));
     }
 
     @Test

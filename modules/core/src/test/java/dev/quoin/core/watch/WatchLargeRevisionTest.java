@@ -170,7 +170,7 @@ class WatchLargeRevisionTest {
 
         assertThat(events(fixture.responses(stream)))
                 .hasSize(KEYS + 3)
-                .contains("3 delete k0000", "4 put later=1", "5 put quiet=2");
+                .contains(deletions().getFirst(), "4 put later=1", "5 put quiet=2");
         assertThat(fixture.hub.stats().watches()).isEqualTo(2);
     }
 

@@ -85,7 +85,7 @@ final class InteractiveWatch {
             run.err().println("Invalid command " + line + " (" + e.text() + ")");
             return;
         }
-        start(client).add(request, WatchCommand.printer(run, meant.command()));
+        start(client).add(request, WatchCommand.printer(run, meant.command(), true));
     }
 
     /** Returns the watch stream. The first call opens it and starts a thread that reads it. */

@@ -53,7 +53,7 @@ public final class WatchCommand {
         run.with(ExitCode.BAD_CONNECTION, client -> {
             WatchCreateRequest request = request(words.watched(), run.flags());
             try (Watches watches = new Watches(client)) {
-                watches.add(request, printer(run, words.command()));
+                watches.add(request, printer(run, words.command(), request.getProgressNotify()));
                 watches.run();
             }
         });
@@ -84,8 +84,12 @@ public final class WatchCommand {
     }
 
     /** Returns a listener that prints watch responses and runs the subprocess for each event. */
-    static Consumer<WatchEvent> printer(Run run, List<String> command) {
+    static Consumer<WatchEvent> printer(Run run, List<String> command, boolean printsProgress) {
         return event -> {
+            if (event.isProgress() && !printsProgress) {
+                // A member sends one before it ends the stream.
+                return;
+            }
             if (event.isLast()) {
                 run.out().flush();
                 run.err().println("watch was canceled (" + event.failure() + ")");

@@ -8,6 +8,7 @@ import dev.quoin.core.fixture.RecordedCall;
 import dev.quoin.core.membership.ClusterOptions;
 import dev.quoin.protocol.election.LeaderKey;
 import dev.quoin.protocol.election.ProclaimRequest;
+import dev.quoin.protocol.lock.LockRequest;
 import dev.quoin.protocol.lock.UnlockRequest;
 import dev.quoin.protocol.method.EtcdMethods;
 import dev.quoin.protocol.rpc.AuthRoleAddRequest;
@@ -89,6 +90,9 @@ class AbandonedWriteTest {
                 Arguments.of(
                         EtcdMethods.KV_DELETE_RANGE,
                         DeleteRangeRequest.newBuilder().setKey(key).build()),
+                Arguments.of(
+                        EtcdMethods.LOCK_LOCK,
+                        LockRequest.newBuilder().setName(key).setLease(1).build()),
                 Arguments.of(
                         EtcdMethods.LOCK_UNLOCK,
                         UnlockRequest.newBuilder().setKey(key).build()),
