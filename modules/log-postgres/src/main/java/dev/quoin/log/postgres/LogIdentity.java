@@ -37,6 +37,11 @@ final class LogIdentity {
         this.table = table;
     }
 
+    /** Returns true once a connection has found the table. */
+    boolean isKnown() {
+        return first.get() != null;
+    }
+
     /** Checks that a new connection reaches the same table as the first one. */
     void require(Connection connection) throws SQLException {
         long system = Timeline.of(connection).system();
@@ -44,6 +49,10 @@ final class LogIdentity {
                 ResultSet row = statement.executeQuery(QUERY.formatted(table.oid()))) {
             row.next();
             Ids found = new Ids(system, row.getLong(1), row.getLong(2));
+            if (found.table == 0) {
+                throw database.failure(
+                        Reason.CORRUPT, "the log's table is missing: unless it is being restored, it lost records");
+            }
             Ids earlier = first.compareAndExchange(null, found);
             if (earlier != null && !earlier.matches(found)) {
                 throw replaced();

@@ -67,7 +67,10 @@ final class PostgresLog implements SharedLog {
         durability.require(connection);
         // A lock timeout drops the connection, so this runs before the append is retried.
         table.terminateStalledLockHolder(connection, database.lockTimeoutSeconds());
-        table.create(connection);
+        if (!identity.isKnown()) {
+            // A table that disappears later may be about to be restored, and a new one would be in the way.
+            table.create(connection);
+        }
         identity.require(connection);
     }
 

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.quoin.api.config.ConfigException;
+import dev.quoin.api.peer.ClusterException;
 import dev.quoin.api.peer.ClusterException.Reason;
 import dev.quoin.tests.harness.Ports;
 import dev.quoin.tests.harness.postgres.PostgresPrograms;
@@ -157,6 +158,21 @@ class MistakesTest {
             sql.run("DROP TABLE emptied");
             assertThat(failure(client.append(2, "c")).reason()).isIn(Reason.IO, Reason.CORRUPT);
             assertThat(failure(client.append(2, "c")).reason()).isEqualTo(Reason.CORRUPT);
+        }
+    }
+
+    /** {@code pg_restore} fails if the table exists and has a row. */
+    @Test
+    void doesNotCreateTableAgainWhileItIsBeingRestored() {
+        try (Client client = new Client(1, with("table", "restored"));
+                Sql sql = new Sql(server)) {
+            result(client.append(0, "a"));
+            sql.run("DROP TABLE restored");
+            failure(client.append(1, "b"));
+            failure(client.append(1, "b"));
+            ClusterException refusal = failure(client.read(0));
+            assertThat(sql.value("SELECT to_regclass('restored')")).isNull();
+            assertThat(refusal).hasMessageContaining("the log's table is missing");
         }
     }
 
