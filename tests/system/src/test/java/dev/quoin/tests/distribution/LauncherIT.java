@@ -106,6 +106,16 @@ class LauncherIT {
         assertThat(outcome.output()).containsPattern("backend +rocksdb");
     }
 
+    /** A managed database fails over by moving its name to another address. */
+    @Test
+    void cachesAddressesForOneSecondUnlessOverridden() throws Exception {
+        ProcessBuilder command = tree.command("plugins");
+        command.environment().put("QUOIN_JAVA_OPTS", "-XshowSettings:properties");
+        assertThat(Outcome.of(command).errors()).contains("sun.net.inetaddr.ttl = 1\n");
+        command.environment().put("QUOIN_JAVA_OPTS", "-XshowSettings:properties -Dsun.net.inetaddr.ttl=30");
+        assertThat(Outcome.of(command).errors()).contains("sun.net.inetaddr.ttl = 30\n");
+    }
+
     @Test
     void showsConfigurationWithSources() throws Exception {
         ProcessBuilder shown = tree.command("config", "--name=m1", "--backend=lmdb");
