@@ -62,7 +62,9 @@ public interface SharedLog extends AutoCloseable {
      * have different identities for one log. The text is shown to the operator, so it must hold no secret.
      *
      * <p>The result must not change after the service has responded to a call. If a later connection reaches another
-     * log, calls must fail with {@code CORRUPT}. With the default, members cannot tell a copy from the original.
+     * log, calls must fail with {@code CORRUPT}. If that log has every record that this client has seen, the plugin may
+     * end the process instead, so that a restart moves the member. With the default, members cannot tell a copy from
+     * the original.
      */
     default String identity() {
         return "";

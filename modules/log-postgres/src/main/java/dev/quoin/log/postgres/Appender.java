@@ -114,6 +114,7 @@ final class Appender {
         long last = before.position();
         for (Append append : group) {
             last += append.records().size();
+            identity.saw(last, append.records().getLast());
             append.done().done(last);
         }
         announce(connection, new Announcement(before.table(), last));
@@ -194,7 +195,7 @@ final class Appender {
                 throw database.failure(
                         Reason.CORRUPT, "the log ends at " + tail + " and held " + known + " before: it lost records");
             }
-            identity.requireTable(row.getLong(5));
+            identity.requireTable(statement.getConnection(), row.getLong(5));
             if (!row.getBoolean(4)) {
                 throw database.failure(Reason.IO, "the last record that this member has read was trimmed or replaced");
             }

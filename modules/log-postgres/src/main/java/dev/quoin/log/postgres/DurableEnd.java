@@ -102,7 +102,7 @@ final class DurableEnd {
                 throw database.failure(
                         Reason.CORRUPT, "the log ends at " + last + " and held " + after + " before: it lost records");
             }
-            identity.requireTable(row.getLong(3));
+            identity.requireTable(connection, row.getLong(3));
             table = row.getLong(2);
             return last;
         }

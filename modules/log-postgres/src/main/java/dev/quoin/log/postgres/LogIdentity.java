@@ -1,5 +1,6 @@
 package dev.quoin.log.postgres;
 
+import dev.quoin.api.host.Host;
 import dev.quoin.api.peer.ClusterException;
 import dev.quoin.api.peer.ClusterException.Reason;
 import dev.quoin.log.postgres.connection.Database;
@@ -15,13 +16,19 @@ import org.jspecify.annotations.Nullable;
 /**
  * Ties a process to the table that its first connection found. A logical copy has other OIDs or another system
  * identifier. A physical copy has the same ones, so the identity also includes the configured hosts. Thread-safe.
+ *
+ * <p>If a complete copy replaces the table, as after {@code pg_upgrade}, the process exits, so that its successor can
+ * move to the copy with the other members. If the copy lacks a record, the process refuses it but keeps running: an
+ * exit would discard the unsynced state, which may hold the only evidence of that loss.
  */
 final class LogIdentity {
     private static final String QUERY = "SELECT oid, %s FROM pg_database WHERE datname = current_database()";
 
     private final Database database;
     private final LogTable table;
+    private final Host host;
     private final AtomicReference<@Nullable Ids> first = new AtomicReference<>();
+    private final AtomicReference<LastRecord> last = new AtomicReference<>(LastRecord.NONE);
 
     private record Ids(long system, long database, long table) {
         /** The system identifier is 0 while the user may not read it. */
@@ -32,9 +39,10 @@ final class LogIdentity {
         }
     }
 
-    LogIdentity(Database database, LogTable table) {
+    LogIdentity(Database database, LogTable table, Host host) {
         this.database = database;
         this.table = table;
+        this.host = host;
     }
 
     /** Returns true once a connection has found the table. */
@@ -55,7 +63,7 @@ final class LogIdentity {
             }
             Ids earlier = first.compareAndExchange(null, found);
             if (earlier != null && !earlier.matches(found)) {
-                throw replaced();
+                throw replaced(connection);
             }
         }
     }
@@ -66,16 +74,27 @@ final class LogIdentity {
         return ids == null ? 0 : ids.table;
     }
 
-    void requireTable(long oid) {
+    void requireTable(Connection connection, long oid) throws SQLException {
         if (oid != tableOid()) {
-            throw replaced();
+            throw replaced(connection);
         }
     }
 
-    private ClusterException replaced() {
+    /** Notes a record of this table. Must be called before the engine learns of that record. */
+    void saw(long position, byte[] record) {
+        last.accumulateAndGet(new LastRecord(position, record), LastRecord::later);
+    }
+
+    private ClusterException replaced(Connection connection) throws SQLException {
+        if (last.get().isIn(connection, table)) {
+            ClusterException cause = database.failure(
+                    Reason.CORRUPT,
+                    "the log's table was replaced by a copy: start this member again;"
+                            + " the cluster serves after all members have restarted");
+            host.fatal(String.valueOf(cause.getMessage()), cause);
+        }
         return database.failure(
-                Reason.CORRUPT,
-                "the log's table was replaced: restart all members if it is a complete copy; otherwise it lost records");
+                Reason.CORRUPT, "the log's table was replaced: unless it is still being restored, it lost records");
     }
 
     /** Returns the identity, or an empty string before the first connection. */

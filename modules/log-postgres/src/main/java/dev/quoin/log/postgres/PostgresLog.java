@@ -37,7 +37,7 @@ final class PostgresLog implements SharedLog {
     PostgresLog(Database database, LogTable table, boolean oneCopy, SharedLogContext context) {
         this.database = database;
         this.table = table;
-        this.identity = new LogIdentity(database, table);
+        this.identity = new LogIdentity(database, table, context.host());
         this.durability = new Durability(database, oneCopy);
         // Different clusters can have the same ID, so the client name also includes a hash that identifies the table.
         // The hash covers the URL parameters, because they may select the table's schema.

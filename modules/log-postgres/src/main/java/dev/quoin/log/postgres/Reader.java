@@ -61,6 +61,10 @@ final class Reader {
             durable.forget();
             found = find(connection, after, durable.awaitAfter(after), maxBytes);
         }
+        if (!found.records().isEmpty()) {
+            identity.saw(
+                    found.first() + found.records().size() - 1, found.records().getLast());
+        }
         return found;
     }
 

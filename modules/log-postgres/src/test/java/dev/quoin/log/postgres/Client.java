@@ -9,7 +9,9 @@ import dev.quoin.api.log.SharedLogContext;
 import dev.quoin.api.peer.ClusterException;
 import dev.quoin.api.peer.Completion;
 import dev.quoin.api.peer.MemberIdentity;
+import dev.quoin.server.host.FileDisk;
 import dev.quoin.server.host.ThreadHost;
+import dev.quoin.server.metrics.PrometheusMeters;
 import dev.quoin.tests.harness.postgres.PostgresServer;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -26,12 +28,13 @@ final class Client implements AutoCloseable {
     private static final Duration PATIENCE = Duration.ofSeconds(60);
 
     private final SharedLog log;
+    private final CompletableFuture<Integer> exit = new CompletableFuture<>();
 
     Client(long member, Map<String, String> config) {
         PostgresLogProvider provider = new PostgresLogProvider();
+        ThreadHost host = new ThreadHost(new PrometheusMeters(false), new FileDisk(), exit::complete);
         log = provider.open(
-                provider.configSpec().read(config),
-                new SharedLogContext(new ThreadHost(), new MemberIdentity(0xc1, member)));
+                provider.configSpec().read(config), new SharedLogContext(host, new MemberIdentity(0xc1, member)));
     }
 
     /**
@@ -56,6 +59,11 @@ final class Client implements AutoCloseable {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
+    }
+
+    /** Returns the code with which the log would have ended the process. */
+    CompletableFuture<Integer> exit() {
+        return exit;
     }
 
     CompletableFuture<Long> append(long known, String... records) {

@@ -18,7 +18,9 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.logging.Logger;
 import java.util.logging.SimpleFormatter;
 import java.util.logging.StreamHandler;
@@ -28,6 +30,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the error messages for operator mistakes. */
@@ -190,16 +193,59 @@ class MistakesTest {
         }
     }
 
-    @Test
-    void refusesTableThatIsSwappedForACopy() {
-        try (Client client = new Client(1, with("table", "swapped"));
+    /** An exit would discard the member's unsynced state, which may be the last copy of a write. */
+    @ParameterizedTest
+    @CsvSource({
+        "shorter, true, DELETE FROM %s WHERE position = 2",
+        "forked, true, UPDATE %s SET record = 'x' WHERE position = 2",
+        "forked_unread, false, UPDATE %s SET record = 'x' WHERE position = 2",
+        "loading, true, DELETE FROM %s"
+    })
+    void refusesIncompleteCopyAndKeepsRunning(String table, boolean reads, String damage) {
+        try (Client writer = new Client(1, with("table", table));
+                Client reader = new Client(2, with("table", table));
                 Sql sql = new Sql(server)) {
-            result(client.append(0, "a", "b"));
-            result(client.read(0));
-            sql.run("ALTER TABLE swapped RENAME TO original; CREATE TABLE swapped AS TABLE original");
-            assertThat(failure(client.append(2, "c"))).hasMessageContaining("table was replaced");
-            assertThat(failure(client.read(1))).hasMessageContaining("table was replaced");
+            result(writer.append(0, "a", "b"));
+            result(reader.read(0));
+            swapForCopy(sql, table, damage);
+            Client client = reads ? reader : writer;
+            assertThat(failure(client.append(1, "c")).reason()).isEqualTo(Reason.CORRUPT);
+            assertThat(failure(client.read(1)).reason()).isEqualTo(Reason.CORRUPT);
+            assertThat(client.exit()).isNotDone();
+            assertThat(sql.value("SELECT count(*) FROM " + table + " WHERE record = 'c'"))
+                    .isEqualTo("0");
         }
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "same | SELECT FROM %s",
+                "longer | INSERT INTO %s VALUES (3, 'x')",
+                "trimmed | TRUNCATE %s; INSERT INTO %<s VALUES (9, '')"
+            })
+    void exitsWithoutUsingCompleteCopy(String table, String change) {
+        try (Client writer = new Client(1, with("table", table));
+                Client reader = new Client(2, with("table", table));
+                Sql sql = new Sql(server)) {
+            result(writer.append(0, "a", "b"));
+            result(reader.read(0));
+            swapForCopy(sql, table, change);
+            CompletableFuture<Long> append = writer.append(2, "c");
+            CompletableFuture<List<String>> read = reader.read(1);
+            assertThat(result(writer.exit())).isEqualTo(3);
+            assertThat(result(reader.exit())).isEqualTo(3);
+            assertThat(append).isNotCompleted();
+            assertThat(read).isNotCompleted();
+            assertThat(sql.value("SELECT count(*) FROM " + table + " WHERE record = 'c'"))
+                    .isEqualTo("0");
+        }
+    }
+
+    private static void swapForCopy(Sql sql, String table, String change) {
+        sql.run("ALTER TABLE %s RENAME TO %<s_original; CREATE TABLE %<s AS TABLE %<s_original; ".formatted(table)
+                + change.formatted(table));
     }
 
     @Test

@@ -88,6 +88,29 @@ class PostgresOperationsIT {
         requireKeys("before");
     }
 
+    /** The members see the same after {@code pg_upgrade}. The test restarts them, as a service manager would. */
+    @Test
+    void clusterServesAgainAfterItsDatabaseIsReplacedByACopy() {
+        database.sql("CREATE DATABASE quoin");
+        members.each(spec -> spec.flag("--postgres-url", url(database.endpoint(), "quoin")))
+                .start();
+        requireOneCluster("before");
+        database.sql("ALTER DATABASE quoin ALLOW_CONNECTIONS false");
+        database.sql("SELECT pg_terminate_backend(pid) FROM pg_stat_activity WHERE datname = 'quoin'");
+        database.sql("ALTER DATABASE quoin RENAME TO original");
+        database.sql("CREATE DATABASE quoin TEMPLATE original");
+        for (Member member : members.all()) {
+            Eventually.until(member + " exits", () -> !member.node().isAlive());
+            member.node().awaitEnd();
+            assertThat(member.timesLogged("the log's table was replaced by a copy"))
+                    .isPositive();
+            member.launch();
+        }
+        members.all().forEach(Member::awaitReady);
+        requireOneCluster("after");
+        requireKeys("before");
+    }
+
     @Test
     void memberReturnsFromWrongTableAfterManyWrites() {
         members.start();
