@@ -97,9 +97,14 @@ final class Admission {
         }
     }
 
+    /** Returns true if the stored binding names this log, even if the log does not continue the state. Thread-safe. */
+    boolean wasBoundHere() {
+        return isHere(Stage.BOUND);
+    }
+
     private boolean isHere(Stage stage) {
-        return checkpoint.binding().stage() == stage
-                && checkpoint.binding().log().equals(log.identity());
+        Binding saved = checkpoint.binding();
+        return saved.stage() == stage && saved.log().equals(log.identity());
     }
 
     /** Returns true if a mark has become due since the last call. The founding record must have been read. */

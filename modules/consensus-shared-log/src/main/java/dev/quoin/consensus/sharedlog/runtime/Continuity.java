@@ -22,7 +22,10 @@ final class Continuity implements LogInput.Verifier, StateTransfer.Listener {
     private volatile boolean hasFollowed;
 
     /** True if the log was too short. Unlike the saved flag, this covers an empty or different log. */
-    private boolean sawShortLog;
+    private volatile boolean sawShortLog;
+
+    /** True if the log holds other records than the state. A snapshot that confirms nothing does not prove that. */
+    private volatile boolean sawOtherRecords;
 
     Continuity(LogFeeder feeder, CheckpointStore checkpoint) {
         this.feeder = feeder;
@@ -51,6 +54,7 @@ final class Continuity implements LogInput.Verifier, StateTransfer.Listener {
 
     void resumed() {
         mismatched = false;
+        sawOtherRecords = false;
     }
 
     boolean hasFollowed() {
@@ -60,6 +64,11 @@ final class Continuity implements LogInput.Verifier, StateTransfer.Listener {
     /** Returns true if the log lacks records that the state covers. Thread-safe. */
     boolean isMismatched() {
         return mismatched || feeder.input().isTooShort();
+    }
+
+    /** Returns true if the log is known to lack an entry of the state, and not only heartbeats. Thread-safe. */
+    boolean hasFoundLoss() {
+        return sawOtherRecords || (sawShortLog && feeder.input().isTooShort());
     }
 
     @Override
@@ -95,6 +104,7 @@ final class Continuity implements LogInput.Verifier, StateTransfer.Listener {
             rewind();
         } else {
             mismatched = true;
+            sawOtherRecords = true;
             feeder.broken(found.error());
             if (hasFollowed) {
                 feeder.save(() -> checkpoint.saveContradicted(true));
@@ -132,6 +142,7 @@ final class Continuity implements LogInput.Verifier, StateTransfer.Listener {
     @Override
     public void forked() {
         mismatched = true;
+        sawOtherRecords = true;
         feeder.save(() -> checkpoint.saveContradicted(true));
         feeder.broken(new Mismatch(feeder.order().covered()).error());
     }

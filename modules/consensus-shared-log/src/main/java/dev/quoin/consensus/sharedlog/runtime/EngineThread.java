@@ -121,12 +121,17 @@ final class EngineThread implements EngineInbox, Leadership.Steps {
     }
 
     private void begin() {
-        onceRead(() -> caughtUp = true);
+        onceRead(() -> {
+            caughtUp = true;
+            splits.caughtUp(now());
+        });
     }
 
     /** Returns true if the log is the cluster's, as far as this member can tell. */
     private boolean mayServe() {
-        return feeder.binding().isBound() && splits.obstacle().isEmpty();
+        return feeder.binding().isBound()
+                && splits.hasConsultedPeers()
+                && splits.obstacle().isEmpty();
     }
 
     /**
@@ -247,6 +252,11 @@ final class EngineThread implements EngineInbox, Leadership.Steps {
     /** Handles a peer's report of its position. Thread-safe. */
     void reported(long from, byte[] report) {
         request(() -> splits.received(from, report, now()));
+    }
+
+    /** Handles a peer's request for a report. Thread-safe. */
+    void queried(long from) {
+        request(() -> splits.report(from));
     }
 
     /**

@@ -20,6 +20,8 @@ record Links(EngineThread engine) implements PeerHandler {
             engine.takeOver(term);
         } else if (SplitDetector.isReport(message)) {
             engine.reported(from, message);
+        } else if (SplitDetector.isQuery(message)) {
+            engine.queried(from);
         }
     }
 

@@ -114,6 +114,11 @@ final class LogFeeder implements LogInput.Reader {
         });
     }
 
+    /** Returns true if the log to which this member is bound lacks an entry of its state. Thread-safe. */
+    boolean hasOwnLogLostRecords() {
+        return continuity.hasFoundLoss() && admission.wasBoundHere();
+    }
+
     boolean isInDoubt() {
         return input.isInDoubt();
     }

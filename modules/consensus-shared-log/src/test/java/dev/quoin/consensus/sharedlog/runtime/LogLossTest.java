@@ -81,6 +81,91 @@ class LogLossTest {
         write(third, "still served");
     }
 
+    @ParameterizedTest
+    @CsvSource({"1,false", "1,true", "2,false", "2,true"})
+    void memberThatMissedLostWriteNeverServesBesideMembersThatKnowIt(int witnessCount, boolean restarted) {
+        SimMember[] witnesses = List.of(ahead, second).subList(0, witnessCount).toArray(SimMember[]::new);
+        startLedBy(third);
+        write(ahead, "a");
+        crash(third);
+        MemoryLog backup = log.content().copy();
+        write(ahead, "lost");
+        if (witnessCount == 1) {
+            crash(second);
+        }
+        if (restarted) {
+            crash(witnesses);
+        }
+        log.failOver(backup);
+        if (restarted) {
+            start(witnesses);
+        }
+        settle();
+
+        third.start();
+        List<Answer<Long>> reads = new ArrayList<>();
+        for (int i = 0; i < 1000; i++) {
+            cluster.propose(third, "second winner " + i);
+            reads.add(new Answer<>());
+            third.node().readBarrier(reads.getLast());
+            simulation.runFor(Duration.ofMillis(10));
+        }
+        settle();
+
+        assertThat(SimCluster.commandsOf(third)).containsExactly("a");
+        assertThat(reads).allMatch(read -> read.failure() != null);
+        assertThat(third.node().trouble()).contains("lacks records that member 1", "quoin recover-log");
+
+        crash(third);
+        crash(witnesses);
+        log.failOver(new MemoryLog());
+        start(ahead, second, third);
+        recover(0, false);
+        assertAllServe("a", "lost");
+    }
+
+    @Test
+    void objectionEndsWhenTheLostRecordsReturn() {
+        start(ahead, second, third);
+        crash(second);
+        MemoryLog former = log.content().copy();
+        write(ahead, "a");
+        log.route(1, former);
+        settle();
+        assertThat(serves(third)).isFalse();
+        log.route(1, log.content());
+        settle();
+        assertThat(serves(third)).isTrue();
+    }
+
+    @Test
+    void memberOnAnotherLogDoesNotObject() {
+        start(ahead, second, third);
+        write(ahead, "a");
+        crash(ahead, second);
+        log.configure(1, "mistyped", new MemoryLog());
+        start(ahead);
+        assertRefuses(ahead, "a");
+        assertThat(serves(third)).isTrue();
+    }
+
+    @Test
+    void restartedMemberDoesNotWaitOutTheTimeoutIfItsPeersRespond() {
+        startLedBy(second);
+        long begun = simulation.now();
+        for (int i = 0; i < 10; i++) {
+            crash(third);
+            third.start();
+            Answer<Long> read = new Answer<>();
+            third.node().readBarrier(read);
+            simulation.runUntil("the read ends", read::isAnswered, SimCluster.PATIENCE);
+            assertThat(read.failure()).isNull();
+        }
+        assertThat(Duration.ofNanos(simulation.now() - begun))
+                .as("the virtual time for 10 starts, with an election timeout of 1 s")
+                .isLessThan(Duration.ofSeconds(2));
+    }
+
     @Test
     void snapshotDoesNotEraseLostWrite() {
         fork();
@@ -96,8 +181,9 @@ class LogLossTest {
         start(ahead);
         crash(ahead, second, third);
         log.failOver(original);
-        start(ahead, second);
+        start(ahead);
         write(ahead, "b");
+        start(second);
         assertRefuses(second, "a", "x", "y");
     }
 
