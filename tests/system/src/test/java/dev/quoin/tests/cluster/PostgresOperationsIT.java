@@ -170,14 +170,14 @@ class PostgresOperationsIT {
         }
     }
 
-    static Stream<ServerProgram> lastRelease() {
+    static Stream<ServerProgram> lastReleases() {
         return UpgradeIT.PREVIOUS.stream()
-                .filter(path -> path.toString().contains("bc773870"))
+                .filter(path -> path.toString().matches(".*(bc773870|d3492a7b).*"))
                 .map(ServerProgram::quoin);
     }
 
     @ParameterizedTest(allowZeroInvocations = true)
-    @MethodSource("lastRelease")
+    @MethodSource("lastReleases")
     void upgradesMemberByMemberAndGoesBack(ServerProgram former) {
         members.each(spec -> spec.program(former).flag("--snapshot-catchup-entries", "100"))
                 .start();

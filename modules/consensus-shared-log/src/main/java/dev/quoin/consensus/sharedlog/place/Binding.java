@@ -1,9 +1,12 @@
 package dev.quoin.consensus.sharedlog.place;
 
+import dev.quoin.api.config.ConfigException;
+import dev.quoin.api.peer.ClusterException;
+import dev.quoin.api.peer.ClusterException.Reason;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.util.zip.CRC32C;
-import org.jspecify.annotations.Nullable;
 
 /**
  * A member's durable record of the log from which it may serve.
@@ -13,6 +16,11 @@ import org.jspecify.annotations.Nullable;
  */
 public record Binding(Stage stage, String log, boolean allUpgraded) {
     private static final int HEAD = Integer.BYTES + 2;
+
+    /** The format's version. It shares a byte with the stage, so that earlier releases can read version 0. */
+    private static final int VERSION = 0;
+
+    private static final int STAGE_BITS = 4;
 
     /** The stages of a binding. Their order is part of the format. */
     public enum Stage {
@@ -42,21 +50,39 @@ public record Binding(Stage stage, String log, boolean allUpgraded) {
         byte[] text = log.getBytes(StandardCharsets.UTF_8);
         ByteBuffer out = ByteBuffer.allocate(HEAD + text.length);
         out.putInt(0)
-                .put((byte) stage.ordinal())
+                .put((byte) (VERSION << STAGE_BITS | stage.ordinal()))
                 .put((byte) (allUpgraded ? 1 : 0))
                 .put(text)
                 .flip();
         return out.putInt(0, checksum(out));
     }
 
-    /** Returns null if the bytes are damaged. */
-    static @Nullable Binding decode(ByteBuffer in) {
-        if (in.limit() < HEAD || in.getInt() != checksum(in)) {
-            return null;
+    /**
+     * Decodes the content of a file.
+     *
+     * @throws ClusterException {@code CORRUPT} if it is damaged, or if its version is unknown
+     */
+    static Binding decode(ByteBuffer in, Path file) {
+        if (in.limit() <= Integer.BYTES || in.getInt() != checksum(in)) {
+            throw damaged(file);
         }
-        Stage stage = Stage.values()[in.get()];
+        int first = Byte.toUnsignedInt(in.get());
+        int version = first >> STAGE_BITS;
+        if (version != VERSION) {
+            String message = file + " needs a later version of Quoin: its format is " + version;
+            throw new ClusterException(Reason.CORRUPT, message, new ConfigException(message));
+        }
+        int ordinal = first & ((1 << STAGE_BITS) - 1);
+        if (in.limit() < HEAD || ordinal >= Stage.values().length) {
+            throw damaged(file);
+        }
+        Stage stage = Stage.values()[ordinal];
         boolean allUpgraded = in.get() != 0;
         return new Binding(stage, StandardCharsets.UTF_8.decode(in).toString(), allUpgraded);
+    }
+
+    private static ClusterException damaged(Path file) {
+        return new ClusterException(Reason.CORRUPT, file + " is damaged");
     }
 
     private static int checksum(ByteBuffer bytes) {

@@ -97,11 +97,7 @@ public final class CheckpointFile {
     /** Returns the saved binding, or null. */
     public @Nullable Binding binding() throws IOException {
         ByteBuffer bytes = binding.read();
-        Binding found = bytes == null ? null : Binding.decode(bytes);
-        if (bytes != null && found == null) {
-            throw new ClusterException(Reason.CORRUPT, binding.path() + " is damaged");
-        }
-        return found;
+        return bytes == null ? null : Binding.decode(bytes, binding.path());
     }
 
     /** Durably saves a binding. */

@@ -11,12 +11,16 @@ import dev.quoin.testkit.host.SimDisk;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
+import java.util.HexFormat;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class PlaceFileTest {
     private static final Path FOLDER = Path.of("/log");
+    private static final Path BINDING = FOLDER.resolve("binding");
     private static final Numbering NUMBERING = new Numbering(2, 10, 3);
 
     private final SimDisk disk = new SimDisk(new SplittableRandom(1));
@@ -79,6 +83,36 @@ class PlaceFileTest {
             write(path, whole, length);
             refused("is damaged");
         }
+    }
+
+    /** The bytes are in the layout of the release d3492a7b, which must also read this release's file. */
+    @Test
+    void readsAndWritesBindingOfVersion0() throws IOException {
+        byte[] released = writeBinding("ba523ab502016c6f67");
+        Binding binding = new Binding(Binding.Stage.BOUND, "log", true);
+        assertThat(file.binding()).isEqualTo(binding);
+        disk.delete(BINDING);
+        file.saveBinding(binding);
+        assertThat(disk.content(BINDING)).isEqualTo(released);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "35705b6612016c6f67, needs a later version of Quoin: its format is 1",
+        "a1133c24f0, needs a later version of Quoin: its format is 15",
+        "122434f105016c6f67, is damaged",
+        "ba523ab512016c6f67, is damaged",
+        "00000000, is damaged"
+    })
+    void refusesBindingOfLaterVersionOrWithDamage(String hex, String message) throws IOException {
+        writeBinding(hex);
+        assertThatThrownBy(file::binding).isInstanceOf(ClusterException.class).hasMessage(BINDING + " " + message);
+    }
+
+    private byte[] writeBinding(String hex) throws IOException {
+        byte[] bytes = HexFormat.of().parseHex(hex);
+        write(BINDING, bytes, bytes.length);
+        return bytes;
     }
 
     private void write(Path path, byte[] bytes, int length) throws IOException {
