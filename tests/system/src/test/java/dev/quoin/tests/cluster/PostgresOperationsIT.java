@@ -111,6 +111,27 @@ class PostgresOperationsIT {
         requireKeys("before");
     }
 
+    /** Deleting the newest rows has the effect of a point-in-time restore. */
+    @Test
+    void memberThatWasDownDuringRestoreDoesNotServe() {
+        members.start();
+        requireOneCluster("before");
+        Member unaware = members.get(2);
+        unaware.stop();
+        long restored = position("max");
+        for (Member member : members.others(unaware)) {
+            try (MemberClient client = member.client()) {
+                client.put("lost", member.name());
+            }
+        }
+        database.sql("DELETE FROM quoin_log WHERE position > " + restored);
+        for (Member member : members.others(unaware)) {
+            Eventually.until(member + " finds the loss", () -> member.timesLogged("quoin recover-log") > 0);
+        }
+        unaware.launch();
+        requireRefusal(unaware, "the shared log lacks records that member");
+    }
+
     @Test
     void memberReturnsFromWrongTableAfterManyWrites() {
         members.start();
