@@ -183,6 +183,9 @@ final class Appends {
             }
             if (proposal.term() != term) {
                 proposal.listener().dropped(Reason.LEADER_CHANGED);
+            } else if (proposal.listener().isAbandoned()) {
+                // The command is certainly not in the log, where it could now overwrite its client's next write.
+                proposal.listener().dropped(Reason.OVERLOADED);
             } else {
                 next.add(proposal);
                 unreadCommands++;
