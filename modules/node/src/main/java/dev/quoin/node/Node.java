@@ -219,8 +219,13 @@ public final class Node implements AutoCloseable {
         cluster.avoidLeadership();
     }
 
-    /** Ends the watches and renewal streams, so that their clients can resume them on another member. */
-    public void endStreams() {
+    /**
+     * Ends the watches and renewal streams, so that their clients can resume them on another member.
+     *
+     * @param done runs after the watches have got their resume points; must not block
+     */
+    public void endStreams(Runnable done) {
+        services.leaderStreams.whenWatchesEnded(done);
         services.health.stop();
     }
 

@@ -67,8 +67,8 @@ final class Services {
     final Pages pages;
     final Pages peerPages;
     final MemberHealth health;
+    final LeaderStreams leaderStreams = new LeaderStreams();
     final ApiMeters meters;
-    private final LeaderStreams leaderStreams = new LeaderStreams();
     private final Relay relay;
     private final NodeConfig config;
     private final NodeEnvironment environment;

@@ -38,15 +38,16 @@ final class LeaderBoundCall extends ForwardedCall implements CallListener {
     }
 
     /**
-     * Ends the stream, after the responses that its client needs to resume it. Any thread may call this.
+     * Ends the stream. Any thread may call this.
      *
      * @param closing closes the call, on its event loop
      * @param sparesResponse true if a stream whose response has begun continues
+     * @param isResumed true if the client resumes the stream, and first needs the responses for that
      */
-    void abort(Consumer<Call> closing, boolean sparesResponse) {
+    void abort(Consumer<Call> closing, boolean sparesResponse, boolean isResumed) {
         call.loop().execute(() -> {
             CallListener listener = handler;
-            if (listener == null || Resumable.end(listener, () -> closeIfOpen(closing, false))) {
+            if (listener == null || isResumed && Resumable.end(listener, () -> closeIfOpen(closing, false))) {
                 return;
             }
             if (closeIfOpen(closing, sparesResponse)) {

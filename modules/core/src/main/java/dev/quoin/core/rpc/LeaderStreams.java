@@ -13,11 +13,14 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 
 /** Tracks the open streams that depend on the cluster, and ends them as {@link CallTable} decides. Thread-safe. */
 public final class LeaderStreams {
     /** Streams end in the order in which they opened, so that a simulation can be repeated. Iterate over a copy. */
     private final Map<LeaderBoundCall, Stream> open = Collections.synchronizedMap(new LinkedHashMap<>());
+
+    private final CompletableFuture<Void> watchesEnded = new CompletableFuture<>();
 
     private record Stream(LeaderBoundCall call, CallType type, ClientType client) {}
 
@@ -33,6 +36,11 @@ public final class LeaderStreams {
         return bound.open(handler);
     }
 
+    /** Runs a task at the first check of a stopped member that finds no open watch stream. The task must not block. */
+    public void whenWatchesEnded(Runnable task) {
+        watchesEnded.thenRun(task);
+    }
+
     /** Ends the streams that the member cannot serve in this condition. */
     public void check(Condition condition) {
         if (!condition.endsStreams()) {
@@ -42,8 +50,14 @@ public final class LeaderStreams {
             Action action = CallTable.decide(condition, CallTable.Stage.OPEN, stream.type, stream.client);
             if (!action.serves()) {
                 boolean sparesResponse = action == Action.REFER && stream.type.isDownload();
-                stream.call.abort(call -> Referrals.apply(action, stream.type, call), sparesResponse);
+                // "no leader" ends a watch, and the Go client loses that error if another response waits before it.
+                boolean isResumed = action != Action.NO_LEADER;
+                stream.call.abort(call -> Referrals.apply(action, stream.type, call), sparesResponse, isResumed);
             }
+        }
+        if (condition.is(Condition.State.STOPPED)
+                && List.copyOf(open.values()).stream().noneMatch(stream -> stream.type == CallType.WATCH)) {
+            watchesEnded.complete(null);
         }
     }
 }

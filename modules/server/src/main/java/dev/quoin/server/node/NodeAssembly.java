@@ -93,6 +93,9 @@ final class NodeAssembly implements AutoCloseable {
 
     private static final long MAX_STOP_GRACE_MILLIS = 5000;
 
+    /** Timeout for the resume points of the watches. Only a member that lacks CPU needs more than one check. */
+    private static final long END_STREAMS_MILLIS = 1000;
+
     /** Timeout for the leadership transfer. A healthy cluster needs a few milliseconds. */
     private static final long HAND_OVER_MILLIS = 700;
 
@@ -493,7 +496,9 @@ final class NodeAssembly implements AutoCloseable {
     public void close() {
         disk.close();
         handOver();
-        node.endStreams();
+        CompletableFuture<Void> ended = new CompletableFuture<>();
+        node.endStreams(() -> ended.complete(null));
+        ended.completeOnTimeout(null, END_STREAMS_MILLIS, TimeUnit.MILLISECONDS).join();
         transports.forEach(serving -> serving.transport().stop(stopGrace));
         opened.close();
     }

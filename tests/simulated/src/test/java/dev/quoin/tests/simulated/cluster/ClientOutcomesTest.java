@@ -199,7 +199,7 @@ class ClientOutcomesTest {
         }
 
         Incident stop() {
-            member.node().endStreams();
+            member.node().endStreams(() -> {});
             return this;
         }
 

@@ -268,7 +268,7 @@ class SickMemberTest {
         switch (state) {
             case "isolated" -> isolate(follower);
             case "stuck" -> makeStuck();
-            default -> follower.node().endStreams();
+            default -> follower.node().endStreams(() -> {});
         }
         cluster.runUntil("the end of the stream", watch::isEnded);
 
@@ -418,6 +418,33 @@ class SickMemberTest {
     }
 
     @Test
+    void stoppedMemberWaitsForSlowWatchThread() {
+        RecordedCall watch = follower.begin(EtcdMethods.WATCH, WATCH, Map.of());
+        cluster.run(Duration.ofSeconds(1));
+        Runnable resume = follower.process().suspend("watch"::equals);
+        List<Integer> responsesWhenDone = new ArrayList<>();
+
+        follower.node().endStreams(() -> responsesWhenDone.add(watch.messages().size()));
+        cluster.run(Duration.ofMillis(500));
+        resume.run();
+        cluster.run(Duration.ofMillis(500));
+
+        assertThat(responsesWhenDone).containsExactly(2);
+    }
+
+    @Test
+    void watchThatLosesItsRequiredLeaderGetsOnlyTheError() {
+        RecordedCall watch = follower.streamRequiringLeader(EtcdMethods.WATCH, WATCH);
+        cluster.run(Duration.ofSeconds(1));
+        isolate(follower);
+
+        cluster.runUntil("the end of the stream", watch::isEnded);
+
+        assertThat(watch.text()).isEqualTo("etcdserver: no leader");
+        assertThat(watch.messages()).hasSize(1);
+    }
+
+    @Test
     void lockWaiterOnStoppedMemberRetriesElsewhere() throws Exception {
         LockRequest.Builder lock = LockRequest.newBuilder().setName(KEY);
         leader.call(EtcdMethods.LOCK_LOCK, lock.setLease(grant(1)).build()).response();
@@ -425,7 +452,7 @@ class SickMemberTest {
                 follower.begin(EtcdMethods.LOCK_LOCK, lock.setLease(grant(2)).build(), Map.of());
         cluster.run(Duration.ofSeconds(5));
 
-        follower.node().endStreams();
+        follower.node().endStreams(() -> {});
         cluster.run(Duration.ofMillis(100));
 
         assertThat(waiter.status()).isEqualTo(StatusCode.UNAVAILABLE);
