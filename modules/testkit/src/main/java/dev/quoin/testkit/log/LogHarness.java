@@ -30,7 +30,15 @@ public final class LogHarness implements AutoCloseable {
     private final List<SharedLog> clients = new ArrayList<>();
 
     LogHarness(SharedLogProvider provider, Map<String, String> config, Map<String, String> unreachable) {
-        this(provider, config, unreachable, Optional.empty(), log -> List.of());
+        this(provider, config, unreachable, Optional.empty());
+    }
+
+    LogHarness(
+            SharedLogProvider provider,
+            Map<String, String> config,
+            Map<String, String> unreachable,
+            Optional<Runnable> serviceRestart) {
+        this(provider, config, unreachable, serviceRestart, log -> List.of());
     }
 
     LogHarness(
