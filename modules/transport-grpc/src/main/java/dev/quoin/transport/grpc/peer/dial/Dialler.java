@@ -29,14 +29,10 @@ import java.net.InetSocketAddress;
 import java.net.SocketAddress;
 import java.net.URI;
 import java.net.UnixDomainSocketAddress;
-import java.net.UnknownHostException;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 
 /**
@@ -45,15 +41,12 @@ import java.util.function.Consumer;
  */
 public final class Dialler implements AutoCloseable {
     static final List<String> HTTP2 = List.of("h2");
-    private static final int RESOLVERS = 4;
-    private static final int MAX_LOOKUPS = 256;
-    private static final int RESOLVER_IDLE_SECONDS = 10;
     private static final WriteBufferWaterMark OUTPUT = new WriteBufferWaterMark(1 << 20, 2 << 20);
 
     private final EventLoops loops;
     private final TlsContexts tls;
     private final PeerSettings settings;
-    private final ThreadPoolExecutor resolvers;
+    private final HostResolver resolver = HostResolver.ofSystem();
 
     private volatile boolean closed;
 
@@ -61,15 +54,6 @@ public final class Dialler implements AutoCloseable {
         this.loops = loops;
         this.tls = tls;
         this.settings = settings;
-        AtomicInteger next = new AtomicInteger();
-        resolvers = new ThreadPoolExecutor(
-                RESOLVERS,
-                RESOLVERS,
-                RESOLVER_IDLE_SECONDS,
-                TimeUnit.SECONDS,
-                new ArrayBlockingQueue<>(MAX_LOOKUPS),
-                task -> new Thread(task, "peer-resolve-" + next.getAndIncrement()));
-        resolvers.allowCoreThreadTimeOut(true);
     }
 
     TlsContexts tls() {
@@ -110,47 +94,35 @@ public final class Dialler implements AutoCloseable {
             connect(setup, unix(url), loop, done);
             return done;
         }
-        try {
-            resolvers.execute(() -> resolve(setup, loop, done, resolved));
-        } catch (RejectedExecutionException e) {
-            done.tryFailure(new IOException("too many pending DNS lookups", e));
-        } catch (OutOfMemoryError e) {
-            // The process has reached its limit on threads.
-            done.tryFailure(new IOException(e.getMessage(), e));
-        }
+        var _ = resolver.resolve(UrlAuthority.host(url)).whenComplete((addresses, failure) -> {
+            try {
+                loop.execute(() -> {
+                    if (failure != null) {
+                        done.tryFailure(failure);
+                    } else {
+                        resolved.run();
+                        connectToOne(setup, addresses, 0, loop, done);
+                    }
+                });
+            } catch (RejectedExecutionException e) {
+                // The transport has closed in the meantime, so this connection is no longer needed.
+            }
+        });
         return done;
     }
 
-    private void resolve(Setup setup, EventLoop loop, Promise<Channel> done, Runnable resolved) {
-        String host = UrlAuthority.host(setup.url);
-        Runnable next;
-        try {
-            InetAddress[] addresses = InetAddress.getAllByName(host);
-            next = () -> {
-                resolved.run();
-                connectToOne(setup, addresses, 0, loop, done);
-            };
-        } catch (UnknownHostException e) {
-            next = () -> done.tryFailure(new IOException("lookup " + host + ": no such host", e));
-        }
-        try {
-            loop.execute(next);
-        } catch (RejectedExecutionException e) {
-            // The transport has closed in the meantime, so this connection is no longer needed.
-        }
-    }
-
     /** Tries the addresses of a host in order. They share one dial timeout. */
-    private void connectToOne(Setup setup, InetAddress[] addresses, int next, EventLoop loop, Promise<Channel> done) {
+    private void connectToOne(
+            Setup setup, List<InetAddress> addresses, int next, EventLoop loop, Promise<Channel> done) {
         if (isClosed(done)) {
             return;
         }
-        int millis = (int) Math.max(settings.dialTimeout().toMillis() / addresses.length, 1);
+        int millis = (int) Math.max(settings.dialTimeout().toMillis() / addresses.size(), 1);
         bootstrap(setup, loop)
                 .option(ChannelOption.CONNECT_TIMEOUT_MILLIS, millis)
-                .connect(new InetSocketAddress(addresses[next], UrlAuthority.port(setup.url)))
+                .connect(new InetSocketAddress(addresses.get(next), UrlAuthority.port(setup.url)))
                 .addListener((ChannelFutureListener) result -> {
-                    if (result.isSuccess() || next + 1 == addresses.length || done.isDone()) {
+                    if (result.isSuccess() || next + 1 == addresses.size() || done.isDone()) {
                         finish(result, done);
                     } else {
                         connectToOne(setup, addresses, next + 1, loop, done);
@@ -227,7 +199,7 @@ public final class Dialler implements AutoCloseable {
     @Override
     public void close() {
         closed = true;
-        resolvers.shutdownNow();
+        resolver.close();
     }
 
     private final class Setup extends ChannelInitializer<Channel> {
