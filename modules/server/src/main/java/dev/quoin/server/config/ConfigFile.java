@@ -7,25 +7,40 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Reads the YAML file of {@code --config-file}, whose keys are the flag names. As in etcd, an integer duration is in
- * nanoseconds. A list may be a YAML list or a comma-separated string. An unknown key is ignored too, unless it may be a
- * misspelling of a setting that protects data or access.
+ * nanoseconds. A list may be a YAML list or a comma-separated string. etcd ignores unknown and repeated keys, and later
+ * documents. Any of those may be a setting that protects data or access, so only the listed ones are ignored here.
  */
 final class ConfigFile {
-    /** The explanation for an ignored unknown key. */
-    static final String UNKNOWN = "the configuration file has this unknown key";
+    /** Keys from etcd's flags and templates that Quoin does not know, and that protect nothing. */
+    private static final Set<String> HARMLESS = Set.of(
+            "config-file",
+            "experimental-local-address",
+            "experimental-set-member-localaddr",
+            "experimental-wait-cluster-ready-timeout",
+            "grpc-additional-server-options",
+            "initial-corrupt-check");
 
-    /** Words in the names of the settings that locate data, select a cluster, or restrict access. */
-    private static final Pattern PROTECTIVE = Pattern.compile(
-            "data|dir|wal|cluster|discovery|cert|key|ca.file|crl|tls|cipher|secur|auth|oidc|allow|whitelist|crypt|audit|backup");
+    /** Matches the keys for logs, metrics, timing and limits, which concern neither data, the cluster nor security. */
+    private static final Pattern TUNING = Pattern.compile("(experimental-)?("
+            + "debug|logger|log-(level|format|outputs?|package-levels|rotation-config-json)|enable-log-rotation"
+            + "|metrics|warning-.+|(enable-)?distributed-tracing.*"
+            + "|heartbeat-interval|election-timeout|initial-election-tick-advance|grpc-keepalive-.+"
+            + "|watch-progress-notify-interval|snapshot-(count|catch-?up-entries)|quota-backend-bytes"
+            + "|max-(snapshots|wals|txn-ops|request-bytes|concurrent-streams)"
+            + "|backend-(batch|bbolt)-.+|compaction-(batch-limit|sleep-interval)|proxy-.+)");
+
+    private static final Pattern ALL_ADDRESSES = Pattern.compile("https?://0\\.0\\.0\\.0:([0-9]{1,5})");
 
     private static final String SOCKETS = "socket-options";
 
@@ -33,6 +48,7 @@ final class ConfigFile {
     private final FlagTable table;
     private final Map<String, String> texts = new LinkedHashMap<>();
     private final Map<String, String> removedFlags = new LinkedHashMap<>();
+    private final Map<String, String> ignored = new LinkedHashMap<>();
     /** Feature gates that were set through legacy flags. */
     private final List<String> gates = new ArrayList<>();
 
@@ -43,9 +59,9 @@ final class ConfigFile {
 
     static ConfigFile read(Path path, FlagTable table) {
         ConfigFile file = new ConfigFile(path, table);
-        Object root = YamlFile.read(path);
+        Object root = YamlFile.read(path, file::drop);
         if (root instanceof Map<?, ?> map) {
-            map.forEach((key, value) -> file.parseEntry(String.valueOf(key).toLowerCase(Locale.ROOT), value));
+            map.forEach((key, value) -> file.parseEntry(String.valueOf(key), value));
         } else if (root != null) {
             throw file.invalid("is not a list of key: value lines");
         }
@@ -53,12 +69,48 @@ final class ConfigFile {
             file.texts.merge(LegacyFlags.GATES_FLAG, String.join(",", file.gates), LegacyFlags::joinGates);
         }
         // etcd requires advertised client URLs only with flags and variables.
-        if (file.texts.containsKey("listen-client-urls")) {
-            file.texts.putIfAbsent("advertise-client-urls", NodeKeys.DEFAULT_CLIENT_URL);
+        String listen = file.texts.get("listen-client-urls");
+        if (listen != null) {
+            file.texts.computeIfAbsent("advertise-client-urls", _ -> defaultClientUrl(listen));
         }
         // In a file, etcd takes 0 for the default.
         file.texts.remove("self-signed-cert-validity", "0");
         return file;
+    }
+
+    /** Returns the URL that etcd advertises by default. It considers only the first of the sorted listen URLs. */
+    private static String defaultClientUrl(String listen) {
+        return Stream.of(listen.split(",", -1))
+                .map(String::strip)
+                .min(String::compareTo)
+                .map(ALL_ADDRESSES::matcher)
+                .filter(Matcher::matches)
+                .flatMap(url -> DefaultRoute.url(Integer.parseInt(url.group(1))))
+                .orElse(NodeKeys.DEFAULT_CLIENT_URL);
+    }
+
+    private void drop(YamlFile.Dropped entry) {
+        String where = entry.key() + " near line " + entry.line();
+        if (isLost(entry.value(), entry.effective())
+                && !TUNING.matcher(entry.key()).matches()) {
+            throw invalid("sets " + where + ", but a repeated key replaces the earlier value, and only the first"
+                    + " document counts: set it once, in the first document");
+        }
+        ignored.put(where, "a repeated key replaces the earlier value, and only the first document counts");
+    }
+
+    /** Returns true if a dropped value says something that the effective value does not. */
+    private static boolean isLost(@Nullable Object dropped, @Nullable Object effective) {
+        if (dropped instanceof Map<?, ?> section) {
+            Map<?, ?> kept = effective instanceof Map<?, ?> map ? map : Map.of();
+            return section.entrySet().stream().anyMatch(entry -> isLost(entry.getValue(), kept.get(entry.getKey())));
+        }
+        return !isEmpty(dropped) && !Objects.equals(dropped, effective);
+    }
+
+    /** Returns the unknown, repeated and later entries that are ignored, each with an explanation. */
+    Map<String, String> ignored() {
+        return ignored;
     }
 
     /** The values that were given, by flag name. */
@@ -128,12 +180,10 @@ final class ConfigFile {
                 }
                 removedFlags.put(path, removed.instead());
             }
-        } else if (PROTECTIVE
-                .matcher(path + (value instanceof Map<?, ?> inner ? inner.keySet() : ""))
-                .find()) {
-            throw invalid("has an unknown key: " + path);
+        } else if (HARMLESS.contains(path) && !(value instanceof Map)) {
+            ignored.put(path, "the key is unknown");
         } else {
-            removedFlags.put(path, UNKNOWN);
+            throw invalid("has an unknown key: " + path);
         }
     }
 

@@ -17,8 +17,13 @@ final class DefaultRoute {
 
     private DefaultRoute() {}
 
+    /** Returns the URL that etcd advertises for a port. */
+    static Optional<String> url(int port) {
+        return address().map(host -> "http://" + host + ":" + port);
+    }
+
     /** Returns the first IPv4 address of the default route's interface. As in etcd, this works only on Linux. */
-    static Optional<String> address() {
+    private static Optional<String> address() {
         try {
             for (String line : Files.readAllLines(ROUTES)) {
                 String[] columns = line.split("\t");

@@ -5,8 +5,9 @@ import dev.quoin.api.config.ConfigValues;
 import dev.quoin.control.corruption.CorruptionOptions;
 import dev.quoin.core.maintenance.CompactionOptions;
 import dev.quoin.node.AuthOptions;
+import dev.quoin.server.data.DataDirectory;
+import dev.quoin.server.data.DefaultDataDirectory;
 import java.net.URI;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -47,9 +48,15 @@ public record NodeOptions(
      *
      * @param dataDir the data directory
      * @param walDir the WAL directory, or null if the log is in the data directory
+     * @param hasDefaultDataDir whether {@code --data-dir} is not set
      */
     public record Identity(
-            String name, Path dataDir, @Nullable Path walDir) {}
+            String name, Path dataDir, @Nullable Path walDir, boolean hasDefaultDataDir) {
+        /** Returns true if the member has an identity and a log, so that its peer URLs are registered. */
+        boolean hasData() {
+            return DataDirectory.isInUse(dataDir, walDir == null ? DataDirectory.logAt(dataDir) : walDir);
+        }
+    }
 
     /**
      * Bootstrap options.
@@ -144,7 +151,12 @@ public record NodeOptions(
      */
     public static NodeOptions of(ConfigValues values) {
         String name = values.text("name");
-        ListenUrls urls = ListenUrls.read(values);
+        Identity identity = new Identity(
+                name,
+                dataDir(values),
+                path(values, "wal-dir").orElse(null),
+                path(values, "data-dir").isEmpty());
+        ListenUrls urls = ListenUrls.read(values, identity);
         ClusterSource source = DiscoveryKeys.read(values);
         Timing timing = Timing.read(values);
         ClusterFeatures features = ClusterFeatures.read(values, source != null);
@@ -154,7 +166,7 @@ public record NodeOptions(
             joining.requireUsable();
         }
         return new NodeOptions(
-                new Identity(name, dataDir(values), path(values, "wal-dir").orElse(null)),
+                identity,
                 joining,
                 new Reconfiguration((int) values.number("max-learners"), values.flag("strict-reconfig-check")),
                 features,
@@ -297,17 +309,7 @@ public record NodeOptions(
 
     static Path dataDir(ConfigValues values) {
         return path(values, "data-dir")
-                .orElseGet(
-                        () -> defaultDataDir(values.text("name"), "etcd".equals(System.getProperty("quoin.called"))));
-    }
-
-    /**
-     * Returns the default data directory. Scripts that start the program as {@code etcd} also delete and restore etcd's
-     * default. A directory in use takes precedence, so that the program's name never hides data.
-     */
-    static Path defaultDataDir(String name, boolean calledAsEtcd) {
-        Path ours = Path.of(name + ".quoin");
-        Path etcds = Path.of(name + ".etcd");
-        return !Files.exists(ours) && (calledAsEtcd || Files.exists(etcds.resolve("member/identity"))) ? etcds : ours;
+                .orElseGet(() -> DefaultDataDirectory.choose(
+                        values.text("name"), "etcd".equals(System.getProperty("quoin.called"))));
     }
 }

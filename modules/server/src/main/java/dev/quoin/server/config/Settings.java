@@ -25,6 +25,7 @@ public final class Settings {
     private final Map<String, String> texts;
     private final Map<String, String> variables;
     private final Map<String, String> gone;
+    private final Map<String, String> ignoredEntries;
     private final List<String> unknownVariables;
     private final @Nullable Path file;
     private final HelpWanted help;
@@ -35,6 +36,7 @@ public final class Settings {
             Map<String, String> texts,
             Map<String, String> variables,
             Map<String, String> gone,
+            Map<String, String> ignoredEntries,
             List<String> unknownVariables,
             @Nullable Path file,
             HelpWanted help) {
@@ -43,6 +45,7 @@ public final class Settings {
         this.texts = texts;
         this.variables = variables;
         this.gone = gone;
+        this.ignoredEntries = ignoredEntries;
         this.unknownVariables = unknownVariables;
         this.file = file;
         this.help = help;
@@ -58,13 +61,21 @@ public final class Settings {
         CommandLine line = CommandLine.parse(arguments, table);
         String given = line.texts().getOrDefault("config-file", Environment.configFile(variables));
         if (line.help() != HelpWanted.NONE) {
-            return new Settings(node, table, Map.of(), Map.of(), Map.of(), List.of(), null, line.help());
+            return new Settings(node, table, Map.of(), Map.of(), Map.of(), Map.of(), List.of(), null, line.help());
         }
         if (!given.isEmpty()) {
             Path path = Path.of(given);
             ConfigFile file = ConfigFile.read(path, table);
             return new Settings(
-                    node, table, file.texts(), Map.of(), file.removedFlags(), List.of(), path, HelpWanted.NONE);
+                    node,
+                    table,
+                    file.texts(),
+                    Map.of(),
+                    file.removedFlags(),
+                    file.ignored(),
+                    List.of(),
+                    path,
+                    HelpWanted.NONE);
         }
         Environment environment =
                 Environment.read(variables, table, line.texts().keySet());
@@ -75,7 +86,8 @@ public final class Settings {
         environment.origins().keySet().removeAll(line.texts().keySet());
         Map<String, String> gone = new LinkedHashMap<>(environment.removedFlags());
         gone.putAll(line.removedFlags());
-        return new Settings(node, table, texts, environment.origins(), gone, environment.unknown(), null, line.help());
+        return new Settings(
+                node, table, texts, environment.origins(), gone, Map.of(), environment.unknown(), null, line.help());
     }
 
     /**
@@ -94,7 +106,7 @@ public final class Settings {
             all.put(name, flag.read(text));
             origins.remove(name);
         });
-        return new Settings(node, table, all, origins, gone, unknownVariables, file, help);
+        return new Settings(node, table, all, origins, gone, ignoredEntries, unknownVariables, file, help);
     }
 
     /** Returns a copy in which the distribution's defaults apply to the flags that no source has set. */
@@ -174,11 +186,9 @@ public final class Settings {
         return gone;
     }
 
-    /** Returns the keys of the configuration file that are ignored because no loaded part declares them. */
-    public List<String> unknownKeys() {
-        return gone.keySet().stream()
-                .filter(key -> ConfigFile.UNKNOWN.equals(gone.get(key)))
-                .toList();
+    /** Returns the entries of the configuration file that are unknown or dropped, each with an explanation. */
+    public Map<String, String> ignoredEntries() {
+        return ignoredEntries;
     }
 
     /** Returns the given settings that have no effect, each with an explanation. */
@@ -191,6 +201,7 @@ public final class Settings {
             }
         }
         all.putAll(gone);
+        all.putAll(ignoredEntries);
         all.putAll(FeatureGates.parse(values.text(LegacyFlags.GATES_FLAG)).ignored());
         if (CompactionKeys.hasDurationAsRevisions(values)) {
             all.put(

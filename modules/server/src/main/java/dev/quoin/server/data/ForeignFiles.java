@@ -92,6 +92,10 @@ final class ForeignFiles {
             if (path.endsWith(DataDirectory.MEMBER) && isMember(path)) {
                 throw misplaced(path, path, path.resolve("..").normalize());
             }
+            Path above = path.toAbsolutePath().normalize().getParent();
+            if (above != null && isMember(above.resolve(DataDirectory.MEMBER))) {
+                throw misplaced(path, above.resolve(DataDirectory.MEMBER), above);
+            }
             for (String name : names) {
                 Path member = path.resolve(name).resolve(DataDirectory.MEMBER);
                 if (!name.startsWith(".") && isMember(member)) {

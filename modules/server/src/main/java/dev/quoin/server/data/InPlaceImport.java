@@ -8,6 +8,7 @@ import dev.quoin.backend.support.DirectoryLock;
 import dev.quoin.core.etcdformat.WalLocks;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -26,7 +27,7 @@ import org.slf4j.LoggerFactory;
  *   <li>Before the commit, etcd's files are unchanged and etcd may run again. Each attempt therefore starts over.
  *   <li>After the commit, etcd cannot start. Only renames remain, and each attempt continues them.
  *   <li>The identity file moves last. From then on, the directory is an ordinary data directory.
- *   <li>The member's start deletes the fence, after the guard files have taken over its job.
+ *   <li>The member's start replaces the fence with a link to itself, which a backup job cannot copy.
  * </ul>
  *
  * <p>In no state would either program take the directory for empty and bootstrap a cluster. Files move only within
@@ -113,44 +114,55 @@ public final class InPlaceImport {
         }
     }
 
-    /** Returns true if an import was completed, and its fence was deleted. */
+    /** Returns true if an import was completed, and its fence was replaced. */
     private boolean wasImported() throws IOException {
         return !Files.exists(database)
                 && children(snap).stream().anyMatch(file -> isKept(String.valueOf(file.getFileName())));
     }
 
     /**
-     * Leaves nothing at the path of etcd's database, so that a backup job that copies it fails. Deletes the fence.
-     * Renames any other file, which is probably the empty database of a failed etcd start, but may be an operator's
-     * copy. The caller must hold the directory's lock, and have placed the guard files.
+     * Makes the path of etcd's database a symbolic link to itself, if etcd has ever used the directory. A backup job
+     * cannot copy the link, and etcd can neither open nor replace it, whichever log directory it is given. The caller
+     * must hold the directory's lock, and have placed the guard files.
      */
-    public void vacateDatabasePath() {
+    public void blockDatabasePath() {
         try {
-            if (!Files.exists(database) || hasEtcdSegments(DataDirectory.logAt(dataDir))) {
+            if (!Files.isDirectory(snap) || isBlocked() || hasEtcdSegments(DataDirectory.logAt(dataDir))) {
                 return;
             }
             if (keptName() != null) {
                 Files.delete(database);
-                Fsync.directory(snap);
-                return;
+            } else if (Files.exists(database, LinkOption.NOFOLLOW_LINKS)) {
+                moveDatabaseAside();
             }
-            int number = 1;
-            while (Files.exists(snap.resolve(UNUSED + number))) {
-                number++;
-            }
-            move(database, snap.resolve(UNUSED + number));
-            LOG.atWarn()
-                    .addKeyValue("from", database)
-                    .addKeyValue("to", snap.resolve(UNUSED + number))
-                    .log("renamed an etcd database that this member does not use; to load one, run quoinutl snapshot"
-                            + " restore");
+            Files.createSymbolicLink(database, database.getFileName());
+            Fsync.directory(snap);
         } catch (IOException e) {
             // A failed etcd start as root leaves a directory that the member cannot change. The member still works.
             LOG.atWarn()
                     .addKeyValue("path", database)
                     .addKeyValue("error", DurableDirectories.reason(e))
-                    .log("cannot remove a file that is not this member's data; delete it, and do not back it up");
+                    .log("cannot block the path of etcd's database; delete any file there, and do not back it up");
         }
+    }
+
+    private boolean isBlocked() throws IOException {
+        return Files.isSymbolicLink(database)
+                && Files.readSymbolicLink(database).equals(database.getFileName());
+    }
+
+    /** Keeps the file, which is probably the empty database of a failed etcd start, but may be an operator's copy. */
+    private void moveDatabaseAside() throws IOException {
+        int number = 1;
+        while (Files.exists(snap.resolve(UNUSED + number), LinkOption.NOFOLLOW_LINKS)) {
+            number++;
+        }
+        move(database, snap.resolve(UNUSED + number));
+        LOG.atWarn()
+                .addKeyValue("from", database)
+                .addKeyValue("to", snap.resolve(UNUSED + number))
+                .log("renamed an etcd database that this member does not use; to load one, run quoinutl snapshot"
+                        + " restore");
     }
 
     /** Refuses to choose between two histories. etcd's database proves nothing, because a failed start creates one. */

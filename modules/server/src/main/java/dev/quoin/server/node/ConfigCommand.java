@@ -67,9 +67,9 @@ public final class ConfigCommand {
             PluginDirectories.requireSeen(complete.node());
             if (arguments.contains(CHECK)) {
                 List<String> warnings = new ArrayList<>(new StartCheck(options, complete, providers).run());
-                complete.unknownKeys()
-                        .forEach(key ->
-                                warnings.add("configuration file " + complete.file() + " has an unknown key: " + key));
+                complete.ignoredEntries()
+                        .forEach((key, why) -> warnings.add("configuration file " + complete.file()
+                                + " has an ignored entry, " + key + ": " + why));
                 if (arguments.contains(STRICT) && !warnings.isEmpty()) {
                     throw new ConfigException(String.join("; ", warnings));
                 }

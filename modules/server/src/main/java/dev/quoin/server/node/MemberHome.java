@@ -6,6 +6,7 @@ import dev.quoin.node.start.BootstrapPlan;
 import dev.quoin.server.config.NodeOptions;
 import dev.quoin.server.data.DamagedFiles;
 import dev.quoin.server.data.DataDirectory;
+import dev.quoin.server.data.DefaultDataDirectory;
 import dev.quoin.server.data.DiskReserve;
 import dev.quoin.server.data.DurableDirectories;
 import dev.quoin.server.data.EtcdGuardFile;
@@ -70,9 +71,13 @@ record MemberHome(DataDirectory directory, BootstrapPlan plan, Path log, long di
             directory.recordJoinsRestore(plan.joinsRestore());
             directory.record(member);
         }
+        if (options.identity().hasDefaultDataDir()) {
+            DefaultDataDirectory.link(
+                    options.identity().name(), options.identity().dataDir());
+        }
         directory.guardAgainstEtcd(log);
         // Until the guard is durable, only the fence of an import keeps etcd from starting.
-        new InPlaceImport(options.identity().dataDir(), options.identity().walDir()).vacateDatabasePath();
+        new InPlaceImport(options.identity().dataDir(), options.identity().walDir()).blockDatabasePath();
         // A marker that is still here is ignored on purpose. It must not start a repair at some later time.
         new DamagedFiles(options.identity().dataDir(), options.identity().walDir()).unmark();
         return new MemberHome(directory, plan, log, member.directoryId());

@@ -45,9 +45,6 @@ public final class StartSettings {
                 }
                 throw e;
             }
-            if (settings.unknownKeys().stream().anyMatch(key -> loadOwner(key, plugins) || plugins.complete())) {
-                continue;
-            }
             if (settings.unknownVariables().stream()
                     .noneMatch(name -> name.startsWith(OURS) && loadOwner(flag(name), plugins))) {
                 return settings;

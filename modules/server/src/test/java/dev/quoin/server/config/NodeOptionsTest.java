@@ -169,32 +169,34 @@ class NodeOptionsTest {
     }
 
     @Test
-    void defaultDataDirectoryFollowsProgramNameUnlessOneIsInUse(@TempDir Path parent) throws IOException {
-        String name = parent.resolve("m").toString();
-        Path ours = Path.of(name + ".quoin");
-        Path etcds = Path.of(name + ".etcd");
-        assertThat(NodeOptions.defaultDataDir(name, true)).isEqualTo(etcds);
-        assertThat(NodeOptions.defaultDataDir(name, false)).isEqualTo(ours);
-
-        Files.createFile(Files.createDirectories(etcds.resolve("member")).resolve("identity"));
-        assertThat(NodeOptions.defaultDataDir(name, false)).isEqualTo(etcds);
-
-        Files.createDirectory(ours);
-        assertThat(NodeOptions.defaultDataDir(name, true)).isEqualTo(ours);
-    }
-
-    @Test
     void advertisesDefaultRouteIfListeningOnAllAddresses() {
         String all = "--name=m --listen-peer-urls=http://0.0.0.0:7";
         URI local = URI.create("http://localhost:2380");
-        URI routed = DefaultRoute.address()
-                .map(host -> URI.create("http://" + host + ":7"))
-                .orElse(local);
+        URI routed = DefaultRoute.url(7).map(URI::create).orElse(local);
 
         assertThat(options(all).urls().advertisePeer()).containsExactly(routed);
         assertThat(options(all + " --initial-cluster=m=" + local).urls().advertisePeer())
                 .containsExactly(local);
         assertThat(options(all + " --force-new-cluster").urls().advertisePeer()).containsExactly(local);
+        assertThat(options(all + " --consensus=shared-log").urls().advertisePeer())
+                .containsExactly(local);
+    }
+
+    @Test
+    void memberWithDataAdvertisesDefaultRouteOnlyIfListed(@TempDir Path data) throws IOException {
+        String all = "--name=m --listen-peer-urls=http://0.0.0.0:7 --data-dir=" + data;
+        URI local = URI.create("http://localhost:2380");
+        URI routed = DefaultRoute.url(7).map(URI::create).orElse(local);
+        Path log = Files.createDirectories(data.resolve("member/wal"));
+        Files.createFile(data.resolve("member/identity"));
+        // An interrupted first start bootstraps again, and must derive the same IDs.
+        assertThat(options(all).urls().advertisePeer()).containsExactly(routed);
+
+        Files.createFile(log.resolve("1.log"));
+
+        assertThat(options(all).urls().advertisePeer()).containsExactly(local);
+        assertThat(options(all + " --initial-cluster=m=" + routed).urls().advertisePeer())
+                .containsExactly(routed);
     }
 
     @ParameterizedTest

@@ -15,6 +15,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -294,15 +295,67 @@ class SettingsTest {
     }
 
     @Test
-    void readsFileAsLenientlyAsEtcd() throws IOException {
-        Path file =
-                Files.writeString(dir.resolve("lenient.yaml"), "Name: a\nname: b\nname: c\nanything: 1\n---\nname: d");
+    void warnsOfHarmlessIgnoredEntries() throws IOException {
+        Settings settings = read(file("""
+                <<: {name: a}
+                Name: b
+                name: b
+                data-dir:
+                data-dir: d
+                log-level: info
+                log-level: warn
+                initial-corrupt-check: true
+                ---
+                metrics: extensive
+                ---
+                """));
 
-        Settings settings = read(List.of("--config-file=" + file), Map.of());
+        assertThat(Stream.of("name", "data-dir", "log-level", "metrics").map(settings::text))
+                .containsExactly("b", "d", "warn", null);
+        assertThat(settings.ignoredEntries())
+                .containsOnlyKeys(
+                        "name near line 3",
+                        "data-dir near line 5",
+                        "log-level near line 7",
+                        "initial-corrupt-check",
+                        "metrics near line 10");
+        assertThat(settings.withoutEffect()).isEqualTo(settings.ignoredEntries());
+    }
 
-        assertThat(settings.text("name")).isEqualTo("c");
-        assertThat(settings.unknownKeys()).containsExactly("anything");
-        assertThat(settings.withoutEffect()).containsOnlyKeys("anything");
+    @Test
+    void refusesToDropSettingsForDataClusterOrSecurity() throws IOException {
+        assertFileFails("name: a\nname: b", " sets name near line 2");
+        assertFileFails("Data-Dir: a\ndata-dir: b", " sets data-dir near line 2");
+        assertFileFails("data-dir: a\ndata-dir:", " sets data-dir near line 2");
+        assertFileFails("data-dir: a\n<<: {data-dir: b}", " sets data-dir near line 2");
+        assertFileFails("name: m1\n---\ndata-dir: /real", " sets data-dir near line 3");
+        assertFileFails("---\n---\ndata-dir: /real", " sets data-dir near line 3");
+        assertFileFails("name: m1\n---\n- a", " cannot be parsed in line 3");
+        assertFileFails(
+                "client-transport-security: {client-cert-auth: true}\nclient-transport-security: {cert-file: c}",
+                " sets client-transport-security near line 2");
+        assertFileFails(
+                "peer-transport-security: {client-cert-auth: true, client-cert-auth: false}",
+                " sets client-cert-auth near line 1");
+    }
+
+    @Test
+    void refusesUnknownKeysThatEtcdNeverHad() throws IOException {
+        assertFileFails("nmae: x", " has an unknown key: nmae");
+        assertFileFails("ldap-url: ldaps://x", " has an unknown key: ldap-url");
+        assertFileFails("listen_client_urls: https://x", " has an unknown key: listen_client_urls");
+        assertFileFails("etcd: {server: {data-dir: d}}", " has an unknown key: etcd");
+        assertFileFails("config-file: {data-dir: d}", " has an unknown key: config-file");
+    }
+
+    @Test
+    void fileAdvertisesDefaultRouteIfListeningOnAllAddresses() throws IOException {
+        String local = "http://localhost:2379";
+        assertThat(read(file("listen-client-urls: http://127.0.0.1:8,http://0.0.0.0:7"))
+                        .text("advertise-client-urls"))
+                .isEqualTo(DefaultRoute.url(7).orElse(local));
+        assertThat(read(file("listen-client-urls: http://127.0.0.1:8")).text("advertise-client-urls"))
+                .isEqualTo(local);
     }
 
     @Test

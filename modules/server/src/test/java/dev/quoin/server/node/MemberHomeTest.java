@@ -55,13 +55,15 @@ class MemberHomeTest {
     }
 
     @Test
-    void deletesTheFenceOfAnImport() throws IOException {
+    void replacesTheFenceOfAnImport() throws IOException {
         open(false);
         Path database = createDatabase("This member runs Quoin. etcd's outdated files are in imported-1\n");
 
         open(false);
+        open(false);
 
-        assertThat(database.getParent()).isEmptyDirectory();
+        assertThat(database.resolveSibling("").toFile().list()).containsExactly("db");
+        assertBlocked(database);
     }
 
     @Test
@@ -70,7 +72,7 @@ class MemberHomeTest {
         for (String name : List.of("unused-1", "unused-2")) {
             Path database = createDatabase(name);
             open(false);
-            assertThat(database).doesNotExist();
+            assertBlocked(database);
             assertThat(database.resolveSibling(name)).hasContent(name);
         }
     }
@@ -96,9 +98,25 @@ class MemberHomeTest {
         open("--initial-cluster-state=existing");
     }
 
+    @Test
+    void joinsButDoesNotFoundBelowAnotherMember() {
+        open(false);
+        Path below = dir.resolve("default");
+
+        assertThatThrownBy(() -> open(below, "--initial-cluster-state=new"))
+                .hasMessageContaining("set --data-dir=" + dir + ",");
+        open(below, "--initial-cluster-state=existing");
+    }
+
     private Path createDatabase(String content) throws IOException {
-        return Files.writeString(
-                Files.createDirectories(dir.resolve("member/snap")).resolve("db"), content);
+        Path database = Files.createDirectories(dir.resolve("member/snap")).resolve("db");
+        Files.deleteIfExists(database);
+        return Files.writeString(database, content);
+    }
+
+    private static void assertBlocked(Path database) {
+        assertThatThrownBy(() -> Files.readString(database)).isInstanceOf(IOException.class);
+        assertThatThrownBy(() -> Files.writeString(database, "")).isInstanceOf(IOException.class);
     }
 
     private Path createLastCommand() throws IOException {
@@ -110,7 +128,11 @@ class MemberHomeTest {
     }
 
     private void open(String flag) {
-        List<String> flags = List.of("--data-dir=" + dir, flag);
+        open(dir, flag);
+    }
+
+    private static void open(Path dataDir, String flag) {
+        List<String> flags = List.of("--data-dir=" + dataDir, flag);
         NodeOptions options = NodeOptions.of(
                 Settings.read(flags, Map.of(), NodeKeys.spec(), List.of()).node());
         InitialMembers founders = new InitialMembers(options.joining().cluster().texts(), "token");

@@ -95,6 +95,7 @@ final class BackupCommand {
         try (NewMember member = new NewMember(input.with(), cluster.dataDir(), given)) {
             create(input, showPlan(input, false), cluster, member);
         }
+        cluster.linkDefaultDirectory(given);
     }
 
     private static RestorePlan showPlan(BackupInput input, boolean dryRun) throws IOException {

@@ -14,6 +14,7 @@ import dev.quoin.server.config.InitialCluster;
 import dev.quoin.server.config.UrlEquality;
 import dev.quoin.server.config.Urls;
 import dev.quoin.server.config.UsageException;
+import dev.quoin.server.data.DefaultDataDirectory;
 import dev.quoin.server.plugin.Kind;
 import dev.quoin.server.plugin.PluginCatalog;
 import dev.quoin.server.tool.ToolArguments;
@@ -33,7 +34,7 @@ record NewCluster(InitialMembers founders, MemberIdentity identity, Path dataDir
             Flag.string("initial-cluster", "", "all members of the new cluster"),
             Flag.string("initial-cluster-token", "etcd-cluster", "the cluster's token"),
             Flag.strings("initial-advertise-peer-urls", "http://localhost:2380", "the member's peer URLs"),
-            Flag.string("data-dir", "", "the new data directory; NAME.quoin if not given"),
+            Flag.string("data-dir", "", "the new data directory; the member's default if not given"),
             Flag.number("bump-revision", 0, "the amount to add to the revision"),
             Flag.toggle("mark-compacted", "marks all history as compacted; needs --bump-revision"),
         };
@@ -58,8 +59,16 @@ record NewCluster(InitialMembers founders, MemberIdentity identity, Path dataDir
                 Urls.parse("initial-advertise-peer-urls", given.texts("initial-advertise-peer-urls")),
                 UrlEquality.retrying());
         InitialMembers founders = new InitialMembers(initial.texts(), token);
-        Path dataDir = Objects.requireNonNullElse(given.path("data-dir"), Path.of(name + ".quoin"));
+        Path dataDir = Objects.requireNonNullElseGet(
+                given.path("data-dir"), () -> DefaultDataDirectory.choose(name, ExitStyle.isEtcds()));
         return new NewCluster(founders, founders.identity(name), dataDir, bumpRevision);
+    }
+
+    /** Makes a member that was restored to the default directory visible under both default names. */
+    void linkDefaultDirectory(ToolArguments given) {
+        if (given.path("data-dir") == null) {
+            DefaultDataDirectory.link(given.text("name"), dataDir);
+        }
     }
 
     /** Completes a restored state for the engine that the flags select, and returns the seed of its log. */

@@ -63,6 +63,7 @@ final class RestoreCommand {
         try (NewMember member = new NewMember(with, target, given)) {
             restore(cluster, member);
         }
+        cluster.linkDefaultDirectory(given);
         with.out().println("restored " + file + " to " + target + " (" + given.text("backend") + ")");
     }
 

@@ -111,7 +111,7 @@ class ReleasedSettingsTest {
                 .filter(name -> !name.equals("config-file"))
                 .collect(Collectors.toSet());
         assertThat(isInFiles("no-such-key")).isFalse();
-        assertThat(isInFiles("no-such-setting")).isFalse();
+        assertThat(isInFiles("initial-corrupt-check")).isFalse();
         assertThat(isInFiles("client-transport-security.no-such-key")).isFalse();
         ReleasedList.named("file-keys").require(present, this::isInFiles);
     }
@@ -124,7 +124,8 @@ class ReleasedSettingsTest {
             List<String> unknown = new ArrayList<>();
             return isKnown(() ->
                             unknown.addAll(Settings.read(List.of(file), Map.of(), NodeKeys.spec(), AllFlags.PLUGINS)
-                                    .unknownKeys()))
+                                    .ignoredEntries()
+                                    .keySet()))
                     && unknown.isEmpty();
         } catch (IOException e) {
             throw new UncheckedIOException(e);

@@ -151,13 +151,15 @@ class RefusalsIT {
                         metrics: extensive
                         metrics: basic
                         proxy: false
-                        common: &common {snapshot-count: 100}
-                        <<: *common
+                        <<: {snapshot-count: 100}
                         self-signed-cert-validity: 0
                         client-transport-security: {auto-tls: true, skip-client-san-verification: true}
                         ---
-                        name: other
+                        name: node
                         """)),
+                onlyQuoinExits("a later document", "sets wal-dir", a -> a.configure("---\nwal-dir: log")),
+                onlyQuoinExits("a repeated key", "sets name", a -> a.configure("name: other")),
+                onlyQuoinExits("the key of a missing plugin", "unknown key: ldap-url", a -> a.configure("ldap-url: x")),
                 onlyQuoinExits("a misspelled directory", "unknown key: wal_dir", a -> a.configure("wal_dir: log")),
                 onlyQuoinExits(
                         "a misspelled security key",
@@ -182,6 +184,7 @@ class RefusalsIT {
                 }),
                 bothExit("the directory of a v2 proxy", "proxy", a -> a.create("proxy/cluster")),
                 onlyQuoinExits("etcd's data without an import", "--import-etcd-data", Attempt::runEtcd),
+                onlyQuoinExits("a member one level higher", "--data-dir=", a -> a.create("../member/snap/db")),
                 onlyQuoinExits("a member one level lower", "--data-dir=", a -> a.create("default/member/snap/db")));
     }
 
@@ -261,8 +264,9 @@ class RefusalsIT {
 
         void create(String... files) throws IOException {
             for (String file : files) {
-                Files.createDirectories(data.resolve(file).getParent());
-                Files.createFile(data.resolve(file));
+                Path path = data.resolve(file).normalize();
+                Files.createDirectories(path.getParent());
+                Files.createFile(path);
             }
         }
 

@@ -82,6 +82,29 @@ class EnvironmentIT {
         assertThat(outcome.messages()).singleElement().asString().contains("??/a.quoin", "move it to", "é/a.quoin");
     }
 
+    @Test
+    void memberAndRestoreShareTheDefaultDirectory() throws Exception {
+        String etcd = MEMBER.replace("exec quoin", "exec etcd");
+        try (RunningNode node = RunningNode.start(shell(etcd))) {
+            output(client(node) + "etcdctl put k saved; etcdctl snapshot save s.db; etcdctl put k later");
+        }
+        // Earlier releases look only here.
+        assertThat(directory.resolve("default.quoin/member/identity")).exists();
+        assertThat(Outcome.of(shell("quoinutl snapshot restore s.db")).messages())
+                .anyMatch(line -> line.contains("default.etcd") && line.contains("not empty"));
+
+        output("rm -r default.etcd; quoinutl snapshot restore s.db; test -d default.etcd");
+        try (RunningNode node = RunningNode.start(shell(MEMBER))) {
+            assertThat(output(client(node) + "etcdctl get k")).isEqualTo("k\nsaved\n");
+        }
+
+        output("etcdutl snapshot restore s.db --name=a; test -d a.etcd; test -f a.quoin/member/identity");
+    }
+
+    private static String client(RunningNode node) {
+        return "export ETCDCTL_COMMAND_TIMEOUT=1m ETCDCTL_ENDPOINTS=" + node.address() + "; ";
+    }
+
     /** A probe in a container has the member's variables, while the member holds the agent's port. */
     @Test
     void toolsRunBesideMemberWithMonitoringOptions() throws Exception {
