@@ -5,14 +5,14 @@ import dev.quoin.api.config.ConfigValues;
 import dev.quoin.control.corruption.CorruptionOptions;
 import dev.quoin.core.maintenance.CompactionOptions;
 import dev.quoin.node.AuthOptions;
-import dev.quoin.server.data.DataDirectory;
-import dev.quoin.server.data.DefaultDataDirectory;
 import java.net.URI;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -54,7 +54,11 @@ public record NodeOptions(
             String name, Path dataDir, @Nullable Path walDir, boolean hasDefaultDataDir) {
         /** Returns true if the member has an identity and a log, so that its peer URLs are registered. */
         boolean hasData() {
-            return DataDirectory.isInUse(dataDir, walDir == null ? DataDirectory.logAt(dataDir) : walDir);
+            Path log = walDir == null ? dataDir.resolve("member/wal") : walDir;
+            String[] names = log.toFile().list();
+            return Files.exists(dataDir.resolve("member/identity"))
+                    && names != null
+                    && Stream.of(names).anyMatch(file -> file.endsWith(".log"));
         }
     }
 

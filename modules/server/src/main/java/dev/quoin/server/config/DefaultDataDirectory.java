@@ -1,4 +1,4 @@
-package dev.quoin.server.data;
+package dev.quoin.server.config;
 
 import dev.quoin.api.config.ConfigException;
 import dev.quoin.api.support.Fsync;
@@ -41,7 +41,7 @@ public final class DefaultDataDirectory {
                 return ours;
             }
         } catch (IOException e) {
-            throw DurableDirectories.cannotAccess(ours, e);
+            throw new ConfigException("cannot access data directory " + ours + ": " + e);
         }
         boolean exists = Files.exists(ours, LinkOption.NOFOLLOW_LINKS);
         // An unreadable directory, or a link to a volume that is not mounted, may hide a member.
@@ -61,13 +61,10 @@ public final class DefaultDataDirectory {
 
     /** Returns true also for a member that is damaged or unfinished, which a new cluster must not hide either. */
     private static boolean holdsMember(Path path) {
-        Path member = path.resolve(DataDirectory.MEMBER);
-        return new DamagedFiles(path, null).keptCount() > 0
-                || Stream.of(
-                                member.resolve(DataDirectory.IDENTITY),
-                                member.resolve(DataDirectory.STORE),
-                                path.resolve(UnfinishedMember.NAME))
-                        .anyMatch(Files::exists);
+        String[] names = path.toFile().list();
+        return Files.exists(path.resolve("member/identity"))
+                || Files.exists(path.resolve("member/store"))
+                || (names != null && Stream.of(names).anyMatch(name -> name.matches("[.]unfinished|damaged-[0-9]+")));
     }
 
     private static boolean isLink(Path ours, Path etcds) throws IOException {
