@@ -8,19 +8,20 @@ import dev.quoin.core.cluster.KnownCluster;
 import dev.quoin.core.cluster.KnownMember;
 import java.util.List;
 import java.util.Map;
-import java.util.function.BiPredicate;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** Tests the matching of configured and registered URLs. Here, URLs are equal if they have the same first letter. */
 class ApplicantTest {
-    private static final BiPredicate<List<String>, List<String>> EQUAL =
-            (one, other) -> one.getFirst().charAt(0) == other.getFirst().charAt(0);
+    private static boolean isEqual(List<String> one, List<String> other) {
+        return one.getFirst().charAt(0) == other.getFirst().charAt(0);
+    }
 
     @Test
     void joinsUnderEqualUrls() {
         KnownCluster list = cluster("a.set", "b.set");
-        Applicant applicant = applicant("a", "a", false, State.EXISTING).withRegisteredUrls(List.of(list), EQUAL);
+        Applicant applicant =
+                applicant("a", "a", false, State.EXISTING).withRegisteredUrls(List.of(list), ApplicantTest::isEqual);
 
         Verdict verdict = AdmissionRules.decide(
                 new Evidence.Empty(applicant, Evidence.Past.NONE, Map.of("b", list), Map.of(), null, null));
@@ -44,11 +45,11 @@ class ApplicantTest {
     @Test
     void keepsUrlsUnlessMembersCorrespondOneToOne() {
         Applicant ambiguous = applicant("a", "a", false, State.EXISTING);
-        assertThat(ambiguous.withRegisteredUrls(List.of(cluster("a.one", "a.two")), EQUAL))
+        assertThat(ambiguous.withRegisteredUrls(List.of(cluster("a.one", "a.two")), ApplicantTest::isEqual))
                 .isSameAs(ambiguous);
 
         Applicant twin = applicant("b.twin", "b.twin", false, State.EXISTING);
-        assertThat(twin.withRegisteredUrls(List.of(cluster("b.set", "c"), cluster("b", "c")), EQUAL))
+        assertThat(twin.withRegisteredUrls(List.of(cluster("b.set", "c"), cluster("b", "c")), ApplicantTest::isEqual))
                 .isSameAs(twin);
     }
 
@@ -56,7 +57,7 @@ class ApplicantTest {
     void founderKeepsTheTextsFromWhichItsIdIsDerived() {
         Applicant founder = applicant("a", "a", false, State.NEW);
 
-        assertThat(founder.withRegisteredUrls(List.of(cluster("a.set", "b.set")), EQUAL))
+        assertThat(founder.withRegisteredUrls(List.of(cluster("a.set", "b.set")), ApplicantTest::isEqual))
                 .isSameAs(founder);
     }
 
@@ -72,7 +73,7 @@ class ApplicantTest {
 
     private static List<String> repairedUrls(String advertised, String... registered) {
         return applicant(advertised, "a.set", true, State.EXISTING)
-                .withRegisteredUrls(List.of(cluster(registered)), EQUAL)
+                .withRegisteredUrls(List.of(cluster(registered)), ApplicantTest::isEqual)
                 .peerUrls();
     }
 

@@ -9,6 +9,7 @@ import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.util.Objects;
 import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
@@ -86,7 +87,7 @@ final class LogIdentity {
     }
 
     private ClusterException replaced(Connection connection) throws SQLException {
-        if (last.get().isIn(connection, table)) {
+        if (Objects.requireNonNull(last.get()).isIn(connection, table)) {
             ClusterException cause = database.failure(
                     Reason.CORRUPT,
                     "the log's table was replaced by a copy: start this member again;"

@@ -37,6 +37,7 @@ final class SharedEvents {
     }
 
     /** Counts the shareable parts of a message. Called by the sending thread. */
+    @SuppressWarnings("ByteBufferBackingArray") // The array only identifies the memory.
     Message submit(Object form) {
         Message message = new Message();
         for (Object part : form instanceof Object[] parts ? parts : new Object[] {form}) {

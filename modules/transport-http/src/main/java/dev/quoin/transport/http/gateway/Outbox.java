@@ -156,6 +156,7 @@ final class Outbox {
     }
 
     /** Queues the next piece of the current message, or else a whole message. */
+    @SuppressWarnings("ByteBufferBackingArray") // The array only identifies the memory.
     void add(List<ByteBuffer> parts) {
         int size = 0;
         for (ByteBuffer part : parts) {
