@@ -38,7 +38,7 @@ class RefusalsIT {
     private Path directory;
 
     /** Changes a working single member. */
-    private interface Input {
+    interface Input {
         void apply(Attempt attempt) throws IOException;
     }
 
