@@ -21,10 +21,7 @@ record LastRecord(long position, byte[] record) {
         return other.position >= position ? other : this;
     }
 
-    /**
-     * Returns true if the table has this record, or has trimmed it. Only records that are durable in stores are
-     * trimmed.
-     */
+    /** Returns true if the table has this record. A table that is trimmed beyond it may be another cluster's log. */
     boolean isIn(Connection connection, LogTable table) throws SQLException {
         try (PreparedStatement find = connection.prepareStatement(FIND.formatted(table.name()))) {
             find.setLong(1, position);
@@ -33,7 +30,7 @@ record LastRecord(long position, byte[] record) {
                     return false;
                 }
                 byte[] found = row.getBytes(2);
-                return row.getLong(1) > position || found.length == 0 || Arrays.equals(found, record);
+                return position == 0 || row.getLong(1) == position && Arrays.equals(found, record);
             }
         }
     }

@@ -199,6 +199,7 @@ class MistakesTest {
         "shorter, true, DELETE FROM %s WHERE position = 2",
         "forked, true, UPDATE %s SET record = 'x' WHERE position = 2",
         "forked_unread, false, UPDATE %s SET record = 'x' WHERE position = 2",
+        "trimmed, true, UPDATE %s SET position = position + 9",
         "loading, true, DELETE FROM %s"
     })
     void refusesIncompleteCopyAndKeepsRunning(String table, boolean reads, String damage) {
@@ -220,11 +221,7 @@ class MistakesTest {
     @ParameterizedTest
     @CsvSource(
             delimiter = '|',
-            value = {
-                "same | SELECT FROM %s",
-                "longer | INSERT INTO %s VALUES (3, 'x')",
-                "trimmed | TRUNCATE %s; INSERT INTO %<s VALUES (9, '')"
-            })
+            value = {"same | SELECT FROM %s", "longer | INSERT INTO %s VALUES (3, 'x')"})
     void exitsWithoutUsingCompleteCopy(String table, String change) {
         try (Client writer = new Client(1, with("table", table));
                 Client reader = new Client(2, with("table", table));

@@ -27,6 +27,9 @@ final class Continuity implements LogInput.Verifier, StateTransfer.Listener {
     /** True if the log holds other records than the state. A snapshot that confirms nothing does not prove that. */
     private volatile boolean sawOtherRecords;
 
+    /** True if the short log was shown to be this member's own. A misdirected member must not stop its peers. */
+    private volatile boolean isOwnLogShort;
+
     Continuity(LogFeeder feeder, CheckpointStore checkpoint) {
         this.feeder = feeder;
         this.checkpoint = checkpoint;
@@ -68,7 +71,8 @@ final class Continuity implements LogInput.Verifier, StateTransfer.Listener {
 
     /** Returns true if the log is known to lack an entry of the state, and not only heartbeats. Thread-safe. */
     boolean hasFoundLoss() {
-        return sawOtherRecords || (sawShortLog && feeder.input().isTooShort());
+        return sawOtherRecords
+                || (sawShortLog && isOwnLogShort && feeder.input().isTooShort());
     }
 
     @Override
@@ -88,8 +92,12 @@ final class Continuity implements LogInput.Verifier, StateTransfer.Listener {
     }
 
     private void saveContradiction() {
+        isOwnLogShort = checkpoint.wasContradicted();
         if (!checkpoint.wasContradicted()) {
-            feeder.input().ifSameLog(() -> feeder.save(() -> checkpoint.saveContradicted(true)));
+            feeder.input().ifSameLog(() -> {
+                isOwnLogShort = true;
+                feeder.save(() -> checkpoint.saveContradicted(true));
+            });
         }
     }
 

@@ -139,6 +139,18 @@ class LogLossTest {
     }
 
     @Test
+    void memberWhoseAddressLeadsToEmptyLogDoesNotObject() {
+        start(ahead, second, third);
+        write(ahead, "a");
+        crash(second);
+
+        log.route(1, new MemoryLog());
+        settle();
+
+        assertThat(serves(third)).isTrue();
+    }
+
+    @Test
     void memberOnAnotherLogDoesNotObject() {
         start(ahead, second, third);
         write(ahead, "a");
