@@ -44,19 +44,23 @@ public final class DefaultDataDirectory {
             throw new ConfigException("cannot access data directory " + ours + ": " + e);
         }
         boolean exists = Files.exists(ours, LinkOption.NOFOLLOW_LINKS);
-        // An unreadable directory, or a link to a volume that is not mounted, may hide a member.
-        if (holdsMember(ours) || (exists && !Files.isReadable(ours))) {
+        if (mayHoldMember(ours)) {
             if (holdsMember(etcds)) {
                 throw new ConfigException("both " + ours + " and " + etcds
                         + " may hold a member, and either may be newer: set --data-dir, or move one of them away");
             }
             return ours;
         }
-        if (holdsMember(etcds) || (calledAsEtcd && Files.exists(etcds.resolve("member/snap/db")))) {
+        if (mayHoldMember(etcds) || (calledAsEtcd && Files.exists(etcds.resolve("member/snap/db")))) {
             return etcds;
         }
         // An empty directory may be a volume.
         return calledAsEtcd && !exists ? etcds : ours;
+    }
+
+    /** An unreadable directory, or a link to a volume that is not mounted, may hide a member. */
+    private static boolean mayHoldMember(Path path) {
+        return holdsMember(path) || (Files.exists(path, LinkOption.NOFOLLOW_LINKS) && !Files.isReadable(path));
     }
 
     /** Returns true also for a member that is damaged or unfinished, which a new cluster must not hide either. */

@@ -15,6 +15,8 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class MemberHomeTest {
     @TempDir
@@ -106,6 +108,30 @@ class MemberHomeTest {
         assertThatThrownBy(() -> open(below, "--initial-cluster-state=new"))
                 .hasMessageContaining("set --data-dir=" + dir + ",");
         open(below, "--initial-cluster-state=existing");
+    }
+
+    @Test
+    void foundsClusterInAnotherDirectoryBelowAMember() {
+        open(false);
+
+        open(dir.resolve("events"), "--initial-cluster-state=new");
+
+        assertThat(dir.resolve("events/member/identity")).exists();
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "identity",
+                "snap/db",
+                "0000000000000000-0000000000000001.log",
+                "0000000000000000-0000000000000000.wal"
+            })
+    void foundsNoClusterOnTopOfAMembersFiles(String file) throws IOException {
+        Files.createDirectories(dir.resolve(file).getParent());
+        Files.createFile(dir.resolve(file));
+
+        assertThatThrownBy(() -> open(false)).hasMessageContaining("would start an empty cluster");
     }
 
     private Path createDatabase(String content) throws IOException {

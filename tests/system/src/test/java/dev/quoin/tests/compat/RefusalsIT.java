@@ -184,7 +184,10 @@ class RefusalsIT {
                 }),
                 bothExit("the directory of a v2 proxy", "proxy", a -> a.create("proxy/cluster")),
                 onlyQuoinExits("etcd's data without an import", "--import-etcd-data", Attempt::runEtcd),
-                onlyQuoinExits("a member one level higher", "--data-dir=", a -> a.create("../member/snap/db")),
+                onlyQuoinExits("a member one level higher", "--data-dir=", a -> {
+                    a.create("member/snap/db");
+                    a.flags("--data-dir=" + a.data.resolve("default"));
+                }),
                 onlyQuoinExits("a member one level lower", "--data-dir=", a -> a.create("default/member/snap/db")));
     }
 
